@@ -135,7 +135,9 @@ class DatagramPortTest {
         one.send(ByteBuffer.wrap(new byte[] {1}), List.of(two.address()));
         awaitDatagrams(second, 1);
         assertThat(first.tooLong).containsExactly(two.address());
-        assertThat(first.mtuBytes).as("of the loopback interface").isEqualTo(65_536);
+        assertThat(first.mtuBytes)
+                .as("of the loopback interface; newer kernels cut it to the longest packet of IPv4")
+                .isIn(65_536, 65_535);
         assertThat(second.datagrams).containsExactly(new byte[] {1});
     }
 
