@@ -86,7 +86,7 @@ final class EngineAdapter implements Service, EngineContext {
         if (!gone) {
             engine.delivered(function, sender, message);
         } else if (underWay == 0) {
-            finished.run();
+            host.awaitHolders(host.place(), finished);
         }
     }
 
