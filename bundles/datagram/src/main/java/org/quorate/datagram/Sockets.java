@@ -18,7 +18,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -28,12 +27,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class Sockets {
     private static final ThreadLocal<Map<Object, Sockets>> OF_THREAD = ThreadLocal.withInitial(HashMap::new);
-    private static final Runnable NOTHING = () -> {};
 
     private final Object owner;
     private final boolean epoll = Epoll.isAvailable();
-    private final ManualIoEventLoop loop = new ManualIoEventLoop(
-            Thread.currentThread(), epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+
+    /** Seen by a loop that is about to wait, too; the loop's own wakeup is lost on that one. */
+    private volatile boolean woken;
+
+    private final ManualIoEventLoop loop =
+            new ManualIoEventLoop(
+                    Thread.currentThread(), epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory()) {
+                @Override
+                protected boolean canBlock() {
+                    return !woken;
+                }
+            };
     private final Precedence precedence = new Precedence();
     private final Map<InetSocketAddress, Socket> bound = new HashMap<>();
     private int users;
@@ -137,6 +145,7 @@ final class Sockets {
         } else {
             loop.run(timeoutNanos);
         }
+        woken = false;
         for (int i = 0; i < Precedence.MOST_TURNS && precedence.isUnsettled(); i++) {
             loop.runNow();
         }
@@ -145,12 +154,10 @@ final class Sockets {
 
     /** As {@link DatagramLoop#wakeup}. */
     void wakeup() {
-        try {
-            // A task is seen by a loop that is about to wait, too; the loop's own wakeup is lost on that one.
-            loop.execute(NOTHING);
-        } catch (RejectedExecutionException _) {
-            // Closed: nobody waits.
-        }
+        // Not by a task: the loop spins while one is half put into its queue, for as long as who puts it has no
+        // processor.
+        woken = true;
+        loop.wakeup();
     }
 
     /** Its socket is closed before it returns, unless another port has it. */

@@ -13,14 +13,14 @@ import java.util.stream.Stream;
 
 /**
  * The threads of the JVM's compilers. While a node starts they give way to it ({@code bin/quorate}), as most of what runs then runs once.
- * Afterwards they go first: each moment in which code of the ring waits for them is spent many times in the interpreter.
+ * Afterwards they are preferred: each moment in which code of the ring waits for them is spent many times in the interpreter.
  */
 final class Compilers {
     private static final Logger LOG = Logger.getLogger(Compilers.class.getName());
     private static final Path THREADS = Path.of("/proc/self/task");
 
-    /** Nice value, the kernel's most urgent one. The ring thread, which is scheduled in real time, still comes before. */
-    private static final int URGENT = -20;
+    /** Nice value, as the JVM has it for its collector; the ring thread has -4. With much less, who writes waits for them. */
+    private static final int URGENT = -3;
 
     /** See setpriority(2): the one thread with that id. */
     private static final int PRIO_PROCESS = 0;

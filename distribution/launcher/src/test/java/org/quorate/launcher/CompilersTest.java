@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 
 class CompilersTest {
     @Test
-    void theCompilersOfThisProcessGoFirst() throws Exception {
+    void theCompilersOfThisProcessArePreferred() throws Exception {
         assumeTrue(Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0), "needs root");
         Compilers.hurry();
         assertThat(Compilers.threads())
                 .isNotEmpty()
-                .allSatisfy(thread -> assertThat(nice(thread)).isEqualTo(-20));
+                .allSatisfy(thread -> assertThat(nice(thread)).isEqualTo(-3));
     }
 
     /** See proc_pid_stat(5): the 19th field, where the second one may have blanks, but ends with the last parenthesis. */

@@ -120,7 +120,12 @@ final class RingHost implements Executive.Host {
         executive.add(new Cfg(self, new CfgRequests(fatal, reload), live.changeover()));
         executive.add(cpg);
         executive.add(new QuorumBarrier());
-        this.thread = Thread.ofPlatform().name("quorate-ring").unstarted(this::run);
+        // Not in real time: it would spin for threads of the JVM that it keeps from running
+        // (docs/design/ring-thread.md).
+        this.thread = Thread.ofPlatform()
+                .name("quorate-ring")
+                .priority(Thread.MAX_PRIORITY)
+                .unstarted(this::run);
     }
 
     void start() {
@@ -344,7 +349,6 @@ final class RingHost implements Executive.Host {
     }
 
     private void run() {
-        RealTime.prefer();
         try {
             while (running) {
                 turn();
