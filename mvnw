@@ -22,6 +22,8 @@ fi
 export JAVA_HOME
 # Maven 3's own libraries use Unsafe and native access; that is known and not this project's to mend.
 MAVEN_OPTS="${MAVEN_OPTS:-} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED"
+# Each plugin runs for moments: the JVM's second compiler would take a third of the build's processor time, and not give it back.
+MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m $MAVEN_OPTS"
 export MAVEN_OPTS
 
 if command -v mvn >/dev/null 2>&1; then exec mvn "$@"; fi

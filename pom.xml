@@ -42,7 +42,9 @@
     <parsson.version>1.1.7</parsson.version>
     <slf4j.version>2.0.20</slf4j.version>
     <assertj.version>3.27.7</assertj.version>
-    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+    <!-- Most tests are over before the second compiler pays. Modules whose tests compute for long set 4. -->
+    <tests.compiler.level>1</tests.compiler.level>
+    <argLine>-XX:TieredStopAtLevel=${tests.compiler.level} -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
   </properties>
 
   <dependencyManagement>
@@ -547,6 +549,7 @@
       </activation>
       <properties>
         <tests.excluded />
+        <tests.compiler.level>4</tests.compiler.level>
       </properties>
     </profile>
   </profiles>

@@ -9,4 +9,8 @@
   </parent>
   <artifactId>org.quorate.link</artifactId>
   <name>Quorate :: Link layer</name>
+  <properties>
+    <tests.compiler.level>4</tests.compiler.level>
+  </properties>
+
 </project>

@@ -10,6 +10,10 @@
   <artifactId>org.quorate.simulator</artifactId>
   <name>Quorate :: simulator</name>
 
+  <properties>
+    <tests.compiler.level>4</tests.compiler.level>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>

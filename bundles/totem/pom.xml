@@ -9,4 +9,8 @@
   </parent>
   <artifactId>org.quorate.totem</artifactId>
   <name>Quorate :: Totem ring core</name>
+  <properties>
+    <tests.compiler.level>4</tests.compiler.level>
+  </properties>
+
 </project>
