@@ -176,7 +176,7 @@ public final class ClusterTreeService implements ClusterTree {
     @Deactivate
     void close() {
         quorumEvents.tellNobody();
-        host.leave("the service ends");
+        host.attendance().leave("the service ends");
         timer.shutdownNow();
         host.close();
     }
@@ -185,11 +185,11 @@ public final class ClusterTreeService implements ClusterTree {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     void bindGroups(ProcessGroups groups) {
-        host.use(groups);
+        host.attendance().use(groups);
     }
 
     void unbindGroups(ProcessGroups groups) {
-        host.forget(groups);
+        host.attendance().forget(groups);
     }
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)

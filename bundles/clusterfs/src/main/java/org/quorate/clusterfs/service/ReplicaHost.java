@@ -7,10 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -34,7 +31,6 @@ import org.quorate.clusterfs.wire.Frame;
 import org.quorate.clusterfs.wire.FrameCodec;
 import org.quorate.clusterfs.wire.Operation;
 import org.quorate.group.GroupException;
-import org.quorate.group.ProcessGroups;
 import org.quorate.node.FatalErrors;
 import org.quorate.spi.history.TreeRecorder;
 import org.quorate.spi.store.StoreException;
@@ -48,9 +44,6 @@ import org.quorate.tree.TreeListener;
  * the ring itself, which never waits for the guard.
  */
 final class ReplicaHost {
-    /** The group of pmxcfs's database; its programs count the final NUL as part of the name. */
-    static final String GROUP = "pve_dcdb_v1\0";
-
     private static final System.Logger LOG = System.getLogger(ReplicaHost.class.getName());
 
     /** How long a message of a synchronisation may wait for room. Longer, and this node only holds up the others. */
@@ -58,9 +51,6 @@ final class ReplicaHost {
 
     /** How long a temporary file may wait for its removal. After a restart it is found again. */
     private static final Duration LEFT_OVER_PATIENCE = Duration.ofHours(1);
-
-    private static final long REJOIN_SECONDS = 5;
-    private static final long MAX_REJOIN_SECONDS = 300;
 
     /** How long a fresh node waits, before it makes changes, for nodes that are in the ring and not in the group yet. */
     private static final long COMPANY_SECONDS = 5;
@@ -83,7 +73,8 @@ final class ReplicaHost {
     private final VersionMark mark;
     private final Completeness completeness;
     private final ScheduledExecutorService timer;
-    private final ExecutorService sync;
+    private final Chores chores;
+    private final Attendance attendance;
 
     /** Their callers hear of it as soon as the guard is free. */
     private final Queue<Request> answered = new ConcurrentLinkedQueue<>();
@@ -92,12 +83,9 @@ final class ReplicaHost {
     private volatile Tree tree;
     private volatile String text = "not in the group";
     private volatile List<Member> members = List.of();
-    private @Nullable ProcessGroups groups;
-    private @Nullable Session session;
     private RingVotes counted = RingVotes.NONE;
     private boolean wasOpen;
     private boolean swept;
-    private long failures;
 
     /**
      * A host, outside the group.
@@ -130,10 +118,9 @@ final class ReplicaHost {
         this.temporaryNames = temporaryNames;
         this.timer = timer;
         this.tree = tree;
-        this.sync = Executors.newSingleThreadExecutor(
-                Thread.ofPlatform().name("quorate-clusterfs-sync").daemon().factory());
-        this.outbox =
-                new Outbox(ReplicaHost::seconds, () -> votes.get().quorate(), this::removeLeftOver, this::execute);
+        this.chores = new Chores(timer);
+        this.attendance = new Attendance(this, guard, chores);
+        this.outbox = new Outbox(ReplicaHost::seconds, () -> votes.get().quorate(), this::removeLeftOver, chores);
         this.writer = new StoreWriter(store, tree, mark::stored, this::storeFailed);
         this.replica = new Replica(tree, now());
         this.completeness = new Completeness(mark.version(), tree.version());
@@ -142,13 +129,13 @@ final class ReplicaHost {
         }
         writer.start();
         if (damage != null) {
-            later(Damage.PATIENCE_SECONDS, this::refuseDamage);
+            chores.later(Damage.PATIENCE_SECONDS, this::refuseDamage);
         }
     }
 
     /** Whether other nodes could have the tree. Called on the ring thread, which must not wait here. */
     void others(boolean any) {
-        execute(any ? this::tellDamage : this::refuseDamage);
+        chores.execute(any ? this::tellDamage : this::refuseDamage);
     }
 
     private void tellDamage() {
@@ -231,86 +218,14 @@ final class ReplicaHost {
         promises.forget(recorder);
     }
 
-    // ---- the group comes and goes
-
-    /** Joins the group of this provider, after leaving that of another. */
-    void use(ProcessGroups provider) {
-        Session before;
-        try (var _ = guard.enter()) {
-            groups = provider;
-            before = session;
-        }
-        if (before != null && before.provider() != provider) {
-            end(before, "another service of the ring took over");
-        }
-        later(0, this::join);
-    }
-
-    /** The provider is gone: leaves its group. */
-    void forget(ProcessGroups provider) {
-        Session before;
-        try (var _ = guard.enter()) {
-            groups = groups == provider ? null : groups;
-            before = session;
-        }
-        if (before != null && before.provider() == provider) {
-            end(before, "the service of the ring is gone");
-        }
-    }
-
-    /** Leaves the group and does not join again. Returns when the group is left. */
-    void leave(String why) {
-        Session before;
-        try (var _ = guard.enter()) {
-            groups = null;
-            before = session;
-        }
-        if (before != null) {
-            end(before, why);
-        }
-    }
-
-    private void end(Session ending, String why) {
-        try (var _ = guard.enter()) {
-            on(ending, new ReplicaEvent.Expelled(why));
-            session = session == ending ? null : session;
-        }
-        ending.close();
-    }
-
-    private void join() {
-        Session next;
-        try (var _ = guard.enter()) {
-            if (groups == null || session != null) {
-                return;
-            }
-            next = new Session(this, groups);
-            session = next;
-        }
-        try {
-            next.join(GROUP);
-        } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, "clusterfs: cannot join the group: {0}; tries again", e.getMessage());
-            try (var _ = guard.enter()) {
-                session = session == next ? null : session;
-            }
-            later(REJOIN_SECONDS, this::join);
-            return;
-        }
-        try (var _ = guard.enter()) {
-            if (session == next) {
-                if (completeness.joined()) {
-                    mark.complete();
-                }
-                return;
-            }
-        }
-        next.close(); // told to leave meanwhile
+    /** By which the group is joined and left. */
+    Attendance attendance() {
+        return attendance;
     }
 
     /** Commits what is pending and ends all threads. The group is to be left before. */
     void close() {
-        sync.shutdownNow();
+        chores.close();
         outbox.refuseAll(Errno.EBUSY);
         writer.close();
     }
@@ -318,18 +233,25 @@ final class ReplicaHost {
     private void storeFailed(String message) {
         LOG.log(Level.ERROR, "clusterfs: {0}; this node makes no changes until it is started again", message);
         outbox.refuseAll(Errno.EIO);
-        execute(() -> {
-            leave("the store failed");
+        chores.execute(() -> {
+            attendance.leave("the store failed");
             text = "stopped: " + message;
         });
     }
 
     // ---- events
 
+    /** This node is in the group; with the guard held. */
+    void joined() {
+        if (completeness.joined()) {
+            mark.complete();
+        }
+    }
+
     void on(Session from, ReplicaEvent event) {
         try {
             try (var _ = guard.enter()) {
-                if (from == session) {
+                if (from == attendance.session()) {
                     handle(from, event);
                 }
             }
@@ -354,7 +276,7 @@ final class ReplicaHost {
         }
         try {
             try (held) {
-                if (from != session || !isWhole() || !replica.makesNow(event) || !isPrompt(event)) {
+                if (from != attendance.session() || !isWhole() || !replica.makesNow(event) || !isPrompt(event)) {
                     return false;
                 }
                 promises.begin();
@@ -402,7 +324,7 @@ final class ReplicaHost {
 
     /** They were counted anew, and that may have changed who may write. */
     void votesChanged(boolean rights) {
-        execute(timer, () -> {
+        chores.atOnce(() -> {
             try (var _ = guard.enter()) {
                 followVotes();
                 followCompleteness();
@@ -418,7 +340,7 @@ final class ReplicaHost {
     private void answer(boolean promptOnly) {
         for (var request = answered.poll(); request != null; request = answered.poll()) {
             if (promptOnly && !request.isPrompt()) {
-                execute(request::complete);
+                chores.execute(request::complete);
             } else {
                 request.complete();
             }
@@ -433,7 +355,7 @@ final class ReplicaHost {
     }
 
     private void followVotes() {
-        var current = session;
+        var current = attendance.session();
         var count = !damage.isThere()
                 ? votes.get()
                 : votes.get().without(replica.self().nodeId());
@@ -453,8 +375,9 @@ final class ReplicaHost {
 
     private void perform(Session of, ReplicaEffect effect) {
         switch (effect) {
-            case ReplicaEffect.Send(var frame) -> execute(() -> send(of, frame));
-            case ReplicaEffect.Submit(var operation) -> execute(() -> outbox.sendUnasked(operation, SYNC_PATIENCE));
+            case ReplicaEffect.Send(var frame) -> chores.execute(() -> send(of, frame));
+            case ReplicaEffect.Submit(var operation) ->
+                chores.execute(() -> outbox.sendUnasked(operation, SYNC_PATIENCE));
             case ReplicaEffect.Made made -> made(of, made);
             // Whatever kept this node from making it, others that were told of it may have made it.
             case ReplicaEffect.Dropped(long count, var _) -> outbox.dropped(count, Errno.EBUSY);
@@ -514,7 +437,7 @@ final class ReplicaHost {
     private void removeLeftOver(String path) {
         List<Operation> delete = List.of(new Operation.Make(new Change.Delete(path)));
         long deadline = System.nanoTime() + LEFT_OVER_PATIENCE.toNanos();
-        execute(() -> outbox.submit(new Request("clean up " + path, delete, null, deadline)));
+        chores.execute(() -> outbox.submit(new Request("clean up " + path, delete, null, deadline)));
     }
 
     private Future<?> arm(Session of, ReplicaTimer which, long token, long delayNanos) {
@@ -524,7 +447,7 @@ final class ReplicaHost {
 
     private void send(Session of, Frame frame) {
         try (var _ = guard.enter()) {
-            if (of != session) {
+            if (of != attendance.session()) {
                 return; // of a life that is over
             }
         }
@@ -547,7 +470,7 @@ final class ReplicaHost {
         if (moved.to() != Mode.SYNCED) {
             return;
         }
-        failures = 0;
+        attendance.synced();
         shared();
         if (!damage.isThere()) {
             opened(of);
@@ -568,13 +491,13 @@ final class ReplicaHost {
             open(of);
         } else {
             text = "waiting for other nodes of the ring to join the group";
-            later(COMPANY_SECONDS, () -> openAlone(of));
+            chores.later(COMPANY_SECONDS, () -> openAlone(of));
         }
     }
 
     private void openAlone(Session of) {
         try (var _ = guard.enter()) {
-            if (of == session && replica.mode() == Mode.SYNCED && !wasOpen) {
+            if (of == attendance.session() && replica.mode() == Mode.SYNCED && !wasOpen) {
                 open(of);
             }
         }
@@ -589,9 +512,9 @@ final class ReplicaHost {
         }
         if (!swept) {
             swept = true;
-            execute(this::sweep);
+            chores.execute(this::sweep);
         }
-        execute(outbox::sendHeld);
+        chores.execute(outbox::sendHeld);
     }
 
     /** Removes what an earlier process of this node left when it ended in the middle of a replacement. */
@@ -605,46 +528,13 @@ final class ReplicaHost {
     }
 
     private void left(Session of, String why, boolean forGood) {
-        session = null;
         wasOpen = false;
         members = List.of();
         text = replica.text();
         armed.values().forEach(future -> future.cancel(false));
         armed.clear();
         outbox.close();
-        execute(() -> outbox.endPending(Errno.EBUSY)); // this may be the thread of the ring
-        if (groups != of.provider()) {
-            LOG.log(Level.INFO, "clusterfs: left the group: {0}", why);
-            return; // whoever asked for it closes the session
-        }
-        execute(of::close);
-        if (forGood) {
-            groups = null;
-            LOG.log(Level.ERROR, "clusterfs: left the group for good: {0}", why);
-            return;
-        }
-        long delay = Math.min(REJOIN_SECONDS << Math.min(failures++, 10), MAX_REJOIN_SECONDS);
-        LOG.log(Level.WARNING, "clusterfs: left the group: {0}; joins again in {1} s", why, delay);
-        later(delay, this::join);
-    }
-
-    private void later(long seconds, Runnable task) {
-        try {
-            timer.schedule(() -> execute(task), seconds, TimeUnit.SECONDS);
-        } catch (RejectedExecutionException e) {
-            // The service is going.
-        }
-    }
-
-    private void execute(Runnable task) {
-        execute(sync, task);
-    }
-
-    private static void execute(ExecutorService executor, Runnable task) {
-        try {
-            executor.execute(task);
-        } catch (RejectedExecutionException e) {
-            // The service is going.
-        }
+        chores.execute(() -> outbox.endPending(Errno.EBUSY)); // this may be the thread of the ring
+        attendance.left(of, why, forGood);
     }
 }
