@@ -4,7 +4,7 @@
  * <p>All values are immutable and may be read from any thread.
  */
 @Export
-@Version("1.2.0")
+@Version("1.3.0")
 @NullMarked
 package org.quorate.node;
 

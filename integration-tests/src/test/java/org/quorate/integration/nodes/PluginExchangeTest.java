@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PluginExchangeTest {
     private static final String TRANSPORT = "org.quorate.transport.udpu";
     private static final String TREE = "org.quorate.clusterfs";
+    private static final String MOUNT = "org.quorate.clusterfs.fuse";
 
     /** Long, so that nothing but the exchange can break the ring, also where an exchange takes its time. */
     private static final int TOKEN_MILLIS = 10_000;
@@ -192,5 +193,26 @@ class PluginExchangeTest {
                 .lines()
                 .filter(line -> line.contains(" quorum: ring "))
                 .toList();
+    }
+
+    @Test
+    void theBundleOfTheMountIsUpdatedAndFilesStayOpen() throws Exception {
+        var newer = NewerBundle.of(MOUNT, folder.resolve("newer.jar"));
+        try (var node = LocalNode.start(folder, "n1")) {
+            var file = node.mount().resolve("open");
+            try (var open = Files.newOutputStream(file)) {
+                open.write('a');
+                assertThat(node.shell("bundle:update " + MOUNT + " " + newer)).contains(NewerBundle.VERSION);
+                open.write('b');
+            }
+            assertThat(file).hasContent("ab");
+
+            node.shell("bundle:stop " + MOUNT);
+            Await.until(
+                    "a mount that nobody takes over is gone",
+                    () -> !Files.readString(Path.of("/proc/self/mounts"))
+                            .contains(node.mount().toString()));
+            assertThat(node.output()).isEmpty();
+        }
     }
 }

@@ -1,10 +1,14 @@
 package org.quorate.clusterfs.fuse;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.quorate.tree.TreeEntry;
 
 /** What is open. Thread safe. */
 final class Handles {
@@ -15,12 +19,16 @@ final class Handles {
     private final Set<OpenFile> emptied = ConcurrentHashMap.newKeySet();
 
     long add(OpenFile file) {
+        long handle = last.incrementAndGet();
+        put(handle, file);
+        return handle;
+    }
+
+    private void put(long handle, OpenFile file) {
         if (file.emptied()) {
             emptied.add(file);
         }
-        long handle = last.incrementAndGet();
         files.put(handle, file);
-        return handle;
     }
 
     long add(OpenDirectory directory) {
@@ -88,5 +96,25 @@ final class Handles {
             settled |= file.entry().inode() == inode && beginClose(file);
         }
         return settled;
+    }
+
+    /** For {@link MountState}: the last handle, files by handle, and entries of directories by handle. */
+    List<?> save() {
+        var savedFiles = new HashMap<Long, List<?>>();
+        files.forEach((handle, file) -> savedFiles.put(handle, file.save()));
+        var listings = new HashMap<Long, List<?>>();
+        directories.forEach((handle, directory) -> listings.put(handle, directory.entries()));
+        return List.of(last.get(), savedFiles, listings);
+    }
+
+    void restore(List<?> saved) {
+        last.set((Long) saved.get(0));
+        ((Map<?, ?>) saved.get(1)).forEach((handle, file) -> put((Long) handle, OpenFile.restore((List<?>) file)));
+        ((Map<?, ?>) saved.get(2)).forEach((handle, entries) -> {
+            var directory = new OpenDirectory();
+            directory.begin(
+                    ((List<?>) entries).stream().map(TreeEntry.class::cast).toList());
+            directories.put((Long) handle, directory);
+        });
     }
 }

@@ -1,5 +1,7 @@
 package org.quorate.clusterfs.fuse;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import org.quorate.tree.TreeEntry;
@@ -49,5 +51,21 @@ final class KnownNodes {
 
     int size() {
         return nodes.size();
+    }
+
+    /** For {@link MountState}: inode, parent, name and lookups of each. */
+    List<?> save() {
+        var rows = new ArrayList<List<?>>();
+        nodes.forEach((inode, known) ->
+                rows.add(List.of(inode, known.name().parent(), known.name().name(), known.lookups())));
+        return rows;
+    }
+
+    void restore(List<?> saved) {
+        for (var each : saved) {
+            var row = (List<?>) each;
+            var name = new Cached.Name((Long) row.get(1), (String) row.get(2));
+            nodes.put((Long) row.get(0), new Known(name, (Long) row.get(3)));
+        }
     }
 }

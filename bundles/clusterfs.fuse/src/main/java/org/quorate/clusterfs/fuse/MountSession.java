@@ -4,58 +4,62 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.quorate.clusterfs.fuse.kernel.FuseDevice;
 import org.quorate.clusterfs.fuse.kernel.MountException;
-import org.quorate.clusterfs.fuse.kernel.MountPoint;
+import org.quorate.node.Handovers.Handover;
 import org.quorate.tree.TreeListener;
 
-/** One mount, from mounting to unmounting, and its threads. */
+/** The threads that serve a mount, from mounting or taking it over until it is unmounted or handed over. */
 final class MountSession implements AutoCloseable {
     private static final Logger LOG = System.getLogger(MountSession.class.getName());
-    /** How long unmounting waits for changes that are under way, and for threads. */
-    private static final Duration CLOSE_WAIT = Duration.ofSeconds(2);
 
-    private final MountPoint point;
-    private final FuseDevice device;
+    /** How long its end waits for changes that are under way. */
+    private static final Duration CHANGE_WAIT = Duration.ofSeconds(2);
+
+    /** After which a reader is told again to stop. */
+    private static final Duration READER_WAIT = Duration.ofMillis(10);
+
+    private final MountState state;
     private final Replies replies;
     private final Notifier notifier;
     private final OwnChanges own;
-    private final List<Thread> threads = new ArrayList<>();
-    private final AtomicBoolean over = new AtomicBoolean();
+    private final Thread notifying;
+    private final Map<Reader, Thread> readers = new HashMap<>();
+    private final AtomicBoolean takenAway = new AtomicBoolean();
 
-    private MountSession(MountPoint point, FuseDevice device, Trees trees, Settings settings) {
-        this.point = point;
-        this.device = device;
-        var known = new KnownNodes();
-        var handles = new Handles();
-        var negotiation = new Negotiation();
-        this.replies = new Replies(device, settings.interruptGrace());
-        this.notifier = new Notifier(device, known, negotiation);
+    private MountSession(MountState state, Trees trees, Settings settings) {
+        this.state = state;
+        this.replies = new Replies(state.device(), settings.interruptGrace());
+        this.notifier = new Notifier(state.device(), state.known(), state.negotiation());
         this.own = new OwnChanges(notifier);
-        var requests = new Requests(settings, trees, known, handles, negotiation, replies::interrupt, own);
+        this.notifying = thread("quorate-mount-notify", notifier);
+        var requests = new Requests(
+                settings, trees, state.known(), state.handles(), state.negotiation(), replies::interrupt, own);
         for (int i = 1; i <= settings.readers(); i++) {
-            threads.add(thread("quorate-mount-" + i, new Reader(device, requests, replies, this::ended)));
+            var reader = new Reader(state.device(), requests, replies, this::ended);
+            readers.put(reader, thread("quorate-mount-" + i, reader));
         }
-        threads.add(thread("quorate-mount-notify", notifier));
     }
 
     /** Mounts, and serves from then on. */
     static MountSession open(Path folder, Trees trees, Settings settings) throws MountException {
-        var device = FuseDevice.open();
-        try {
-            var point = MountPoint.prepare(folder);
-            point.mount(device, Negotiation.MAX_TRANSFER_BYTES);
-            var session = new MountSession(point, device, trees, settings);
-            session.threads.forEach(Thread::start);
-            LOG.log(Level.INFO, "mounted the tree at {0}", point.path());
-            return session;
-        } catch (MountException failure) {
-            device.close();
-            throw failure;
-        }
+        return new MountSession(MountState.mount(folder), trees, settings).start("mounted the tree at {0}");
+    }
+
+    /** Serves the mount of an earlier session, if that can be. What has changed since is for the caller to tell. */
+    static Optional<MountSession> takeOver(Handover handover, Trees trees, Settings settings) {
+        return MountState.takeOver(handover)
+                .map(state -> new MountSession(state, trees, settings).start("took over the mount at {0}"));
+    }
+
+    private MountSession start(String message) {
+        readers.values().forEach(Thread::start);
+        notifying.start();
+        LOG.log(Level.INFO, message, state.point().path());
+        return this;
     }
 
     private static Thread thread(String name, Runnable task) {
@@ -68,47 +72,54 @@ final class MountSession implements AutoCloseable {
     }
 
     private void ended(int errno) {
-        if (over.compareAndSet(false, true)) {
+        if (takenAway.compareAndSet(false, true)) {
             LOG.log(
                     Level.WARNING,
                     "the mount at {0} was taken away (errno {1}); restart the bundle to mount it again",
-                    point.path(),
+                    state.point().path(),
                     errno);
         }
     }
 
-    /**
-     * Unmounts and ends all threads. While files are open, it waits a moment for changes that are under way; then their
-     * callers get errors, and so does who goes on using the files.
-     */
+    /** Ends all threads, and leaves the mount as it is; nothing, if it was taken away. Instead of {@link #close()}. */
+    Optional<Handover> handOver() {
+        stopUninterruptibly();
+        var handover = state.handOver();
+        if (takenAway.get()) {
+            handover.release().run();
+            return Optional.empty();
+        }
+        return Optional.of(handover);
+    }
+
+    /** Ends all threads and unmounts; who goes on using open files gets errors. */
     @Override
     public void close() {
+        handOver().ifPresent(handover -> handover.release().run());
+    }
+
+    private void stopUninterruptibly() {
         try {
-            if (over.getAndSet(true)) {
-                point.detachRemains();
-            } else {
-                unmount();
-            }
-            notifier.stop();
-            for (var thread : threads) {
-                thread.join(CLOSE_WAIT);
-            }
-        } catch (InterruptedException interrupted) {
+            stop();
+        } catch (InterruptedException _) {
+            stopUninterruptibly();
             Thread.currentThread().interrupt();
-        } finally {
-            device.close();
         }
     }
 
-    private void unmount() throws InterruptedException {
-        if (!point.unmount()) {
-            LOG.log(Level.WARNING, "mount {0} is in use; unmounting by force", point.path());
-            try {
-                replies.awaitAll(CLOSE_WAIT);
-            } finally {
-                point.unmountByForce();
-            }
+    /** Each request that was read is answered, as no successor would. The notifier goes first: the kernel can make it wait for any of them. */
+    private void stop() throws InterruptedException {
+        notifier.stop();
+        while (!notifying.join(CHANGE_WAIT)) {
+            replies.giveUp();
         }
-        LOG.log(Level.INFO, "unmounted {0}", point.path());
+        for (var reader : readers.entrySet()) {
+            do {
+                reader.getKey().stop();
+            } while (!reader.getValue().join(READER_WAIT));
+        }
+        while (!replies.awaitAll(CHANGE_WAIT)) {
+            replies.giveUp();
+        }
     }
 }

@@ -82,6 +82,11 @@ final class Negotiation {
         return expireOnly;
     }
 
+    /** As it was agreed on with an earlier session of the same mount. */
+    void restore(boolean agreedExpireOnly) {
+        expireOnly = agreedExpireOnly;
+    }
+
     static {
         assert BUFFER_BYTES >= MAX_TRANSFER_BYTES + RequestHeader.BYTES + 40 : "a write with its headers fits";
     }

@@ -21,7 +21,7 @@ final class Notifier implements TreeListener, Runnable {
     private final KnownNodes known;
     private final Negotiation negotiation;
     private Set<Cached> pending = new LinkedHashSet<>();
-    private boolean stopped;
+    private volatile boolean stopped;
 
     Notifier(FuseDevice device, KnownNodes known, Negotiation negotiation) {
         this.device = device;
@@ -99,7 +99,7 @@ final class Notifier implements TreeListener, Runnable {
     /** An error means that the kernel had nothing to forget. */
     private void tell(Notice notice, NativeBuffer buffer) {
         int length = Notice.encode(notice, buffer.bytes());
-        if (length > 0) {
+        if (length > 0 && !stopped) {
             device.write(buffer, length);
         }
     }

@@ -1,5 +1,6 @@
 package org.quorate.clusterfs.fuse;
 
+import java.util.List;
 import org.quorate.tree.TreeEntry;
 
 /**
@@ -63,5 +64,16 @@ final class OpenFile {
     /** What was begun was refused. */
     synchronized void refused() {
         replacement = Replacement.AT_WRITE;
+    }
+
+    /** For {@link MountState}. */
+    synchronized List<?> save() {
+        return List.of(entry, content, replacement.name());
+    }
+
+    static OpenFile restore(List<?> saved) {
+        var file = new OpenFile((TreeEntry) saved.get(0), (byte[]) saved.get(1), false);
+        file.replacement = Replacement.valueOf((String) saved.get(2));
+        return file;
     }
 }

@@ -6,6 +6,7 @@ import java.lang.foreign.Arena;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
 import org.quorate.clusterfs.fuse.kernel.FuseDevice;
+import org.quorate.clusterfs.fuse.kernel.Interruption;
 import org.quorate.clusterfs.fuse.kernel.NativeBuffer;
 import org.quorate.clusterfs.fuse.protocol.Errno;
 import org.quorate.clusterfs.fuse.protocol.MalformedRequestException;
@@ -13,7 +14,7 @@ import org.quorate.clusterfs.fuse.protocol.RequestDecoder;
 import org.quorate.clusterfs.fuse.protocol.RequestHeader;
 import org.quorate.clusterfs.fuse.protocol.Response;
 
-/** Takes requests from the device until the mount is gone. Runs on a thread of its own; no request ends it. */
+/** Takes requests from the device until it is stopped or the mount is gone. Runs on a thread of its own; no request ends it. */
 final class Reader implements Runnable {
     private static final Logger LOG = System.getLogger(Reader.class.getName());
 
@@ -21,6 +22,8 @@ final class Reader implements Runnable {
     private final Requests requests;
     private final Replies replies;
     private final IntConsumer ended;
+    private final Interruption interruption = new Interruption();
+    private volatile boolean stopped;
 
     /** Ended is told the errno. */
     Reader(FuseDevice device, Requests requests, Replies replies, IntConsumer ended) {
@@ -32,9 +35,19 @@ final class Reader implements Runnable {
 
     @Override
     public void run() {
+        interruption.during(this::serveAll);
+    }
+
+    /** What it has taken is served, the rest stays with the kernel. To be repeated until its thread has ended. */
+    void stop() {
+        stopped = true;
+        interruption.interrupt();
+    }
+
+    private void serveAll() {
         try (var arena = Arena.ofConfined()) {
             var buffer = new NativeBuffer(arena, Negotiation.BUFFER_BYTES);
-            while (true) {
+            while (!stopped) {
                 int length = device.read(buffer);
                 if (length >= 0) {
                     serve(buffer, length);

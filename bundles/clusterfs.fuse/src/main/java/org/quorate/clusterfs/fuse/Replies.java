@@ -14,6 +14,7 @@ import org.quorate.clusterfs.fuse.kernel.NativeBuffer;
 import org.quorate.clusterfs.fuse.protocol.Errno;
 import org.quorate.clusterfs.fuse.protocol.Response;
 import org.quorate.clusterfs.fuse.protocol.ResponseEncoder;
+import org.quorate.tree.TreeError;
 
 /** Brings answers to the kernel: at once if they are there, else when they come. Thread safe. */
 final class Replies {
@@ -39,9 +40,12 @@ final class Replies {
         }
         waiting.put(unique, response);
         response.whenComplete((answer, failure) -> {
-            waiting.remove(unique);
-            write(unique, answer == null ? failed(failure) : answer);
-            answered();
+            try {
+                write(unique, answer == null ? failed(failure) : answer);
+            } finally {
+                waiting.remove(unique);
+                answered();
+            }
         });
     }
 
@@ -67,6 +71,11 @@ final class Replies {
             left = deadline - System.nanoTime();
         }
         return waiting.isEmpty();
+    }
+
+    /** Who still waits gets EBUSY, which says that the change may nevertheless be made. */
+    void giveUp() {
+        waiting.values().forEach(response -> response.complete(new Response.Failed(TreeError.EBUSY.errno())));
     }
 
     private void answered() {

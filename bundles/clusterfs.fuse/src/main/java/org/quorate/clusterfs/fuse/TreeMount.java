@@ -17,16 +17,20 @@ import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 import org.quorate.clusterfs.fuse.kernel.MountException;
+import org.quorate.node.Handovers;
 import org.quorate.node.NodeHome;
 import org.quorate.tree.ClusterTree;
 
 /**
  * Mounts the tree where the node wants it, from the first moment there is a tree until this component ends. The tree may
- * be exchanged meanwhile. A mount that cannot be made is one line in the log; the node runs without it.
+ * be exchanged meanwhile, and so may this component: its successor takes the mount over.
+ * A mount that cannot be made is one line in the log; the node runs without it.
  */
-@Component(name = "org.quorate.clusterfs.fuse", configurationPolicy = ConfigurationPolicy.REQUIRE)
+@Component(name = TreeMount.PID, configurationPolicy = ConfigurationPolicy.REQUIRE)
 @Designate(ocd = TreeMount.Config.class)
 public final class TreeMount {
+    static final String PID = "org.quorate.clusterfs.fuse";
+
     private static final Logger LOG = System.getLogger(TreeMount.class.getName());
 
     @ObjectClassDefinition(name = "Mount of the cluster's tree")
@@ -48,12 +52,13 @@ public final class TreeMount {
                 min = "0",
                 max = "60",
                 description =
-                        "Seconds for which callers wait while the tree is being exchanged, before they get errors.")
+                        "Seconds for which callers wait while the tree or this bundle is being exchanged, before they get errors.")
         int tree_wait_seconds() default 5;
     }
 
     private final @Nullable Path folder;
     private final TreeEvents events;
+    private final Handovers handovers;
     private final Settings settings;
     private final Trees trees;
     private boolean active;
@@ -61,9 +66,11 @@ public final class TreeMount {
 
     /** Made by the component runtime. */
     @Activate
-    public TreeMount(Config config, @Reference NodeHome home, @Reference TreeEvents events) {
+    public TreeMount(
+            Config config, @Reference NodeHome home, @Reference TreeEvents events, @Reference Handovers handovers) {
         this.folder = home.mount().orElse(null);
         this.events = events;
+        this.handovers = handovers;
         this.settings = Settings.of(
                 GroupFile.gid(config.group()), config.readers(), Duration.ofSeconds(config.tree_wait_seconds()));
         this.trees = new Trees(settings.treeWait());
@@ -101,8 +108,10 @@ public final class TreeMount {
 
     private void mount(Path at) {
         try {
-            var opened = MountSession.open(at, trees, settings);
+            var taken = handovers.take(PID).flatMap(left -> MountSession.takeOver(left, trees, settings));
+            var opened = taken.isPresent() ? taken.get() : MountSession.open(at, trees, settings);
             events.tell(opened.listener());
+            opened.listener().allChanged(); // while nobody listened
             session = opened;
         } catch (MountException failure) {
             LOG.log(Level.WARNING, "{0}; the node runs without mount", failure.getMessage());
@@ -114,7 +123,7 @@ public final class TreeMount {
         active = false;
         events.tellNobody();
         if (session != null) {
-            session.close();
+            session.handOver().ifPresent(left -> handovers.leave(PID, left, settings.treeWait()));
             session = null;
         }
     }

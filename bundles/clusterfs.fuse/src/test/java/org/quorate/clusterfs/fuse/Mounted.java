@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.quorate.clusterfs.fuse.kernel.MountException;
+import org.quorate.node.Handovers.Handover;
 
 /** A tree in memory, mounted by the kernel of this machine below a folder of the test. */
 final class Mounted implements AutoCloseable {
@@ -22,13 +23,23 @@ final class Mounted implements AutoCloseable {
     final InMemoryTree tree = new InMemoryTree();
     final Trees trees = new Trees(Duration.ofSeconds(30));
     final Path path;
-    private final MountSession session;
+    private MountSession session;
 
     Mounted(Path folder) throws MountException {
         assumeMountable();
         path = folder.resolve("mount");
         trees.arrived(tree);
         session = MountSession.open(path, trees, settings());
+        tree.tell(session.listener());
+    }
+
+    /** Nobody serves the mount from now on. */
+    Handover handOver() {
+        return session.handOver().orElseThrow();
+    }
+
+    void takeOver(Handover handover) {
+        session = MountSession.takeOver(handover, trees, settings()).orElseThrow();
         tree.tell(session.listener());
     }
 

@@ -6,10 +6,12 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.node.Handovers;
 import org.quorate.node.NodeHome;
 
 /** The component, as the component runtime calls it. */
@@ -25,6 +27,19 @@ class TreeMountTest {
                 default -> throw new AssertionError(method);
             });
 
+    /** Of a node that stops. */
+    private static final Handovers STOPPING = new Handovers() {
+        @Override
+        public void leave(String name, Handover handover, Duration patience) {
+            handover.release().run();
+        }
+
+        @Override
+        public Optional<Handover> take(String name) {
+            return Optional.empty();
+        }
+    };
+
     @TempDir
     Path folder;
 
@@ -39,7 +54,7 @@ class TreeMountTest {
 
     private TreeMount passive(Optional<Path> mount) {
         tree.tell(events);
-        return new TreeMount(DEFAULTS, new NodeHome(folder, folder, Optional.empty(), mount), events);
+        return new TreeMount(DEFAULTS, new NodeHome(folder, folder, Optional.empty(), mount), events, STOPPING);
     }
 
     @Test

@@ -1,29 +1,43 @@
 package org.quorate.node.runtime;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.osgi.annotation.bundle.Capability;
 import org.osgi.annotation.bundle.Header;
+import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleActivator;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
 import org.quorate.node.FatalErrors;
+import org.quorate.node.Handovers;
 import org.quorate.node.NodeProcess;
 
 /**
- * Registers {@link FatalErrors} and {@link NodeProcess}. An activator and not a component: the way out must work when Declarative Services do
+ * Registers {@link FatalErrors}, {@link NodeProcess} and {@link Handovers}. An activator and not a component: the way out must work when Declarative Services do
  * not.
  */
 @Capability(namespace = "osgi.service", attribute = "objectClass:List<String>=\"org.quorate.node.FatalErrors\"")
 @Capability(namespace = "osgi.service", attribute = "objectClass:List<String>=\"org.quorate.node.NodeProcess\"")
+@Capability(namespace = "osgi.service", attribute = "objectClass:List<String>=\"org.quorate.node.Handovers\"")
 @Header(name = Constants.BUNDLE_ACTIVATOR, value = "${@class}")
 public final class NodeRuntime implements BundleActivator {
+    private Runnable releaseHandovers = () -> {};
+
     @Override
     public void start(BundleContext context) {
-        context.registerService(FatalErrors.class, new NodeExit(context.getBundle(0)), null);
+        var framework = context.getBundle(0);
+        context.registerService(FatalErrors.class, new NodeExit(framework), null);
         context.registerService(NodeProcess.class, new LaunchedProcess(context), null);
+        var handovers = new KeptHandovers(
+                () -> framework.getState() == Bundle.STOPPING,
+                time -> CompletableFuture.delayedExecutor(
+                        time.toNanos(), TimeUnit.NANOSECONDS, Thread::startVirtualThread));
+        releaseHandovers = handovers::close;
+        context.registerService(Handovers.class, handovers, null);
     }
 
     @Override
     public void stop(BundleContext context) {
-        // the framework takes the service back
+        releaseHandovers.run(); // the framework takes the services back
     }
 }

@@ -39,6 +39,11 @@ public final class FuseDevice implements AutoCloseable {
         return new FuseDevice(result);
     }
 
+    /** The device that another one has {@linkplain #giveAway() given away}. */
+    public static FuseDevice of(int descriptor) {
+        return new FuseDevice(descriptor);
+    }
+
     /** Waits for a request. Answers its length, or a negative errno: -ENODEV when the mount is gone. */
     public int read(NativeBuffer into) {
         return closed ? -Errno.ENODEV : Libc.read(descriptor, into.segment, into.errno);
@@ -59,15 +64,27 @@ public final class FuseDevice implements AutoCloseable {
         return descriptor;
     }
 
-    /** To be called when no thread reads any more. */
+    /** As {@link #close()} for who uses this object, but the descriptor, which it answers, stays open. */
+    public int giveAway() {
+        end();
+        return descriptor;
+    }
+
+    /** To be called when no thread reads any more. Requests that wait are given up, and who has files open gets errors. */
     @Override
     public void close() {
+        if (end()) {
+            Libc.close(descriptor);
+        }
+    }
+
+    /** Answers whether it was in use until now. */
+    private boolean end() {
         inUse.writeLock().lock();
         try {
-            if (!closed) {
-                closed = true;
-                Libc.close(descriptor);
-            }
+            boolean used = !closed;
+            closed = true;
+            return used;
         } finally {
             inUse.writeLock().unlock();
         }

@@ -12,14 +12,13 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.StructLayout;
 import java.lang.invoke.MethodHandle;
 
-/** The six calls of the C library that a mount needs. Each answers its result, or the errno as a negative number. */
+/** The calls of the C library that a mount needs. Each answers its result, or the errno as a negative number. */
 final class Libc {
     static final int O_RDONLY = 0;
     static final int O_RDWR = 2;
     static final int O_CLOEXEC = 02000000;
     static final long MS_NOSUID = 2;
     static final long MS_NODEV = 4;
-    static final int MNT_FORCE = 1;
     static final int MNT_DETACH = 2;
     static final int UMOUNT_NOFOLLOW = 8;
 
@@ -40,6 +39,13 @@ final class Libc {
             call("mount", FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS, ADDRESS, JAVA_LONG, ADDRESS), CAPTURE);
     private static final MethodHandle UMOUNT2 =
             call("umount2", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT), CAPTURE);
+
+    private static final MethodHandle SIGNAL = call("signal", FunctionDescriptor.of(ADDRESS, JAVA_INT, ADDRESS));
+    private static final MethodHandle SIGINTERRUPT =
+            call("siginterrupt", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
+    private static final MethodHandle PTHREAD_SELF = call("pthread_self", FunctionDescriptor.of(JAVA_LONG));
+    private static final MethodHandle PTHREAD_KILL =
+            call("pthread_kill", FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_INT));
 
     private Libc() {}
 
@@ -97,6 +103,27 @@ final class Libc {
         try (var arena = Arena.ofConfined()) {
             var errno = arena.allocate(ERRNO);
             return result((int) UMOUNT2.invokeExact(errno, arena.allocateFrom(target), flags), errno);
+        } catch (Throwable thrown) {
+            throw impossible(thrown);
+        }
+    }
+
+    /** The calling thread, as the library knows it. */
+    static long thread() {
+        try {
+            return (long) PTHREAD_SELF.invokeExact();
+        } catch (Throwable thrown) {
+            throw impossible(thrown);
+        }
+    }
+
+    /** The call in which a living thread waits ends with EINTR. The signal's handler is {@code getpid}, which does nothing, and is always there. */
+    static int interrupt(long thread, int signal) {
+        try {
+            var _ = (MemorySegment) SIGNAL.invokeExact(
+                    signal, Linker.nativeLinker().defaultLookup().findOrThrow("getpid"));
+            var _ = (int) SIGINTERRUPT.invokeExact(signal, 1);
+            return -(int) PTHREAD_KILL.invokeExact(thread, signal);
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }

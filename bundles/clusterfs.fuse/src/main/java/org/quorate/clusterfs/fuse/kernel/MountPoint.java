@@ -44,11 +44,23 @@ public final class MountPoint {
                 path = path.toRealPath();
             }
             var point = new MountPoint(path);
-            point.detachStale();
+            if (point.detachStale()) {
+                LOG.log(Level.INFO, "mount {0}: detached the mount of a process that is gone", path);
+            }
             point.makeEmptyFolder();
             return point;
         } catch (IOException failure) {
             throw new MountException("mount folder " + absolute + " cannot be used: " + failure.getMessage());
+        }
+    }
+
+    /** The one with that {@link #path()}, if the tree is still mounted there. Asks the mount nothing. */
+    public static Optional<MountPoint> mountedAt(Path path) {
+        var point = new MountPoint(path);
+        try {
+            return point.isMounted() ? Optional.of(point) : Optional.empty();
+        } catch (IOException _) {
+            return Optional.empty(); // who mounts anew is told why
         }
     }
 
@@ -68,20 +80,12 @@ public final class MountPoint {
         }
     }
 
-    /** Unmounts if nobody uses the mount; answers whether it is gone. */
-    public boolean unmount() {
-        return Libc.umount(path.toString(), Libc.UMOUNT_NOFOLLOW) != -Errno.EBUSY;
-    }
-
-    /** Unmounts in any case: requests that wait are given up, and who has files open gets errors. */
-    public void unmountByForce() {
-        Libc.umount(path.toString(), Libc.MNT_FORCE | Libc.MNT_DETACH | Libc.UMOUNT_NOFOLLOW);
-    }
-
     /** Detaches what is left of a mount whose connection ended; leaves alone what somebody else mounted there. */
     public void detachRemains() {
         try {
-            detachStale();
+            if (detachStale()) {
+                LOG.log(Level.INFO, "unmounted {0}", path);
+            }
         } catch (IOException | MountException served) {
             LOG.log(Level.DEBUG, "mount {0}: left as it is: {1}", path, served.getMessage());
         }
@@ -92,8 +96,14 @@ public final class MountPoint {
         return path;
     }
 
-    private void detachStale() throws IOException, MountException {
-        for (int layer = 0; MountTable.typeAt(path).equals(Optional.of(TYPE)); layer++) {
+    private boolean isMounted() throws IOException {
+        return MountTable.typeAt(path).equals(Optional.of(TYPE));
+    }
+
+    /** Answers whether there was any. */
+    private boolean detachStale() throws IOException, MountException {
+        int layer = 0;
+        for (; isMounted(); layer++) {
             if (served()) {
                 throw new MountException(
                         path + " is already mounted by a running node; stop that one or choose another folder");
@@ -101,8 +111,8 @@ public final class MountPoint {
             if (layer == MAX_STALE || Libc.umount(path.toString(), Libc.MNT_DETACH | Libc.UMOUNT_NOFOLLOW) < 0) {
                 throw new MountException(path + " has a dead mount that cannot be detached; try umount -l " + path);
             }
-            LOG.log(Level.INFO, "mount {0}: detached the mount of a process that is gone", path);
         }
+        return layer > 0;
     }
 
     /** Opening a directory is never answered from a cache: it reaches the server, or shows that there is none. */
