@@ -65,7 +65,7 @@ public final class BenchProgram {
                         + 2 * RingPart.FIRST_WARM_SECONDS + " s before the first; times of starts to "
                         + QuorateNodes.POLL_MILLIS + " ms, of the new ring to 1 ms"
                         + (options.repeat() > 1 ? "; medians of " + options.repeat() + " repetitions" : ""));
-        if (lines.stream().anyMatch(line -> line.peer().isPresent() && !line.live())) {
+        if (lines.stream().anyMatch(line -> line.peer().isPresent() && line.origin() == Line.Origin.RECORDED)) {
             facts.put("recorded", recorded.source());
         }
         System.out.print(options.json() ? JsonReport.of(facts, lines) : TextReport.of(facts, lines));

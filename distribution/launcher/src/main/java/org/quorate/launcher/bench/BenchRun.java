@@ -25,6 +25,7 @@ final class BenchRun {
     private final Map<String, String> facts = new LinkedHashMap<>();
     private final List<Contenders> repetitions = new ArrayList<>();
     private final Optional<Namespaces> namespaces;
+    private final Optional<FuseFloor> floor;
     private boolean closed;
 
     /**
@@ -39,6 +40,8 @@ final class BenchRun {
         this.folder = BenchFolder.of(options);
         this.namespaces = options.peerScripts()
                 .map(scripts -> new Namespaces(scripts, folder.path().resolve("net")));
+        this.floor =
+                FilesPart.isScaled(options) ? Optional.of(new FuseFloor(folder.path(), children)) : Optional.empty();
     }
 
     Map<String, String> facts() {
@@ -61,6 +64,9 @@ final class BenchRun {
             if (options.has(Part.FAILOVER)) {
                 namespaces.get().addSecond(options.numbers());
             }
+        }
+        if (floor.isPresent()) {
+            floor.get().up();
         }
         Network network = namespaces.isPresent() && options.namespaces()
                 ? new Network.Separate(namespaces.get())
@@ -124,7 +130,7 @@ final class BenchRun {
             new FailoverPart(options, figures, progress, namespaces.orElseThrow()).run(contenders);
         }
         if (options.has(Part.FILES)) {
-            new FilesPart(options, files, figures, progress).run(contenders);
+            new FilesPart(options, files, floor, figures, progress).run(contenders);
         }
         contenders.each(this::memory);
         if (options.has(Part.FAILURE)) {
@@ -177,6 +183,9 @@ final class BenchRun {
         }
         if (namespaces.isPresent()) {
             namespaces.get().down();
+        }
+        if (floor.isPresent()) {
+            floor.get().down();
         }
         if (keepFolder || !folder.temporary()) {
             progress.println("The homes of the nodes, with their logs, are in " + folder.path());

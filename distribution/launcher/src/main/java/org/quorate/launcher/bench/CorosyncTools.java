@@ -56,6 +56,9 @@ record CorosyncTools(Path program, Optional<FilePrograms> files, String version)
         need(problems, "cc", "gcc", children);
         need(problems, "ip", "iproute2", children);
         need(problems, "nsenter", "util-linux", children);
+        if (files) {
+            need(problems, "bindfs", "bindfs", children);
+        }
         if (!problems.isEmpty()) {
             throw new StartException(StartException.ENVIRONMENT, problems);
         }

@@ -1,7 +1,6 @@
 package org.quorate.launcher.bench;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,14 +28,14 @@ final class FileProgram implements FileLoad {
             throws StartException, InterruptedException {
         for (Path folder : folders) {
             try {
-                Files.createDirectories(folder);
+                operation.prepare(folder);
             } catch (IOException e) {
                 throw StartException.environment(folder + ": " + Reason.of(e));
             }
         }
         return result(Parallel.on(
                 IntStream.range(0, folders.size()).boxed().toList(),
-                number -> write(folders.get(number), operation, writers / folders.size(), time)));
+                number -> work(folders.get(number), operation, writers / folders.size(), time)));
     }
 
     /** Of several, the times of the slowest count. */
@@ -57,7 +56,7 @@ final class FileProgram implements FileLoad {
         return new Result(operations, seconds, p50, p99);
     }
 
-    private KeyValues write(Path folder, Operation operation, int writers, Duration time) throws StartException {
+    private KeyValues work(Path folder, Operation operation, int writers, Duration time) throws StartException {
         var answer = children.run(
                 List.of(
                         program.toString(),
@@ -65,7 +64,7 @@ final class FileProgram implements FileLoad {
                         word(operation),
                         Integer.toString(writers),
                         Long.toString(time.toSeconds()),
-                        Integer.toString(operation.bytes())),
+                        Integer.toString(operation.writes() ? operation.bytes() : Operation.STOCK)),
                 SPARE_SECONDS + (int) time.toSeconds());
         if (answer.exitCode() != 0) {
             throw StartException.environment("fsbench in " + folder + " ended with exit code " + answer.exitCode()
@@ -79,6 +78,9 @@ final class FileProgram implements FileLoad {
             case CREATE -> "create";
             case OVERWRITE, OVERWRITE_LARGE -> "overwrite";
             case REPLACE -> "rename";
+            case READ -> "read";
+            case LIST -> "list";
+            case LIST_ATTRIBUTES -> "liststat";
         };
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -26,7 +27,7 @@ final class FileThreads implements FileLoad {
             throws StartException, InterruptedException {
         try (var executor = Executors.newFixedThreadPool(writers)) {
             for (Path folder : folders) {
-                Files.createDirectories(folder);
+                operation.prepare(folder);
             }
             long beganNanos = System.nanoTime();
             long endNanos = beganNanos + time.toNanos();
@@ -85,6 +86,19 @@ final class FileThreads implements FileLoad {
                 Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
                 overwrite(temporary, operation.bytes());
                 Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+            }
+            case READ -> Files.readAllBytes(Operation.ofStock(folder, turn));
+            case LIST -> list(folder, false);
+            case LIST_ATTRIBUTES -> list(folder, true);
+        }
+    }
+
+    private static void list(Path folder, boolean attributes) throws IOException {
+        try (var files = Files.newDirectoryStream(folder)) {
+            for (Path file : files) {
+                if (attributes) {
+                    Files.getLastModifiedTime(file, LinkOption.NOFOLLOW_LINKS);
+                }
             }
         }
     }

@@ -7,11 +7,12 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.quorate.launcher.StartException;
 import org.quorate.launcher.bench.FileLoad.Operation;
 
-/** Files through the mounts. The peer is a file system that does no more over corosync than it must. */
+/** Files through the mounts. The peer is a file system that does no more over corosync than it must; and pmxcfs, as it was recorded. */
 final class FilesPart {
     /** So many times as fast as the peer. */
     private static final double ONE_WRITER = 1.5;
@@ -19,23 +20,25 @@ final class FilesPart {
     private static final double SEVERAL_WRITERS = 3;
     private static final double RENAMED = 2;
     private static final double LARGE = 4;
+    private static final double READERS = 1;
 
     private static final String PREFIX = "files.";
-    private static final Duration WARM_WINDOW = Duration.ofSeconds(3);
+    private static final Duration WARM_WINDOW = Duration.ofSeconds(2);
 
-    /** Under full load on few cores the compilers of the nodes hardly come to work. */
-    private static final Duration WARM_PAUSE = Duration.ofSeconds(1);
+    /** Until the histories of our nodes are written: they would make the floor, and so the aim, lower. */
+    private static final Duration SETTLING = Duration.ofSeconds(1);
 
     /** The way through the mount is long, and an operation comes seldom: the compiler has to see some ten thousands. */
-    private static final int MIN_WARM_ROUNDS = 4;
+    private static final int MIN_WARM_ROUNDS = 6;
 
-    private static final int MAX_WARM_ROUNDS = 6;
+    private static final int MAX_WARM_ROUNDS = 8;
 
     /** Less is noise. */
     private static final double STILL_FASTER = 1.05;
 
     private final BenchOptions options;
     private final FileLoad load;
+    private final Optional<FuseFloor> floor;
     private final Figures figures;
     private final PrintStream progress;
 
@@ -47,8 +50,9 @@ final class FilesPart {
      */
     record Step(Operation operation, int writers, boolean onEachNode, double times) {
         String text() {
+            String who = operation.writes() ? " writer" : " reader";
             return operation.text() + ", "
-                    + (onEachNode ? "1 writer on each node" : writers + (writers == 1 ? " writer" : " writers"));
+                    + (onEachNode ? "1 writer on each node" : writers + who + (writers == 1 ? "" : "s"));
         }
 
         String rate() {
@@ -73,12 +77,36 @@ final class FilesPart {
                 new Step(Operation.OVERWRITE, 1, false, ONE_WRITER),
                 new Step(Operation.OVERWRITE, 4, false, SEVERAL_WRITERS),
                 new Step(Operation.OVERWRITE_LARGE, 1, false, LARGE),
-                new Step(Operation.REPLACE, 1, false, RENAMED));
+                new Step(Operation.REPLACE, 1, false, RENAMED),
+                new Step(Operation.READ, 1, false, READERS),
+                new Step(Operation.READ, 4, false, READERS),
+                new Step(Operation.LIST, 1, false, READERS),
+                new Step(Operation.LIST_ATTRIBUTES, 1, false, READERS));
     }
 
-    FilesPart(BenchOptions options, FileLoad load, Figures figures, PrintStream progress) {
+    /** Whether ours are held against pmxcfs's figures: those are of three nodes, and of {@code fsbench}. */
+    static boolean isScaled(BenchOptions options) {
+        return options.has(BenchOptions.Part.FILES)
+                && options.peerScripts().isPresent()
+                && options.nodes() == BenchOptions.USUAL_NODES;
+    }
+
+    /** Notes ours beside what pmxcfs would reach where the floor of FUSE has that rate. */
+    static void scale(Figures figures, Step step, FileLoad.Result ours, double floorRate) {
+        var recorded = Recorded.of(BenchOptions.USUAL_NODES, Wire.USUAL);
+        double faster =
+                floorRate / recorded.figure(FuseFloor.id(step.operation())).orElseThrow();
+        figures.add(Side.OURS, Ids.scaled(step.rate()), ours.perSecond());
+        figures.add(Side.OURS, Ids.scaled(step.p50()), ours.p50());
+        recorded.figure(step.rate())
+                .ifPresent(rate -> figures.add(Side.SCALED, Ids.scaled(step.rate()), rate * faster));
+        recorded.figure(step.p50()).ifPresent(p50 -> figures.add(Side.SCALED, Ids.scaled(step.p50()), p50 / faster));
+    }
+
+    FilesPart(BenchOptions options, FileLoad load, Optional<FuseFloor> floor, Figures figures, PrintStream progress) {
         this.options = options;
         this.load = load;
+        this.floor = floor;
         this.figures = figures;
         this.progress = progress;
     }
@@ -95,7 +123,8 @@ final class FilesPart {
         for (Step step : steps(options)) {
             contenders.each(contender -> {
                 List<Path> found = trees.getOrDefault(contender.side(), List.of());
-                if (!found.isEmpty()) {
+                boolean able = contender.side() == Side.OURS || step.operation().writes();
+                if (able && !found.isEmpty()) {
                     measure(contender, step, found);
                 }
             });
@@ -103,12 +132,21 @@ final class FilesPart {
     }
 
     private void measure(Contender contender, Step step, List<Path> trees) throws StartException, InterruptedException {
-        var result = load(trees, "m", step, Duration.ofSeconds(options.seconds()));
+        var time = Duration.ofSeconds(options.seconds());
+        var result = load(trees, "m", step, time);
         Side side = contender.side();
         figures.add(side, step.rate(), result.perSecond());
         figures.add(side, step.p50(), result.p50());
         figures.add(side, step.p99(), result.p99());
         progress.printf("files: %s: %s: %.0f op/s%n", contender.name(), step.text(), result.perSecond());
+        if (side == Side.OURS && floor.isPresent()) {
+            Thread.sleep(SETTLING);
+            double rate = floor.get().measure(load, step.operation(), time);
+            progress.printf(
+                    "files: bindfs: %s: %.0f op/s%n",
+                    FuseFloor.like(step.operation()).text(), rate);
+            scale(figures, step, result, rate);
+        }
     }
 
     /** All that is measured, until it does not become faster any more. */
@@ -122,12 +160,13 @@ final class FilesPart {
         for (int round = 1; round <= MAX_WARM_ROUNDS; round++) {
             double sum = 0;
             for (Step step : steps(options)) {
-                sum += load(trees, "w" + round, step, WARM_WINDOW).perSecond();
-                Thread.sleep(WARM_PAUSE);
+                if (step.operation().writes()) {
+                    sum += load(trees, "w" + round, step, WARM_WINDOW).perSecond();
+                } else if (round == 1) { // it is done so often that it is compiled at once
+                    load(trees, "w", step, WARM_WINDOW);
+                }
             }
-            progress.printf(
-                    "files: warm-up: %.0f op/s on average%n",
-                    sum / steps(options).size());
+            progress.printf("files: warm-up: %.0f op/s, all ways to write added up%n", sum);
             if (round >= MIN_WARM_ROUNDS && sum < STILL_FASTER * before) {
                 break;
             }

@@ -53,4 +53,9 @@ final class Ids {
     static String lossChanges(int percent) {
         return "loss." + percent + ".changes";
     }
+
+    /** The same figure in the row that holds it against pmxcfs. */
+    static String scaled(String id) {
+        return id + ".pmxcfs";
+    }
 }

@@ -32,7 +32,7 @@ final class JsonReport {
                         "\"note\": " + line.note().map(JsonReport::text).orElse("null"),
                         "\"peer\": " + number(line.peer()),
                         "\"peer_samples\": " + line.peerSamples(),
-                        "\"peer_is_live\": " + line.live(),
+                        "\"peer_is_live\": " + (line.origin() == Line.Origin.LIVE),
                         "\"ratio\": " + number(line.ratio()),
                         "\"aim\": " + text(row.aim().text()),
                         "\"met\": " + line.met().map(Object::toString).orElse("null"))

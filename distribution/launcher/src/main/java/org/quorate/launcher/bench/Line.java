@@ -9,7 +9,7 @@ import java.util.OptionalDouble;
  *
  * @param ours the median; absent if it was not measured, and then the note says why
  * @param peer absent if there is none
- * @param live whether the peer was measured in this run
+ * @param origin of the peer's figure
  */
 record Line(
         Row row,
@@ -17,22 +17,29 @@ record Line(
         OptionalDouble ours,
         List<Double> peerSamples,
         OptionalDouble peer,
-        boolean live,
+        Origin origin,
         Optional<String> note) {
+    /** Measured in this run, on another machine, or there and scaled to this one. */
+    enum Origin {
+        LIVE,
+        RECORDED,
+        SCALED
+    }
 
     static List<Line> of(List<Row> rows, Figures figures, Recorded recorded) {
         return rows.stream().map(row -> of(row, figures, recorded)).toList();
     }
 
     private static Line of(Row row, Figures figures, Recorded recorded) {
-        OptionalDouble live = figures.median(Side.PEER, row.id());
+        Side side = figures.samples(Side.SCALED, row.id()).isEmpty() ? Side.PEER : Side.SCALED;
+        OptionalDouble peer = figures.median(side, row.id());
         return new Line(
                 row,
                 figures.samples(Side.OURS, row.id()),
                 figures.median(Side.OURS, row.id()),
-                figures.samples(Side.PEER, row.id()),
-                live.isPresent() ? live : recorded.figure(row.id()),
-                live.isPresent(),
+                figures.samples(side, row.id()),
+                peer.isPresent() ? peer : recorded.figure(row.id()),
+                peer.isEmpty() ? Origin.RECORDED : side == Side.PEER ? Origin.LIVE : Origin.SCALED,
                 figures.noteFor(row.id()));
     }
 

@@ -36,6 +36,9 @@ record Row(String heading, String id, String text, String unit, int digits, Aim 
         if (options.has(Part.FILES)) {
             FilesPart.steps(options).forEach(step -> files(rows, step));
         }
+        if (FilesPart.isScaled(options)) {
+            FilesPart.steps(options).forEach(step -> scaled(rows, step));
+        }
         String start = "Start";
         rows.add(new Row(
                 start,
@@ -129,6 +132,15 @@ record Row(String heading, String id, String text, String unit, int digits, Aim 
         rows.add(new Row(heading, step.rate(), step.text(), "op/s", 0, new Aim.AtLeastOfPeer(step.times())));
         rows.add(new Row(heading, step.p50(), step.text() + ", p50", "ms", 2, new Aim.AtMostPeer()));
         rows.add(new Row(heading, step.p99(), step.text() + ", p99", "ms", 2, NONE));
+    }
+
+    private static void scaled(List<Row> rows, FilesPart.Step step) {
+        String heading = "The same against pmxcfs: as it was recorded, scaled by bindfs then and now";
+        rows.add(
+                new Row(heading, Ids.scaled(step.rate()), step.text(), "op/s", 0, new Aim.AtLeastOfPeer(step.times())));
+        if (step.operation().writes()) {
+            rows.add(new Row(heading, Ids.scaled(step.p50()), step.text() + ", p50", "ms", 2, new Aim.AtMostPeer()));
+        }
     }
 
     private static String senders(int senders) {

@@ -3,5 +3,7 @@ package org.quorate.launcher.bench;
 /** Whose figure it is. */
 enum Side {
     OURS,
-    PEER
+    PEER,
+    /** A peer that does not run here: what was recorded of it, scaled to this machine. */
+    SCALED
 }

@@ -46,7 +46,7 @@ final class TextReport {
                         ? number(line.ours(), row.digits())
                         : line.note().orElse("-"),
                 number(line.peer(), row.digits()),
-                line.peer().isEmpty() ? "" : line.live() ? "live" : "recorded",
+                line.peer().isEmpty() ? "" : line.origin().name().toLowerCase(Locale.ROOT),
                 number(line.ratio(), 2),
                 row.aim().text(),
                 line.met().map(met -> met ? "met" : "missed").orElse(""));

@@ -63,6 +63,14 @@ class FileThreadsTest {
     }
 
     @Test
+    void readersFindTheirFilesAndAddNone() throws Exception {
+        for (var operation : List.of(Operation.READ, Operation.LIST, Operation.LIST_ATTRIBUTES)) {
+            new FileThreads().run(List.of(folder), operation, 2, TIME);
+            assertThat(files()).hasSize(Operation.STOCK);
+        }
+    }
+
+    @Test
     void whatFailsIsNamed() throws Exception {
         Path file = Files.createFile(folder.resolve("file"));
         assertThatThrownBy(() -> new FileThreads().run(List.of(file), Operation.CREATE, 1, TIME))

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.quorate.launcher.bench.FileLoad.Operation;
 
 class ReportTest {
     private final Figures figures = new Figures();
@@ -74,12 +76,24 @@ class ReportTest {
     }
 
     @Test
-    void eachRecordedFigureBelongsToARow() throws Exception {
+    void eachRecordedFigureBelongsToARowOrIsAFloor() throws Exception {
         var rows = Row.of(BenchOptions.of(List.of("--sizes", "64,1024,4096,16384,65536")));
         assertThat(rows).extracting(Row::id).doesNotHaveDuplicates();
-        assertThat(rows.stream().map(row -> recorded.figure(row.id())).filter(OptionalDouble::isPresent))
+        var floors = Stream.of(Operation.values()).map(FuseFloor::id).distinct();
+        assertThat(Stream.concat(rows.stream().map(Row::id), floors)
+                        .map(recorded::figure)
+                        .filter(OptionalDouble::isPresent))
                 .hasSize(recorded.count());
         assertThat(recorded.source()).contains("corosync", "pmxcfs");
+    }
+
+    @Test
+    void whereFuseIsTwiceAsFastPmxcfsIsTakenToBeSoToo() throws Exception {
+        var step = new FilesPart.Step(Operation.CREATE, 4, false, 3);
+        FilesPart.scale(figures, step, new FileLoad.Result(4672, 1, 0.8, 2), 2 * 3396);
+        assertThat(table("--only", "files", "--peer-scripts", "x").replaceAll(" +", " "))
+                .contains("create, 4 writers op/s 4672 2336 scaled 2.00 >= 3.0 peer missed")
+                .contains("create, 4 writers, p50 ms 0.80 1.60 scaled 0.50 <= peer met");
     }
 
     @Test
