@@ -19,7 +19,7 @@ final class Compilers {
     private static final Logger LOG = Logger.getLogger(Compilers.class.getName());
     private static final Path THREADS = Path.of("/proc/self/task");
 
-    /** Nice value, as the JVM has it for its collector; the ring thread has -4. With much less, who writes waits for them. */
+    /** Nice value, behind the ring thread (-5) and the collector (-4). With much less, who writes waits for them. */
     private static final int URGENT = -3;
 
     /** See setpriority(2): the one thread with that id. */
