@@ -18,6 +18,9 @@ final class EngineAdapter implements Service, EngineContext {
     /** Messages of the engine that have not come back in the order. */
     private int underWay;
 
+    /** Of the last that has. */
+    private long lastPlace;
+
     private boolean gone;
     private Runnable finished = () -> {};
 
@@ -45,8 +48,12 @@ final class EngineAdapter implements Service, EngineContext {
         engine.detached();
         gone = true;
         finished = whenSaid;
+        finishWhenSaid(); // where the token rests, it has come back already
+    }
+
+    private void finishWhenSaid() {
         if (underWay == 0) {
-            finished.run();
+            host.awaitHolders(lastPlace, finished);
         }
     }
 
@@ -82,11 +89,12 @@ final class EngineAdapter implements Service, EngineContext {
     public void delivered(int function, int sender, ByteBuffer message) {
         if (sender == host.nodeId() && underWay > 0) {
             underWay--;
+            lastPlace = host.place();
         }
         if (!gone) {
             engine.delivered(function, sender, message);
-        } else if (underWay == 0) {
-            host.awaitHolders(host.place(), finished);
+        } else {
+            finishWhenSaid();
         }
     }
 
