@@ -2,6 +2,7 @@ package org.quorate.clusterfs.fuse;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.quorate.clusterfs.fuse.protocol.Errno;
 import org.quorate.clusterfs.fuse.protocol.Request;
 import org.quorate.clusterfs.fuse.protocol.Response;
@@ -110,15 +111,25 @@ final class FileChanges {
         return content;
     }
 
+    /** The file knows of an error before its caller does, also of one that {@link Replies} gives who cannot wait any longer. */
     private static CompletableFuture<Response> orRefused(
             OpenFile file, CompletableFuture<Long> change, Response answer) {
-        return change.handle((version, failure) -> {
-            if (failure == null) {
-                return answer;
+        var response = new CompletableFuture<Response>() {
+            private final AtomicBoolean decided = new AtomicBoolean();
+
+            @Override
+            public boolean complete(Response outcome) {
+                if (decided.getAndSet(true)) {
+                    return false;
+                }
+                if (outcome instanceof Response.Failed) {
+                    file.refused();
+                }
+                return super.complete(outcome);
             }
-            file.refused();
-            return TreeChanges.refused(failure);
-        });
+        };
+        TreeChanges.after(change, () -> answer).thenAccept(response::complete);
+        return response;
     }
 
     /** What was written is durable already; what remains is to empty a file that was opened for that. */

@@ -49,10 +49,19 @@ final class MountSession implements AutoCloseable {
         return new MountSession(MountState.mount(folder), trees, settings).start("mounted the tree at {0}");
     }
 
-    /** Serves the mount of an earlier session, if that can be. What has changed since is for the caller to tell. */
+    /**
+     * Serves the mount of an earlier session; what has changed since is for the caller to tell. If that cannot be, for whatever reason,
+     * it is unmounted: its callers would wait for good.
+     */
     static Optional<MountSession> takeOver(Handover handover, Trees trees, Settings settings) {
-        return MountState.takeOver(handover)
-                .map(state -> new MountSession(state, trees, settings).start("took over the mount at {0}"));
+        Optional<MountSession> session = Optional.empty();
+        try {
+            session = MountState.takeOver(handover).map(state -> new MountSession(state, trees, settings));
+        } catch (RuntimeException | LinkageError failure) {
+            LOG.log(Level.WARNING, "the mount cannot be taken over ({0}); it is made anew", failure.toString());
+        }
+        session.ifPresentOrElse(taken -> taken.start("took over the mount at {0}"), handover.release());
+        return session;
     }
 
     private MountSession start(String message) {

@@ -33,14 +33,13 @@ record MountState(MountPoint point, FuseDevice device, Negotiation negotiation, 
         }
     }
 
-    /** Empty, and released, if it has another format, or somebody has unmounted it. */
+    /** Empty if it has another format, or somebody has unmounted it. */
     static Optional<MountState> takeOver(Handover handover) {
         var saved = handover.state();
         var point = saved.getFirst().equals(FORMAT)
                 ? MountPoint.mountedAt((Path) saved.get(1))
                 : Optional.<MountPoint>empty();
         if (point.isEmpty()) {
-            handover.release().run();
             return Optional.empty();
         }
         var state = new MountState(point.get(), FuseDevice.of((Integer) saved.get(2)));

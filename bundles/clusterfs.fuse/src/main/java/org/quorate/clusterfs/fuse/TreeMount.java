@@ -89,11 +89,14 @@ public final class TreeMount {
         }
     }
 
-    /** Only what was activated is deactivated: a tree that came before is mounted now. */
+    /** Only what was activated is deactivated: a tree that came before is mounted now. A mount that was left does not wait for one. */
     @Activate
     synchronized void begin() {
         active = true;
-        mountTree();
+        handovers
+                .take(PID)
+                .flatMap(left -> MountSession.takeOver(left, trees, settings))
+                .ifPresentOrElse(this::use, this::mountTree);
     }
 
     private void mountTree() {
@@ -108,14 +111,16 @@ public final class TreeMount {
 
     private void mount(Path at) {
         try {
-            var taken = handovers.take(PID).flatMap(left -> MountSession.takeOver(left, trees, settings));
-            var opened = taken.isPresent() ? taken.get() : MountSession.open(at, trees, settings);
-            events.tell(opened.listener());
-            opened.listener().allChanged(); // while nobody listened
-            session = opened;
+            use(MountSession.open(at, trees, settings));
         } catch (MountException failure) {
             LOG.log(Level.WARNING, "{0}; the node runs without mount", failure.getMessage());
         }
+    }
+
+    private void use(MountSession next) {
+        events.tell(next.listener());
+        next.listener().allChanged(); // while nobody listened
+        session = next;
     }
 
     @Deactivate

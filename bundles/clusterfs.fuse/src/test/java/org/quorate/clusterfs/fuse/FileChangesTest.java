@@ -194,4 +194,16 @@ class FileChangesTest {
                 .attributes()
                 .size();
     }
+
+    @Test
+    void aReplacementThatWasGivenUpIsMadeByTheNextWrite() {
+        fs.put("f", "long and old");
+        long handle = fs.open("f", O_WRONLY | O_TRUNC);
+        fs.tree.ring(_ -> {});
+        fs.send(new Request.Write(fs.node("f"), handle, 0, new byte[3], O_WRONLY))
+                .complete(new Response.Failed(Errno.EINTR));
+        fs.tree.ring(Runnable::run);
+        fs.write("f", handle, 0, "new", O_WRONLY);
+        assertThat(fs.tree.text("f")).isEqualTo("new");
+    }
 }

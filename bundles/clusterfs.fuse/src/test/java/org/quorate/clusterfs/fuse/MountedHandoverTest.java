@@ -11,6 +11,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.node.Handovers.Handover;
 
 /** One session ends, another one goes on with its mount. */
@@ -92,10 +94,12 @@ class MountedHandoverTest {
         }
     }
 
-    @Test
-    void aMountOfAVersionThatIsNotUnderstoodIsUnmounted() throws Exception {
+    /** Another format; and ours, with nothing in it. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aMountThatIsNotUnderstoodIsUnmounted(int format) throws Exception {
         var mount = new Mounted(folder);
-        var strange = new Handover(List.of(0), mount.handOver().release());
+        var strange = new Handover(List.of(format), mount.handOver().release());
         assertThat(Mounted.mounts(mount.path)).isEqualTo(1);
         assertThat(MountSession.takeOver(strange, mount.trees, Mounted.settings()))
                 .isEmpty();

@@ -1,6 +1,7 @@
 package org.quorate.clusterfs.fuse.kernel;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,7 +15,12 @@ final class MountTable {
 
     /** Type of the topmost file system at exactly that path. */
     static Optional<String> typeAt(Path path) throws IOException {
-        return typeAt(path, Files.readAllLines(SOURCE));
+        // Not as text that must be valid: paths of other mounts are any bytes.
+        return typeAt(
+                path,
+                new String(Files.readAllBytes(SOURCE), StandardCharsets.UTF_8)
+                        .lines()
+                        .toList());
     }
 
     /** A line is: id, parent, device, root, path, options, optional fields, a hyphen, type, source, options. */
