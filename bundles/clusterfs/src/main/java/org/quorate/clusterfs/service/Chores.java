@@ -10,8 +10,11 @@ import java.util.concurrent.TimeUnit;
 /** What may wait, and so cannot be done with the replica's guard held: on one thread, in order. Dropped once the service is going. */
 final class Chores implements Executor {
     private final ScheduledExecutorService timer;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().name("quorate-clusterfs-sync").daemon().factory());
+    private final ExecutorService thread = Executors.newSingleThreadExecutor(Thread.ofPlatform()
+            .name("quorate-clusterfs-sync")
+            .priority(Thread.NORM_PRIORITY)
+            .daemon()
+            .factory());
 
     Chores(ScheduledExecutorService timer) {
         this.timer = timer;
