@@ -10,6 +10,10 @@
   <artifactId>org.quorate.ha</artifactId>
   <name>Quorate :: high availability</name>
 
+  <properties>
+    <tests.compiler.level>4</tests.compiler.level>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>
