@@ -67,6 +67,10 @@ final class FuseFloor {
     }
 
     void down() throws InterruptedException {
-        Mounts.unmount(mount);
+        try {
+            Mounts.unmount(mount.toRealPath());
+        } catch (IOException _) {
+            Mounts.unmount(mount); // never made, or bindfs is dead
+        }
     }
 }

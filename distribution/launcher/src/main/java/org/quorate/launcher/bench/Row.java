@@ -138,7 +138,7 @@ record Row(String heading, String id, String text, String unit, int digits, Aim 
         String heading = "The same against pmxcfs: as it was recorded, scaled by bindfs then and now";
         rows.add(
                 new Row(heading, Ids.scaled(step.rate()), step.text(), "op/s", 0, new Aim.AtLeastOfPeer(step.times())));
-        if (step.operation().writes()) {
+        if (step.operation().writes() && !step.onEachNode()) { // the others have none recorded
             rows.add(new Row(heading, Ids.scaled(step.p50()), step.text() + ", p50", "ms", 2, new Aim.AtMostPeer()));
         }
     }
