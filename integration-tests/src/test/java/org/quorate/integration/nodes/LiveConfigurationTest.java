@@ -205,7 +205,7 @@ class LiveConfigurationTest {
                 cluster.restart(node);
             }
             for (int node : NODES) {
-                cluster.awaitMembers(node, NODES.size());
+                cluster.awaitVotes(node, NODES.size());
                 cluster.awaitContent(node, "kept", "kept");
             }
             assertThat(cluster.shell(2, "ring:links").output()).contains("127.91.80.1", "127.91.81.3");

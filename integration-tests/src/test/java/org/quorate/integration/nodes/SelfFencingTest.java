@@ -105,7 +105,7 @@ class SelfFencingTest {
         assertThat(last(node)).isEqualTo(FAREWELL);
         assertThat(services.runsOn("b")).containsExactly(node);
         cluster.restart(node);
-        cluster.awaitMembers(node, 3);
+        cluster.awaitVotes(node, 3);
     }
 
     /** The others cannot be told that it ends, and may start what runs there. */

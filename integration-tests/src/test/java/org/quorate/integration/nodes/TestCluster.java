@@ -145,6 +145,13 @@ final class TestCluster implements AutoCloseable {
                 () -> status(node, "Nodes").equals(Integer.toString(count)));
     }
 
+    /** A node that comes back is a member a moment before it votes. */
+    void awaitVotes(int node, int count) {
+        Await.until(
+                "n" + node + " counts " + count + " votes",
+                () -> status(node, "Total votes").equals(Integer.toString(count)));
+    }
+
     void awaitContent(int node, String name, String content) {
         Await.until(
                 "n" + node + " has " + name,

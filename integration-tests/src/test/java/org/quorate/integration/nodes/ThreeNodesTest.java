@@ -93,7 +93,7 @@ class ThreeNodesTest {
 
             cluster.restart(2);
             cluster.restart(3);
-            cluster.awaitMembers(1, 3);
+            cluster.awaitVotes(1, 3);
             Files.writeString(cluster.file(1, "together"), "again");
             cluster.awaitContent(2, "together", "again");
             cluster.awaitContent(3, "together", "again");
@@ -131,7 +131,7 @@ class ThreeNodesTest {
             var copy = Files.createDirectory(folder.resolve("copy"));
             copy(database, copy);
             cluster.restart(2);
-            cluster.awaitMembers(1, 3);
+            cluster.awaitVotes(1, 3);
             cluster.kill(3);
             cluster.awaitMembers(1, 2);
             Files.writeString(cluster.file(1, "after"), "after");
@@ -143,7 +143,7 @@ class ThreeNodesTest {
             cluster.restart(2);
             cluster.restart(3);
             cluster.awaitMembers(2, 2);
-            assertThat(cluster.status(2, "Total votes")).isEqualTo("1");
+            cluster.awaitVotes(2, 1);
             assertThat(cluster.status(3, "Quorate")).isEqualTo("No");
             assertThat(cluster.pvecm(2, "explain").output())
                     .contains("this node casts no votes: its tree is an old copy, of version ");
@@ -151,7 +151,7 @@ class ThreeNodesTest {
             cluster.restart(1);
             cluster.awaitContent(2, "after", "after");
             cluster.awaitContent(3, "after", "after");
-            Await.until("all vote", () -> cluster.status(3, "Total votes").equals("3"));
+            cluster.awaitVotes(3, 3);
             assertIdentical(cluster);
         }
     }

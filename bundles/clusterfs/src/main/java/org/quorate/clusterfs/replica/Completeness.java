@@ -22,11 +22,16 @@ public final class Completeness {
         this.complete = version >= reached;
     }
 
-    /** The replica is in the group. Answers whether the node may vote since now. */
-    public boolean joined() {
-        boolean first = !joined;
+    /**
+     * Answers whether the node may vote since now, as its replica has become a member. To have asked for that is not enough: votes are
+     * counted while a ring forms, and a join is sent after that.
+     */
+    public boolean joined(Replica replica) {
+        if (joined || replica.members().isEmpty()) {
+            return false;
+        }
         joined = true;
-        return first && complete;
+        return complete;
     }
 
     /** Whether the tree has all that the node had. */

@@ -26,7 +26,7 @@ public record RingVotes(boolean quorate, long ring, Map<Integer, Integer> config
         cast = Map.copyOf(cast);
     }
 
-    /** The same for a node without a tree of its own: its votes are those of nobody. */
+    /** The same for a node without a tree of its own, or with an old copy: its votes are those of nobody. */
     public RingVotes without(int nodeId) {
         var others = new HashMap<>(configured);
         var own = others.remove(nodeId);

@@ -94,7 +94,6 @@ final class Attendance {
         }
         try (var _ = guard.enter()) {
             if (session == next) {
-                host.joined();
                 return;
             }
         }

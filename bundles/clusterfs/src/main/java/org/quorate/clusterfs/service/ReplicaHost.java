@@ -241,13 +241,6 @@ final class ReplicaHost {
 
     // ---- events
 
-    /** This node is in the group; with the guard held. */
-    void joined() {
-        if (completeness.joined()) {
-            mark.complete();
-        }
-    }
-
     void on(Session from, ReplicaEvent event) {
         try {
             try (var _ = guard.enter()) {
@@ -293,7 +286,7 @@ final class ReplicaHost {
         return true;
     }
 
-    /** Whether no change can bring more than itself. */
+    /** Whether this node has all that it ever had: it counts for a majority, and no change can bring more than itself. */
     private boolean isWhole() {
         return !damage.isThere() && completeness.isComplete();
     }
@@ -348,17 +341,19 @@ final class ReplicaHost {
     }
 
     private void followCompleteness() {
+        if (completeness.joined(replica)) {
+            mark.complete();
+        }
         if (!damage.isThere() && completeness.follow(replica, votes.get())) {
             LOG.log(Level.INFO, "clusterfs: this node has the tree of the others, and votes again");
             mark.complete();
+            followVotes();
         }
     }
 
     private void followVotes() {
         var current = attendance.session();
-        var count = !damage.isThere()
-                ? votes.get()
-                : votes.get().without(replica.self().nodeId());
+        var count = isWhole() ? votes.get() : votes.get().without(replica.self().nodeId());
         if (!count.equals(counted) && current != null) {
             counted = count;
             perform(current, replica.on(new ReplicaEvent.Counted(count), now()));

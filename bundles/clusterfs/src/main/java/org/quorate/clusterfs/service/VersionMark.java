@@ -21,7 +21,7 @@ import org.quorate.spi.quorum.Abstention;
 
 /**
  * The highest version of the tree that this node has ever had on disk, in {@code state/tree-version}: 8 bytes, little
- * endian. It is apart from the store, so that a store from an old copy is known. A node that starts does not vote until its tree was read
+ * endian. It is apart from the store, so that a store from an old copy is known. A node that starts does not vote until its tree is in the group
  * and is found {@linkplain #complete() complete}. One that is in its ring already, and has its file system back, votes until
  * the tree is found {@linkplain #incomplete(long) incomplete}: it voted without one, and a majority may need it.
  *
@@ -95,6 +95,7 @@ public final class VersionMark {
         reason = "its tree is an old copy, of version " + found + " where this node had " + version
                 + "; it votes again when it has the tree of enough others. If there are none any more, delete " + path
                 + " and start the node again";
+        LOG.log(Level.WARNING, "clusterfs: this node does not vote: {0}", reason);
         if (end == null) {
             end = abstain.apply(() -> reason);
         }

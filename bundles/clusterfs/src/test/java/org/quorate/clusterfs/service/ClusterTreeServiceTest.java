@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.quorate.clusterfs.tree.Tree;
 import org.quorate.spi.history.TreeStep;
 import org.quorate.spi.quorum.Abstention;
 import org.quorate.spi.store.Durability;
@@ -512,6 +513,28 @@ class ClusterTreeServiceTest {
         add(new TestNode(1, medium, first.store, TestNode.DEADLINE_MILLIS)).join();
         again.until(node -> node.abstentions.isEmpty());
         assertThat(again.text("b")).isEqualTo("2");
+    }
+
+    /** The node that knows more votes, and is not in the group. */
+    @Test
+    void anOldCopyMakesNoMajorityWhoseTreeWouldWin() throws Exception {
+        var before = start(2);
+        for (int i = 0; i < 20; i++) {
+            done(before.tree.put("a", bytes("content " + i)));
+        }
+        before.close();
+        before.store.rows.clear();
+
+        var old = add(new TestNode(2, medium, before.store, TestNode.DEADLINE_MILLIS));
+        var other = add(new TestNode(3, medium, new FakeStore(), TestNode.DEADLINE_MILLIS));
+        for (var node : List.of(old, other)) {
+            node.configured(3).ring(2, 3).quorate(true).join();
+        }
+        for (var node : List.of(old, other, old)) {
+            assertThat(Tree.ring(done(node.tree.put("b", bytes("of " + node.id)))))
+                    .isZero();
+        }
+        assertThat(old.abstentions).hasSize(1);
     }
 
     @Test

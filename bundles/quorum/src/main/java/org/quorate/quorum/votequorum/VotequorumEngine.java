@@ -289,7 +289,7 @@ public final class VotequorumEngine implements ServiceEngine, Quorum, DeviceVote
     public void syncActivate() {
         on(new VoteEvent.SyncActivated());
         abstentions.forEach(
-                abstention -> LOG.log(Level.WARNING, "quorum: this node casts no votes: {0}", abstention.reason()));
+                abstention -> LOG.log(Level.INFO, "quorum: this node casts no votes: {0}", abstention.reason()));
     }
 
     @Override

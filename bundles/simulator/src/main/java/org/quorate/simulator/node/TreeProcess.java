@@ -170,9 +170,6 @@ public final class TreeProcess implements CpgListener {
         events.clear();
         node.cpg().join(GROUP, node.pid(), this);
         perform(core.on(new ReplicaEvent.Joining(new Member(node.id(), node.pid())), now()));
-        if (completeness.joined()) {
-            node.beginToVote();
-        }
     }
 
     @Override
@@ -251,6 +248,9 @@ public final class TreeProcess implements CpgListener {
 
     private void followCompleteness() {
         var core = replica;
+        if (core != null && completeness.joined(core)) {
+            node.beginToVote();
+        }
         if (core != null && completeness.follow(core, node.ringVotes())) {
             node.world().note(() -> node + " has the tree of the others, and votes");
             node.world().judge().votes(node);
@@ -259,7 +259,8 @@ public final class TreeProcess implements CpgListener {
     }
 
     private void followVotes() {
-        var count = node.ringVotes();
+        var count =
+                completeness.isComplete() ? node.ringVotes() : node.ringVotes().without(node.id());
         var core = replica;
         if (core != null && !count.equals(votes)) {
             votes = count;

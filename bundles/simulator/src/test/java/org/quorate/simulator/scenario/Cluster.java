@@ -1,8 +1,11 @@
 package org.quorate.simulator.scenario;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.simulator.Plan;
@@ -45,6 +48,15 @@ final class Cluster {
 
     void advanceMillis(long millis) {
         world.run(world.now() + millis * MILLIS);
+    }
+
+    /** Microsecond by microsecond, for a minute at most. */
+    void stepUntil(BooleanSupplier condition) {
+        long end = world.now() + 60 * World.SECOND;
+        while (!condition.getAsBoolean() && world.now() < end) {
+            world.run(world.now() + MILLIS / 1000);
+        }
+        assertThat(condition.getAsBoolean()).as("within a minute").isTrue();
     }
 
     SimulatedNode node(int id) {

@@ -2,6 +2,7 @@ package org.quorate.simulator.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Objects;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -257,6 +258,23 @@ class ScenarioTest {
         for (int id = 1; id <= 3; id++) {
             assertThat(cluster.tree(id).find("kept")).as("on node %d", id).isNotNull();
         }
+    }
+
+    /** Votes are counted when a ring forms, and a join waits until it has: between the two the others could go on without its tree. */
+    @Test
+    void aNodeThatComesBackDoesNotVoteBeforeItsJoinIsInTheOrder() {
+        var cluster = Cluster.of(3).startWithoutLoad();
+        cluster.advanceMillis(10_000);
+        var node = cluster.node(1);
+        node.crash();
+        cluster.advanceMillis(2 * cluster.detectionMillis());
+        node.startLater(0);
+        cluster.stepUntil(node::isAlive);
+        node.pause(10_000 * Cluster.MILLIS); // its tree is read before it has a ring
+        cluster.stepUntil(() -> !node.members().isEmpty()
+                && node.executive().isSynchronised()
+                && node.count().totalVotes() > 0);
+        assertThat(Objects.requireNonNull(node.tree().replica()).members()).isNotEmpty();
     }
 
     @Test
