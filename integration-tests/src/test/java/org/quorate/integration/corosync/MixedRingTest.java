@@ -395,13 +395,15 @@ abstract class MixedRingTest {
     void checkpoint19CorosyncShowsTheVotesOfTheQuorateNodeAndBothChangeWhatIsExpected() throws Exception {
         for (var real : cluster.real()) {
             assertThat(real.quorum("Expected votes")).isEqualTo("3");
-            assertThat(real.quorum("Total votes")).isEqualTo("3");
+            Await.until("all vote", () -> real.quorum("Total votes").equals("3"));
             assertThat(real.quorum()).containsPattern("(?m)^ +" + position + " +1 n" + position + "\\b");
         }
         cluster.ours().kill();
         cluster.awaitRing(2);
         assertThat(cluster.real(0).quorum("Quorate")).isEqualTo("Yes");
         cluster.whole();
+        Await.until(
+                "ours votes again", () -> cluster.real(0).quorum("Total votes").equals("3"));
 
         cluster.real(1).kill();
         cluster.awaitRing(2);

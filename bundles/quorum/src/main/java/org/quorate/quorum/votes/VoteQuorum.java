@@ -198,12 +198,20 @@ public final class VoteQuorum {
         } else {
             return Verdict.TOO_FEW_VOTES;
         }
-        return waitingForAll && total < allVotes() && !isJoinedByDevice() ? Verdict.WAITING_FOR_ALL : byVotes;
+        return waitingForAll && total < allVotes() && !isJoinedByDevice() && !joinsByVotes()
+                ? Verdict.WAITING_FOR_ALL
+                : byVotes;
     }
 
     /** The device votes for a ring in which another member needs not wait: each hears from it at another moment. */
     private boolean isJoinedByDevice() {
         return device == DeviceVote.FOR && roster.hasQuorate();
+    }
+
+    /** This node came without votes to members that need not wait, and has them now. */
+    private boolean joinsByVotes() {
+        int self = rules.localNodeId();
+        return count.members().getOrDefault(self, 1) == 0 && ownVotes > 0 && roster.hasQuorate();
     }
 
     /** All that any member knows of, and not what last_man_standing has made of it: the others may have gone on, too. */
@@ -290,7 +298,7 @@ public final class VoteQuorum {
 
     private void tell(List<VoteEffect> effects) {
         toldQuorate = isQuorate();
-        effects.add(new Send(new NodeInfo(rules.localNodeId(), ownVotes, expectedVotes, flags())));
+        effects.add(new Send(new NodeInfo(rules.localNodeId(), wantedVotes, expectedVotes, flags())));
     }
 
     private void tellAll(List<VoteEffect> effects) {
@@ -490,7 +498,7 @@ public final class VoteQuorum {
         boolean expected =
                 rules.expectedVotes() != before.expectedVotes() || rules.deviceVotes() != before.deviceVotes();
         // In force when delivered: at the same place in the order on all nodes.
-        if (votes || expected) {
+        if (expected) {
             effects.add(
                     new Send(new NodeInfo(rules.localNodeId(), rules.localVotes(), rules.expectedVotes(), flags())));
         }

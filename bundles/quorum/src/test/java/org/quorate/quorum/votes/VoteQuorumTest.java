@@ -299,6 +299,33 @@ class VoteQuorumTest {
         assertThat(votes.count().expectedVotes()).isEqualTo(3);
     }
 
+    @Test
+    void whoBeginsToVoteLeavesWhatTheOthersExpectAsItIs() throws UnusableRulesException {
+        var votes = new VoteQuorum(rules(5).withoutVotes(), 0);
+        ring(votes, List.of(1), info(2, 1, QUORATE));
+        assertThat(sent(votes.on(new RulesChanged(rules(5)))))
+                .containsExactly(new Reconfigure(1, 1, Parameter.NODE_VOTES));
+    }
+
+    /** The two others are a half that has won the tie. */
+    @Test
+    void whoBeginsToVoteAmongQuorateMembersDoesNotWaitForAll() throws UnusableRulesException {
+        var rules = rules(4, "wait_for_all");
+        var votes = new VoteQuorum(rules.withoutVotes(), 0);
+        ring(votes, List.of(1), info(2, 4, QUORATE), info(3, 4, QUORATE));
+        sent(votes.on(new RulesChanged(rules))).forEach(message -> votes.on(new Received(1, message)));
+        assertThat(votes.count().quorate()).isTrue();
+    }
+
+    @Test
+    void whatIsToldWhileVotesAreOnTheirWayDoesNotTakeThemBack() throws UnusableRulesException {
+        var votes = new VoteQuorum(rules(3).withoutVotes(), 0);
+        ring(votes, List.of(1), info(2, 3));
+        votes.on(new RulesChanged(rules(3)));
+        assertThat(sent(votes.on(new VoteEvent.DeviceSaid(DeviceVote.ASKED))))
+                .contains(info(1, 3, NodeFlag.DEVICE_REGISTERED, NodeFlag.DEVICE_ALIVE));
+    }
+
     // ---- devices of other nodes
 
     @Test
