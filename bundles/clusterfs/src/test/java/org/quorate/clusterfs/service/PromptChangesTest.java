@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,10 +36,14 @@ class PromptChangesTest {
         done(node.tree.create("asked without a promise"));
         assertThat(threads).isNotEmpty().doesNotContain(Thread.currentThread());
 
+        var attempts = new AtomicInteger();
         onceAtRest(name -> {
             threads.clear();
             boolean atOnce = isMadeAtOnce(node, name);
-            done(Prompt.promise(() -> node.tree.write(name, 0, new byte[] {1})));
+            int attempt = attempts.incrementAndGet();
+            assertThat(done(Prompt.promise(() -> node.tree.write(name, 0, new byte[] {1}))))
+                    .isEqualTo(2 + 2L * attempt);
+            assertThat(node.store.rows).hasSize(2 + attempt);
             return atOnce && Set.copyOf(threads).equals(Set.of(Thread.currentThread()));
         });
     }
