@@ -39,6 +39,11 @@ public final class Completeness {
         return complete;
     }
 
+    /** The votes as the replica is to take them: an old copy counts for no majority. */
+    public RingVotes countFor(Replica replica, RingVotes votes) {
+        return isComplete() ? votes : votes.without(replica.self().nodeId());
+    }
+
     /**
      * Looks at the replica after something has happened to it. Answers whether the tree is complete since now. What was missed for want
      * of quorum was made nowhere, and quorum may wait for this node's vote.

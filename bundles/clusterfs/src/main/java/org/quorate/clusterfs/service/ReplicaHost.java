@@ -286,7 +286,7 @@ final class ReplicaHost {
         return true;
     }
 
-    /** Whether this node has all that it ever had: it counts for a majority, and no change can bring more than itself. */
+    /** Whether this node has all that it ever had: no change can bring more than itself. */
     private boolean isWhole() {
         return !damage.isThere() && completeness.isComplete();
     }
@@ -353,7 +353,9 @@ final class ReplicaHost {
 
     private void followVotes() {
         var current = attendance.session();
-        var count = isWhole() ? votes.get() : votes.get().without(replica.self().nodeId());
+        var count = damage.isThere()
+                ? votes.get().without(replica.self().nodeId())
+                : completeness.countFor(replica, votes.get());
         if (!count.equals(counted) && current != null) {
             counted = count;
             perform(current, replica.on(new ReplicaEvent.Counted(count), now()));

@@ -259,10 +259,12 @@ public final class TreeProcess implements CpgListener {
     }
 
     private void followVotes() {
-        var count =
-                completeness.isComplete() ? node.ringVotes() : node.ringVotes().without(node.id());
         var core = replica;
-        if (core != null && !count.equals(votes)) {
+        if (core == null) {
+            return;
+        }
+        var count = completeness.countFor(core, node.ringVotes());
+        if (!count.equals(votes)) {
             votes = count;
             perform(core.on(new ReplicaEvent.Counted(count), now()));
         }
