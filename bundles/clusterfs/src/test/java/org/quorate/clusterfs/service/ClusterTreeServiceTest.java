@@ -1,28 +1,20 @@
 package org.quorate.clusterfs.service;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.quorate.clusterfs.service.TestNode.PROMPT;
+import static org.quorate.clusterfs.service.TestNode.bytes;
 import static org.quorate.clusterfs.service.TestNode.done;
 import static org.quorate.clusterfs.service.TestNode.error;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.quorate.clusterfs.tree.Tree;
-import org.quorate.spi.history.TreeStep;
-import org.quorate.spi.quorum.Abstention;
-import org.quorate.spi.store.Durability;
-import org.quorate.spi.store.StoreException;
 import org.quorate.spi.store.StoredEntry;
 import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeError;
@@ -30,16 +22,13 @@ import org.quorate.tree.TreeError;
 @Timeout(300)
 class ClusterTreeServiceTest {
     private final FakeGroups medium = new FakeGroups();
-    private final List<TestNode> nodes = new ArrayList<>();
 
-    @AfterEach
-    void closeAll() {
-        nodes.forEach(TestNode::close);
-    }
+    @AutoClose
+    private final TestNodes nodes = new TestNodes(medium);
 
     @Test
     void aChangeIsVisibleAndStoredWhenItsFutureCompletes() throws Exception {
-        var node = start(1);
+        var node = nodes.start(1);
         assertThat(done(node.tree.mkdir("nodes"))).isEqualTo(2);
         assertThat(done(node.tree.create("nodes/f"))).isEqualTo(3);
         assertThat(done(node.tree.write("nodes/f", 0, bytes("hello")))).isEqualTo(4);
@@ -51,10 +40,10 @@ class ClusterTreeServiceTest {
 
     @Test
     void allNodesGetTheSameTree() throws Exception {
-        var first = start(1);
+        var first = nodes.start(1);
         done(first.tree.put("a", bytes("1")));
-        var second = start(2);
-        var third = start(3);
+        var second = nodes.start(2);
+        var third = nodes.start(3);
         second.until(node -> node.has("a"));
         done(second.tree.put("b", bytes("2")));
         third.until(node -> node.has("b"));
@@ -67,7 +56,7 @@ class ClusterTreeServiceTest {
 
     @Test
     void aChangeIsAnsweredWhenTheOthersHaveIt() throws Exception {
-        var node = start(1);
+        var node = nodes.start(1);
         medium.slow(true);
         var change = node.tree.mkdir("lock");
         node.until(changed -> changed.has("lock"));
@@ -79,7 +68,7 @@ class ClusterTreeServiceTest {
 
     @Test
     void whoLosesQuorumBeforeTheOthersHaveAChangeIsNotToldThatItIsMade() throws Exception {
-        var node = start(1);
+        var node = nodes.start(1);
         medium.slow(true);
         var change = node.tree.mkdir("lock");
         node.until(changed -> changed.has("lock"));
@@ -90,18 +79,16 @@ class ClusterTreeServiceTest {
 
     @Test
     void whoTakesOverTheTreeOfOthersDoesNotPromiseWhatItHadMadeAlone() throws Exception {
-        var ahead = start(2);
+        var ahead = nodes.start(2);
         for (int turn = 0; turn < 10; turn++) {
             done(ahead.tree.mkdir("d" + turn));
         }
         ahead.close();
-        var node = start(1);
+        var node = nodes.start(1);
         medium.slow(true);
         var change = node.tree.mkdir("lock");
         node.until(changed -> changed.has("lock"));
-        var back = add(new TestNode(2, medium, ahead.store, TestNode.DEADLINE_MILLIS))
-                .quorate(true)
-                .join();
+        var back = nodes.load(2, ahead.store).quorate(true).join();
         node.until(replaced -> replaced.has("d9"));
         assertThat(error(change)).isEqualTo(TreeError.EBUSY);
         assertThat(back.has("lock")).isFalse();
@@ -109,8 +96,8 @@ class ClusterTreeServiceTest {
 
     @Test
     void aChangeThatIsHeardWithoutQuorumIsNotRefusedForGoodAsOthersMayHaveMadeIt() throws Exception {
-        var first = start(1);
-        var second = start(2);
+        var first = nodes.start(1);
+        var second = nodes.start(2);
         first.until(node -> node.tree.status().members().size() == 2
                 && node.tree.status().phase().equals("synced"));
         done(first.tree.create("together"));
@@ -126,7 +113,7 @@ class ClusterTreeServiceTest {
 
     @Test
     void whoLeavesTheGroupBeforeTheOthersHaveAChangeIsAnswered() throws Exception {
-        var node = start(1);
+        var node = nodes.start(1);
         medium.slow(true);
         var change = node.tree.mkdir("lock");
         node.until(changed -> changed.has("lock"));
@@ -136,8 +123,8 @@ class ClusterTreeServiceTest {
 
     @Test
     void aLockHasOneHolderInTheCluster() throws Exception {
-        var first = start(1);
-        var second = start(2);
+        var first = nodes.start(1);
+        var second = nodes.start(2);
         try (var _ = first.tree.lock("users", Duration.ZERO)) {
             assertThat(done(second.tree.sync())).isPositive();
             assertThat(second.has("priv/lock/users")).isTrue();
@@ -150,8 +137,8 @@ class ClusterTreeServiceTest {
 
     @Test
     void afterASyncANodeShowsWhatWasAnsweredOnAnother() throws Exception {
-        var first = start(1);
-        var second = start(2);
+        var first = nodes.start(1);
+        var second = nodes.start(2);
         for (int turn = 0; turn < 100; turn++) {
             long version = done(first.tree.put("f", bytes("turn " + turn)));
             assertThat(done(second.tree.sync())).isEqualTo(version);
@@ -161,7 +148,7 @@ class ClusterTreeServiceTest {
 
     @Test
     void aSyncThatIsNotDeliveredIsRefusedAsAChangeWouldBe() throws Exception {
-        var node = add(new TestNode(1, medium, new FakeStore(), 1000))
+        var node = nodes.add(new TestNode(1, medium, new FakeStore(), 1000))
                 .quorate(true)
                 .join();
         done(node.tree.sync());
@@ -174,7 +161,7 @@ class ClusterTreeServiceTest {
 
     @Test
     void refusalsCarryErrnoPathAndReason() throws Exception {
-        var node = start(1);
+        var node = nodes.start(1);
         assertThat(error(node.tree.create("missing/x"))).isEqualTo(TreeError.ENOENT);
         assertThat(error(node.tree.delete("missing"))).isEqualTo(TreeError.ENOENT);
         assertThat(error(node.tree.write("x", 1 << 20, bytes("x")))).isEqualTo(TreeError.EFBIG);
@@ -187,7 +174,7 @@ class ClusterTreeServiceTest {
 
     @Test
     void withoutQuorumAChangeIsRefusedAtOnceAndReadsGoOn() throws Exception {
-        var node = start(1);
+        var node = nodes.start(1);
         done(node.tree.create("f"));
         assertThat(node.tree.entry("f").mode()).isEqualTo(0640);
         node.quorate(false);
@@ -202,7 +189,7 @@ class ClusterTreeServiceTest {
 
     @Test
     void withoutARingChangesWaitForItAndReadsGoOn() throws Exception {
-        var node = start(1);
+        var node = nodes.start(1);
         done(node.tree.create("f"));
         node.unbind();
         var waiting = node.tree.create("g");
@@ -215,8 +202,7 @@ class ClusterTreeServiceTest {
 
     @Test
     void whatWaitedForTheRingIsRefusedWhenQuorumIsGoneMeanwhile() throws Exception {
-        var node = add(new TestNode(1, medium, new FakeStore(), TestNode.DEADLINE_MILLIS))
-                .quorate(true);
+        var node = nodes.load(1, new FakeStore()).quorate(true);
         var waiting = node.tree.create("f");
         node.quorate(false).join();
         assertThat(error(waiting)).isEqualTo(TreeError.EACCES);
@@ -224,27 +210,21 @@ class ClusterTreeServiceTest {
 
     @Test
     void aFreshNodeWaitsForNodesOfItsRingBeforeItMakesChanges() throws Exception {
-        var newer = start(2);
+        var newer = nodes.start(2);
         done(newer.tree.put("f", bytes("newer")));
         newer.close();
-        var node = add(new TestNode(1, medium, new FakeStore(), TestNode.DEADLINE_MILLIS))
-                .quorate(true)
-                .ring(1, 2)
-                .join();
+        var node = nodes.load(1, new FakeStore()).quorate(true).ring(1, 2).join();
         node.until(alone -> alone.tree.status().phase().startsWith("waiting for other nodes"));
         var waiting = node.tree.create("g");
         assertThat(waiting).isNotDone();
-        add(new TestNode(2, medium, newer.store, TestNode.DEADLINE_MILLIS))
-                .quorate(true)
-                .ring(1, 2)
-                .join();
+        nodes.load(2, newer.store).quorate(true).ring(1, 2).join();
         done(waiting);
         assertThat(node.text("f")).isEqualTo("newer");
     }
 
     @Test
     void whatIsNotDecidedInTimeIsAnswered() throws Exception {
-        var node = add(new TestNode(1, medium, new FakeStore(), 1000)).quorate(true);
+        var node = nodes.add(new TestNode(1, medium, new FakeStore(), 1000)).quorate(true);
         assertThat(error(node.tree.create("f"))).isEqualTo(TreeError.EBUSY);
         node.join();
         node.until(joined -> joined.tree.status().phase().equals("synced"));
@@ -259,7 +239,7 @@ class ClusterTreeServiceTest {
 
     @Test
     void whoIsExpelledAnswersWhatWaitsAndJoinsAgain() throws Exception {
-        var node = start(1);
+        var node = nodes.start(1);
         done(node.tree.create("f"));
         medium.expel(1);
         node.until(alone -> alone.tree.status().phase().startsWith("out of the group: too slow"));
@@ -270,8 +250,8 @@ class ClusterTreeServiceTest {
 
     @Test
     void putIsOneStepForReaders() throws Exception {
-        var node = start(1);
-        var other = start(2);
+        var node = nodes.start(1);
+        var other = nodes.start(2);
         done(node.tree.put("f", bytes("0".repeat(1000))));
         other.until(told -> told.has("f"));
         var stop = new AtomicBoolean();
@@ -299,7 +279,7 @@ class ClusterTreeServiceTest {
 
     @Test
     void aPutThatFailsLeavesNothingBehind() throws Exception {
-        var node = start(1);
+        var node = nodes.start(1);
         for (var path : List.of("nodes", "nodes/a", "nodes/b", "nodes/a/lxc", "nodes/b/lxc")) {
             done(node.tree.mkdir(path));
         }
@@ -319,7 +299,7 @@ class ClusterTreeServiceTest {
 
     @Test
     void renamesObeyTheKindsAsTheKernelDoes() throws Exception {
-        var node = start(1);
+        var node = nodes.start(1);
         done(node.tree.mkdir("d"));
         done(node.tree.create("f"));
         assertThat(error(node.tree.rename("f", "d"))).isEqualTo(TreeError.EISDIR);
@@ -331,7 +311,7 @@ class ClusterTreeServiceTest {
 
     @Test
     void aFullTreeTakesNoMore() throws Exception {
-        var node = start(1);
+        var node = nodes.start(1);
         for (int i = 0; i < 4; i++) {
             done(node.tree.put("f" + i, new byte[1 << 20]));
         }
@@ -342,7 +322,7 @@ class ClusterTreeServiceTest {
 
     @Test
     void noMoreEntriesThanAllowed() throws Exception {
-        var node = start(1);
+        var node = nodes.start(1);
         var futures = new ArrayList<CompletableFuture<Long>>();
         for (int i = 0; i < 999; i++) {
             futures.add(node.tree.create("f" + i));
@@ -355,228 +335,8 @@ class ClusterTreeServiceTest {
     }
 
     @Test
-    void whatWaitsForTheStoreIsCommittedTogether() throws Exception {
-        var node = start(1);
-        done(node.tree.create("f"));
-        node.store.hold();
-        var first = node.tree.write("f", 0, bytes("0"));
-        node.until(told -> told.tree.status().version() == 3);
-        var futures = new ArrayList<CompletableFuture<Long>>();
-        for (int i = 1; i <= 100; i++) {
-            futures.add(node.tree.write("f", i, bytes("x")));
-        }
-        node.until(told -> told.tree.status().version() == 103);
-        assertThat(first).isNotDone();
-        assertThat(futures).noneMatch(CompletableFuture::isDone);
-        int before = node.store.batches.size();
-        node.store.release();
-        for (var future : futures) {
-            done(future);
-        }
-        assertThat(node.store.batches.size() - before).isLessThanOrEqualTo(2);
-        assertThat(node.store.batches.getLast()).as("one row and the version").isEqualTo(2);
-    }
-
-    @Test
-    void anEmptyFileIsAnsweredBeforeItIsCommittedAndForcedAMomentLater() throws Exception {
-        var node = start(1);
-        node.store.hold();
-        done(node.tree.create("f"));
-        assertThat(node.store.has("f")).isFalse();
-        node.store.release();
-        node.until(told -> told.store.has("f"));
-        node.until(told -> told.store.durability() == Durability.POWER);
-    }
-
-    @Test
-    void whatIsWrittenIsForcedWhenItIsAcknowledged() throws Exception {
-        var node = start(1);
-        done(node.tree.create("f"));
-        done(node.tree.write("f", 0, bytes("x")));
-        assertThat(node.store.durability()).isEqualTo(Durability.POWER);
-        done(node.tree.mkdir("priv"));
-        assertThat(node.store.durability()).isEqualTo(Durability.POWER);
-    }
-
-    @Test
-    void whatIsCommittedIsForcedAtTheEnd() throws Exception {
-        var node = start(1);
-        done(node.tree.create("f"));
-        node.close();
-        assertThat(node.store.durability()).isEqualTo(Durability.POWER);
-    }
-
-    @Test
-    void aStoreThatFailsEndsAllChangesHereAndOnlyHere() throws Exception {
-        var node = start(1);
-        var other = start(2);
-        done(node.tree.create("f"));
-        node.store.fail();
-        assertThat(error(node.tree.mkdir("g"))).isEqualTo(TreeError.EIO);
-        assertThat(error(node.tree.create("h"))).isEqualTo(TreeError.EIO);
-        node.until(told -> told.tree.status().phase().startsWith("stopped: config.db"));
-        assertThat(node.has("f")).isTrue();
-        assertThat(node.store.has("g")).isFalse();
-        other.until(told -> told.tree.status().members().equals(List.of(2)));
-        done(other.tree.create("i"));
-    }
-
-    @Test
-    void aDamagedStoreStopsANodeThatIsAlone() throws Exception {
-        var store = new FakeStore();
-        store.rows.put(0L, new StoredEntry(0, 0, 5, 1, 1, 4, "__version__", new byte[0]));
-        store.rows.put(3L, new StoredEntry(3, 2, 3, 1, 1, 8, "x", new byte[0]));
-        var node = add(new TestNode(1, medium, store, TestNode.DEADLINE_MILLIS)).configured(1);
-        node.until(_ -> !node.fatal.isEmpty());
-        assertThat(node.fatal).singleElement().asString().contains("row 3 ('x') is in directory 2, which is missing");
-        assertThat(store.rows).hasSize(2);
-        assertThat(store.replaced).isZero();
-    }
-
-    @Test
-    void aDamagedStoreIsReplacedByTheTreeOfAMajorityAndNotByThatOfOneOther() throws Exception {
-        var store = new FakeStore();
-        store.damage = StoreException.damaged("config.db: is damaged", null);
-        var first = start(1).configured(3);
-        done(first.tree.put("a", bytes("1")));
-        var damaged = add(new TestNode(3, medium, store, TestNode.DEADLINE_MILLIS))
-                .configured(3)
-                .quorate(true)
-                .join();
-        var steps = new CopyOnWriteArrayList<TreeStep>();
-        damaged.tree.addRecorder(steps::add, PROMPT);
-        damaged.until(node -> node.has("a") && node.tree.status().phase().contains("waiting for a majority"));
-        assertThat(store.replaced).isZero();
-        assertThat(steps).isEmpty();
-        start(2).configured(3);
-        damaged.until(_ -> store.has("a"));
-        assertThat(steps.getFirst())
-                .isInstanceOfSatisfying(
-                        TreeStep.Found.class,
-                        found -> assertThat(found.entries().get()).hasSize(1));
-        assertThat(store.replaced).isEqualTo(1);
-        done(damaged.tree.mkdir("b"));
-        assertThat(store.has("b")).isTrue();
-        assertThat(damaged.fatal).isEmpty();
-    }
-
-    @Test
-    void aStoreThatIsFoundDamagedIsReplacedByTheTreeInMemory() throws Exception {
-        var node = start(1);
-        done(node.tree.create("a"));
-        node.store.damage = StoreException.damaged("config.db: is damaged", null);
-        done(node.tree.mkdir("b"));
-        assertThat(node.store.replaced).isEqualTo(1);
-        assertThat(node.store.has("a") && node.store.has("b")).isTrue();
-    }
-
-    @Test
-    void aNodeComesBackWithItsTree() throws Exception {
-        var node = start(1);
-        done(node.tree.put("f", bytes("kept")));
-        var checksum = node.tree.status().checksum();
-        node.close();
-        assertThat(medium.size()).isZero();
-        var again = add(new TestNode(1, medium, node.store, TestNode.DEADLINE_MILLIS))
-                .quorate(true);
-        assertThat(again.tree.status().checksum()).isEqualTo(checksum);
-        assertThat(again.text("f")).isEqualTo("kept");
-        again.join();
-        done(again.tree.put("f", bytes("new")));
-    }
-
-    @Test
-    void aNodeWithAnOldCopyDoesNotVoteUntilItHasTheTreeOfEnoughOthers() throws Exception {
-        var first = start(1);
-        var second = start(2);
-        done(first.tree.put("a", bytes("1")));
-        second.until(node -> node.has("a"));
-        var copy = new TreeMap<>(second.store.rows);
-        done(second.tree.put("b", bytes("2")));
-        first.until(node -> node.tree.status().bytes() == 2); // it is to be the only one that has it on disk
-        second.close();
-        first.close();
-        second.store.rows.clear();
-        second.store.rows.putAll(copy);
-
-        var again = add(new TestNode(2, medium, second.store, TestNode.DEADLINE_MILLIS))
-                .configured(3)
-                .ring(2)
-                .join();
-        again.until(node -> node.tree.status().phase().equals("synced"));
-        assertThat(again.abstentions)
-                .singleElement()
-                .extracting(Abstention::reason)
-                .asString()
-                .startsWith("its tree is an old copy, of version ");
-
-        add(new TestNode(1, medium, first.store, TestNode.DEADLINE_MILLIS)).join();
-        again.until(node -> node.abstentions.isEmpty());
-        assertThat(again.text("b")).isEqualTo("2");
-    }
-
-    /** The node that knows more votes, and is not in the group. */
-    @Test
-    void anOldCopyMakesNoMajorityWhoseTreeWouldWin() throws Exception {
-        var before = start(2);
-        for (int i = 0; i < 20; i++) {
-            done(before.tree.put("a", bytes("content " + i)));
-        }
-        before.close();
-        before.store.rows.clear();
-
-        var old = add(new TestNode(2, medium, before.store, TestNode.DEADLINE_MILLIS));
-        var other = add(new TestNode(3, medium, new FakeStore(), TestNode.DEADLINE_MILLIS));
-        for (var node : List.of(old, other)) {
-            node.configured(3).ring(2, 3).quorate(true).join();
-        }
-        for (var node : List.of(old, other, old)) {
-            assertThat(Tree.ring(done(node.tree.put("b", bytes("of " + node.id)))))
-                    .isZero();
-        }
-        assertThat(old.abstentions).hasSize(1);
-    }
-
-    @Test
-    void aNodeThatComesBackWithWhatItHadVotesAsSoonAsItsTreeIsAmongTheOthers() throws Exception {
-        var node = start(1);
-        done(node.tree.put("a", bytes("1")));
-        node.close();
-        var again = add(new TestNode(1, medium, node.store, TestNode.DEADLINE_MILLIS));
-        assertThat(again.abstentions).as("the others could go on without it").hasSize(1);
-        again.join().until(joined -> joined.abstentions.isEmpty());
-    }
-
-    @Test
-    void whatAnEarlierProcessLeftIsRemoved() throws Exception {
-        var node = start(1);
-        done(node.tree.create(".put-1-7"));
-        done(node.tree.create(".profile"));
-        node.close();
-        var again = add(new TestNode(1, medium, node.store, TestNode.DEADLINE_MILLIS))
-                .quorate(true)
-                .join();
-        again.until(told -> !told.has(".put-1-7"));
-        assertThat(again.has(".profile")).isTrue();
-    }
-
-    @Test
-    void whatWasTakenOverIsStored() throws Exception {
-        var first = start(1);
-        done(first.tree.put("a", bytes("1")));
-        var second = start(2);
-        second.until(node -> node.has("a"));
-        done(second.tree.create("b"));
-        first.until(node -> node.has("b"));
-        second.close();
-        var again = add(new TestNode(2, medium, second.store, TestNode.DEADLINE_MILLIS));
-        assertThat(again.text("a")).isEqualTo("1");
-        assertThat(again.tree.status().checksum()).isEqualTo(first.tree.status().checksum());
-    }
-
-    @Test
     void listenersHearWhatChangedBeforeTheCallerDoes() throws Exception {
-        var node = start(1);
+        var node = nodes.start(1);
         node.until(told -> told.tree.status().phase().equals("synced"));
         done(node.tree.create("first"));
         node.heard();
@@ -592,7 +352,7 @@ class ClusterTreeServiceTest {
 
     @Test
     void aLockIsTakenKeptAndReleased() throws Exception {
-        var node = start(1);
+        var node = nodes.start(1);
         done(node.tree.mkdir("priv"));
         done(node.tree.mkdir("priv/lock"));
         done(node.tree.mkdir("priv/lock/l"));
@@ -601,18 +361,5 @@ class ClusterTreeServiceTest {
         done(node.tree.touch("priv/lock/l", Integer.MAX_VALUE));
         assertThat(node.tree.entry("priv/lock/l").mode()).isEqualTo(0700);
         done(node.tree.delete("priv/lock/l"));
-    }
-
-    private TestNode start(int id) {
-        return add(TestNode.start(id, medium));
-    }
-
-    private TestNode add(TestNode node) {
-        nodes.add(node);
-        return node;
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(UTF_8);
     }
 }

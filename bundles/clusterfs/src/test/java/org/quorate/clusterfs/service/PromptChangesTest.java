@@ -2,15 +2,13 @@ package org.quorate.clusterfs.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.clusterfs.service.TestNode.PROMPT;
+import static org.quorate.clusterfs.service.TestNode.bytes;
 import static org.quorate.clusterfs.service.TestNode.done;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.quorate.tree.Prompt;
@@ -21,36 +19,31 @@ import org.quorate.tree.TreeListener;
 @Timeout(300)
 class PromptChangesTest {
     private final FakeGroups medium = new FakeGroups();
-    private final List<TestNode> nodes = new ArrayList<>();
 
-    @AfterEach
-    void closeAll() {
-        nodes.forEach(TestNode::close);
-    }
+    @AutoClose
+    private final TestNodes nodes = new TestNodes(medium);
 
     @Test
     void whoPromisesToBePromptIsAnsweredOnTheThreadOfTheRing() throws Exception {
-        var node = start(1);
+        var node = atRest();
         var threads = new CopyOnWriteArrayList<Thread>();
         node.tree.addListener(new ThreadsOfChanges(threads), PROMPT);
         done(node.tree.create("asked without a promise"));
         assertThat(threads).isNotEmpty().doesNotContain(Thread.currentThread());
 
-        var attempts = new AtomicInteger();
-        onceAtRest(name -> {
-            threads.clear();
-            boolean atOnce = isMadeAtOnce(node, name);
-            int attempt = attempts.incrementAndGet();
-            assertThat(done(Prompt.promise(() -> node.tree.write(name, 0, new byte[] {1}))))
-                    .isEqualTo(2 + 2L * attempt);
-            assertThat(node.store.rows).hasSize(2 + attempt);
-            return atOnce && Set.copyOf(threads).equals(Set.of(Thread.currentThread()));
-        });
+        threads.clear();
+        medium.awaitIdle();
+        long before = node.tree.status().version();
+        assertThat(Prompt.promise(() -> node.tree.create("a"))).isCompletedWithValue(before + 1);
+        assertThat(done(Prompt.promise(() -> node.tree.write("a", 0, bytes("1")))))
+                .isEqualTo(before + 2);
+        assertThat(node.store.rows).hasSize(3);
+        assertThat(threads).containsOnly(Thread.currentThread());
     }
 
     @Test
     void whoPromisesToBePromptIsNotKeptWaiting() throws Exception {
-        var node = start(1);
+        var node = atRest();
         medium.full(true);
         var held = Prompt.promise(() -> node.tree.create("a")); // no room
         var behind = Prompt.promise(() -> node.tree.create("b")); // another thread waits for room already
@@ -64,7 +57,7 @@ class PromptChangesTest {
 
     @Test
     void aListenerThatPromisesNothingIsNeverCalledOnTheThreadOfTheRing() throws Exception {
-        var node = start(1);
+        var node = atRest();
         done(node.tree.create("first"));
         var threads = new CopyOnWriteArrayList<Thread>();
         var slow = new ThreadsOfChanges(threads);
@@ -74,29 +67,16 @@ class PromptChangesTest {
         assertThat(threads).isNotEmpty().doesNotContain(Thread.currentThread());
 
         node.tree.removeListener(slow);
-        onceAtRest(name -> isMadeAtOnce(node, name));
+        medium.awaitIdle();
+        assertThat(Prompt.promise(() -> node.tree.create("b"))).isCompleted();
     }
 
-    private static boolean isMadeAtOnce(TestNode node, String name) throws Exception {
-        var made = Prompt.promise(() -> node.tree.create(name));
-        boolean atOnce = made.isDone();
-        done(made);
-        return atOnce;
-    }
-
-    /** A node that has just joined has chores left, and the ring does not wait for them: until they are done, other threads make changes. */
-    private void onceAtRest(Attempt attempt) throws Exception {
-        for (int i = 0; i < 500; i++) {
-            medium.awaitIdle();
-            if (attempt.succeeds("file " + i)) {
-                return;
-            }
-        }
-        throw new AssertionError("no change was made on the thread of the ring");
-    }
-
-    private interface Attempt {
-        boolean succeeds(String name) throws Exception;
+    /** The ring does not wait for the chores of a node that has just joined. The last of them is to confirm the ring. */
+    private TestNode atRest() throws InterruptedException {
+        var node = nodes.load(1, new FakeStore()).configured(1).quorate(true).join();
+        node.until(TestNode::isOfMajority);
+        medium.awaitIdle();
+        return node;
     }
 
     private record ThreadsOfChanges(List<Thread> threads) implements TreeListener {
@@ -112,11 +92,5 @@ class PromptChangesTest {
 
         @Override
         public void allChanged() {} // when it becomes a member
-    }
-
-    private TestNode start(int id) {
-        var node = TestNode.start(id, medium);
-        nodes.add(node);
-        return node;
     }
 }

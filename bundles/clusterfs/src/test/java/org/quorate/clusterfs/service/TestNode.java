@@ -1,5 +1,6 @@
 package org.quorate.clusterfs.service;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.annotation.Annotation;
@@ -14,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.tree.Tree;
 import org.quorate.group.ProcessGroups;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumStatus;
@@ -142,8 +144,12 @@ final class TestNode implements AutoCloseable, Quorum {
         throw new AssertionError("was not refused");
     }
 
+    static byte[] bytes(String text) {
+        return text.getBytes(UTF_8);
+    }
+
     String text(String path) throws TreeException {
-        return new String(tree.content(path), java.nio.charset.StandardCharsets.UTF_8);
+        return new String(tree.content(path), UTF_8);
     }
 
     boolean has(String path) {
@@ -153,6 +159,11 @@ final class TestNode implements AutoCloseable, Quorum {
         } catch (TreeException e) {
             return false;
         }
+    }
+
+    /** Whether a majority has confirmed a ring in its tree. */
+    boolean isOfMajority() {
+        return Tree.ring(tree.status().version()) > 0;
     }
 
     /** Waits until a listener is told of something after which the condition holds. */
