@@ -1,5 +1,6 @@
 package org.quorate.clusterfs.replica;
 
+import java.util.List;
 import java.util.stream.Collectors;
 
 /** Where a replica is, with what it knows only there. */
@@ -44,6 +45,14 @@ sealed interface Phase {
         @Override
         public String text() {
             return "synced";
+        }
+
+        static String textWithout(List<Integer> nodes) {
+            var names = nodes.stream()
+                    .map(id -> "node " + Integer.toUnsignedString(id))
+                    .toList();
+            return "waiting for the file system of " + String.join(", ", names)
+                    + ": too few of those who vote have the tree; see the log there";
         }
     }
 

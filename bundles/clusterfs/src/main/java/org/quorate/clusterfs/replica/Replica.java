@@ -80,7 +80,18 @@ public final class Replica {
 
     /** Where the replica is and what it waits for, in words. */
     public String text() {
-        return phase.text();
+        return lacksTrees() ? Phase.Synced.textWithout(votes.neededBeside(members)) : phase.text();
+    }
+
+    /**
+     * Whether it is synced, and quorate only by votes of nodes that are not in the group. The host then neither sends nor acknowledges
+     * changes, as the next majority might not know them; {@link ReplicaEffect.Moved} tells it when to ask again. A tree that no majority
+     * has ever had lacks none: the others may run corosync alone.
+     */
+    public boolean lacksTrees() {
+        return phase instanceof Phase.Synced
+                && Tree.ring(tree.version()) > 0
+                && !votes.neededBeside(members).isEmpty();
     }
 
     /** This process in the group. */
@@ -199,7 +210,11 @@ public final class Replica {
     /** With quorum mostly come members, and with them a round; if none come, only leaving begins one. */
     private void counted(RingVotes count, Effects effects) {
         boolean before = votes.quorate();
+        var was = text();
         votes = count;
+        if (!text().equals(was)) {
+            move(phase, "the votes have changed", effects);
+        }
         if (count.quorate() && !before && phase instanceof Phase.Behind) {
             armSync(COMPANY_NANOS, effects);
         }

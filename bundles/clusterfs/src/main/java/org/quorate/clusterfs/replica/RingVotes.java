@@ -2,6 +2,7 @@ package org.quorate.clusterfs.replica;
 
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -12,10 +13,12 @@ import java.util.stream.Collectors;
  * @param ring sequence of the ring that was counted
  * @param configured votes of all nodes of the cluster by node id, whether they are there or not; empty if nobody knows
  * @param cast votes of the members of the ring, as they were counted: none of a node that abstains
+ * @param spare by how many votes the ring has more than it needs, those of a quorum device included
  */
-public record RingVotes(boolean quorate, long ring, Map<Integer, Integer> configured, Map<Integer, Integer> cast) {
+public record RingVotes(
+        boolean quorate, long ring, Map<Integer, Integer> configured, Map<Integer, Integer> cast, int spare) {
     /** No ring, no votes. */
-    public static final RingVotes NONE = new RingVotes(false, 0, Map.of(), Map.of());
+    public static final RingVotes NONE = new RingVotes(false, 0, Map.of(), Map.of(), 0);
 
     /** No node has this number. */
     private static final int NOBODY = 0;
@@ -31,7 +34,7 @@ public record RingVotes(boolean quorate, long ring, Map<Integer, Integer> config
         var others = new HashMap<>(configured);
         var own = others.remove(nodeId);
         others.put(NOBODY, own == null ? 0 : own);
-        return new RingVotes(quorate, ring, others, cast);
+        return new RingVotes(quorate, ring, others, cast, spare);
     }
 
     /**
@@ -46,6 +49,18 @@ public record RingVotes(boolean quorate, long ring, Map<Integer, Integer> config
                 .sum();
         int all = configured.values().stream().mapToInt(Integer::intValue).sum();
         return quorate && 2 * present > all ? ring : 0;
+    }
+
+    /** Who votes and is not among these members, ascending, if the ring is quorate only with such votes; else nobody. */
+    List<Integer> neededBeside(Collection<Member> members) {
+        if (!quorate || ringOfMajority(members) > 0) {
+            return List.of();
+        }
+        var absent = new HashMap<>(cast);
+        members.forEach(member -> absent.remove(member.nodeId()));
+        absent.values().removeIf(votes -> votes == 0);
+        int sum = absent.values().stream().mapToInt(Integer::intValue).sum();
+        return sum > spare ? absent.keySet().stream().sorted().toList() : List.of();
     }
 
     /**

@@ -198,7 +198,7 @@ final class Outbox {
         open = group;
     }
 
-    /** The replica is not synced any more. */
+    /** The replica is not synced any more, or with too few others: nothing is sent or acknowledged. */
     void close() {
         open = null;
     }

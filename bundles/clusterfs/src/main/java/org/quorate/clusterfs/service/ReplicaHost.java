@@ -458,7 +458,7 @@ final class ReplicaHost {
     }
 
     private void moved(Session of, ReplicaEffect.Moved moved) {
-        if (moved.to() != Mode.SYNCED) {
+        if (moved.to() != Mode.SYNCED || replica.lacksTrees()) {
             outbox.close();
         }
         text = replica.text();
@@ -503,6 +503,10 @@ final class ReplicaHost {
     private void open(Session of) {
         wasOpen = true;
         text = replica.text();
+        if (replica.lacksTrees()) {
+            LOG.log(Level.INFO, "clusterfs: changes are {0}", text);
+            return;
+        }
         outbox.open(of.group());
         if (complete.test(members)) {
             outbox.decide(false);

@@ -57,6 +57,6 @@ class CompletenessTest {
         var cast = new HashMap<>(configured);
         cast.put(1, 0);
         Stream.of(forgetful).forEach(id -> cast.put(id, 0));
-        return new RingVotes(false, 8, configured, cast);
+        return new RingVotes(false, 8, configured, cast, 0);
     }
 }

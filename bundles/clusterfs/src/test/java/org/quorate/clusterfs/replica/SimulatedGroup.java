@@ -80,7 +80,7 @@ final class SimulatedGroup {
                     .filter(other -> other.alive && other.part == node.part)
                     .toList();
             boolean quorate = together.stream().filter(other -> other.inGroup).count() > nodes.size() / 2;
-            node.votes(new RingVotes(quorate, ring, configured, configured));
+            node.votes(new RingVotes(quorate, ring, configured, configured, 0));
             if (node.inGroup) {
                 node.membership(together.stream()
                         .filter(other -> other.inGroup)

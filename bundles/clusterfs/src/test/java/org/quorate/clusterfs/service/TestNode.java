@@ -48,6 +48,7 @@ final class TestNode implements AutoCloseable, Quorum {
     private @Nullable ProcessGroups groups;
     private volatile boolean quorate;
     private volatile List<Integer> ring = List.of();
+    private volatile int quorum = 1;
     private boolean open = true;
 
     TestNode(int id, FakeGroups medium, FakeStore store, int deadlineMillis) {
@@ -103,6 +104,12 @@ final class TestNode implements AutoCloseable, Quorum {
         return this;
     }
 
+    /** So many votes are needed, of those of its ring. */
+    TestNode needs(int votes) {
+        quorum = votes;
+        return quorate(ring.size() >= votes);
+    }
+
     @Override
     public QuorumStatus status() {
         return new QuorumStatus(
@@ -112,8 +119,8 @@ final class TestNode implements AutoCloseable, Quorum {
                 quorate,
                 1,
                 1,
-                1,
-                1,
+                ring.size(),
+                quorum,
                 EnumSet.noneOf(QuorumStatus.Flag.class),
                 ring.stream()
                         .map(node -> new QuorumStatus.Node(node, 1, "n" + node, ""))

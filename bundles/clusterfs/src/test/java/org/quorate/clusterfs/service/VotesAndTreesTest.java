@@ -3,14 +3,17 @@ package org.quorate.clusterfs.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.clusterfs.service.TestNode.bytes;
 import static org.quorate.clusterfs.service.TestNode.done;
+import static org.quorate.clusterfs.service.TestNode.error;
 
 import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.spi.quorum.Abstention;
+import org.quorate.tree.TreeError;
 
 /** A vote stands for a tree: when a node casts it, and what others may do by it. */
 @Timeout(300)
@@ -77,5 +80,79 @@ class VotesAndTreesTest {
         var again = nodes.load(1, node.store);
         assertThat(again.abstentions).as("the others could go on without it").hasSize(1);
         again.join().until(joined -> joined.abstentions.isEmpty());
+    }
+
+    @Test
+    void aChangeWaitsForTheTreeOfANodeWhoseVoteIsNeeded() throws Exception {
+        var two = twoOfThree();
+        var change = two.askWithoutOther();
+        two.other.join();
+        done(change);
+        two.other.until(node -> node.has("d"));
+    }
+
+    @Test
+    void whatWaitedForATreeIsRefusedWhenItsVoteGoesToo() throws Exception {
+        var two = twoOfThree();
+        var change = two.askWithoutOther();
+        two.writer.ring(1).needs(2);
+        assertThat(error(change)).isEqualTo(TreeError.EACCES);
+        assertThat(two.writer.has("d")).isFalse();
+    }
+
+    /** As with {@code two_node}, a quorum device, or fewer expected votes. */
+    @Test
+    void nothingWaitsForANodeWhoseVoteIsNotNeeded() throws Exception {
+        var two = twoOfThree();
+        var change = two.askWithoutOther();
+        two.writer.needs(1);
+        done(change);
+    }
+
+    @Test
+    void whatWasUnderWayWhenTheOtherTreeLeftIsAnsweredWhenThatIsBack() throws Exception {
+        var two = twoOfThree();
+        medium.slow(true);
+        var change = two.writer.tree.mkdir("under way");
+        two.writer.until(node -> node.store.has("under way"));
+        two.askWithoutOther();
+        medium.slow(false);
+        medium.awaitIdle();
+        assertThat(change).isNotDone();
+        two.other.join();
+        done(change);
+    }
+
+    /** The others run corosync and nothing on it. */
+    @Test
+    void theFirstTreeInARingWaitsForNoOther() throws Exception {
+        var first = nodes.load(1, new FakeStore())
+                .configured(3)
+                .ring(1, 2, 3)
+                .needs(2)
+                .join();
+        done(first.tree.mkdir("d"));
+    }
+
+    private Two twoOfThree() throws InterruptedException {
+        var two = new Two(nodes.load(1, new FakeStore()), nodes.load(2, new FakeStore()));
+        for (var node : List.of(two.writer, two.other)) {
+            node.configured(3).ring(1, 2).needs(2).join();
+        }
+        two.writer.until(TestNode::isOfMajority);
+        two.other.until(TestNode::isOfMajority);
+        return two;
+    }
+
+    private record Two(TestNode writer, TestNode other) {
+        /** The other leaves the group and keeps its vote. */
+        CompletableFuture<Long> askWithoutOther() throws InterruptedException {
+            other.unbind();
+            writer.until(node -> node.tree.status().members().size() == 1);
+            assertThat(writer.tree.status().phase()).startsWith("waiting for the file system of node 2");
+            var change = writer.tree.mkdir("d");
+            assertThat(change).isNotDone();
+            return change;
+        }
     }
 }

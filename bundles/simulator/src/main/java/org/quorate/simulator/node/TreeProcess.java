@@ -397,8 +397,8 @@ public final class TreeProcess implements CpgListener {
 
     private void open() {
         wasOpen = true;
-        open = true;
-        if (isComplete()) {
+        open = replica != null && !replica.lacksTrees();
+        if (open && isComplete()) {
             decide();
         }
         while (open && !held.isEmpty()) {

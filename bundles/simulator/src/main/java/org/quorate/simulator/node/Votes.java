@@ -45,7 +45,8 @@ final class Votes implements Service {
         var count = core.count();
         if (count != counted || ring != forTree.ring()) {
             counted = count;
-            forTree = new RingVotes(count.quorate(), ring, configured, count.members());
+            forTree = new RingVotes(
+                    count.quorate(), ring, configured, count.members(), count.totalVotes() - count.quorum());
         }
         return forTree;
     }

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.simulator.Plan;
 import org.quorate.simulator.node.SimulatedNode;
@@ -61,6 +62,13 @@ final class Cluster {
 
     SimulatedNode node(int id) {
         return world.nodes().get(id - 1);
+    }
+
+    /** Asks a node for a new file, and lets a second pass. */
+    void create(int id, String path) {
+        node(id).tree().ask(new Change.Create(path), -1);
+        node(id).afterRequest();
+        advanceMillis(1000);
     }
 
     /** What readers on a node see. */

@@ -218,9 +218,7 @@ class ScenarioTest {
             cluster.link(other, 1).cuts++;
         }
         cluster.advanceMillis(2 * cluster.detectionMillis());
-        cluster.node(2).tree().ask(new Change.Create("kept"), -1);
-        cluster.node(2).afterRequest();
-        cluster.advanceMillis(1000);
+        cluster.create(2, "kept");
         assertThat(cluster.tree(5).find("kept")).isNotNull();
         for (int other = 2; other <= 5; other++) {
             cluster.join(1, other);
@@ -240,9 +238,7 @@ class ScenarioTest {
         var copy = cluster.node(2).disk().copy();
         cluster.node(3).crash();
         cluster.advanceMillis(2 * cluster.detectionMillis());
-        cluster.node(1).tree().ask(new Change.Create("kept"), -1);
-        cluster.node(1).afterRequest();
-        cluster.advanceMillis(2000);
+        cluster.create(1, "kept");
         assertThat(cluster.tree(2).find("kept")).isNotNull();
 
         cluster.node(1).crash();
@@ -275,6 +271,48 @@ class ScenarioTest {
                 && node.executive().isSynchronised()
                 && node.count().totalVotes() > 0);
         assertThat(Objects.requireNonNull(node.tree().replica()).members()).isNotEmpty();
+    }
+
+    /** Node 2 is quorate by the vote of node 1, whose store has failed. Nodes 1 and 3 are the next majority. */
+    @Test
+    void nothingIsWrittenByTheVoteOfANodeThatIsOutOfTheGroup() {
+        var cluster = withOneTreeAndTwoVotes();
+        cluster.create(2, "alone");
+        boolean made = cluster.tree(2).find("alone") != null;
+
+        cluster.node(2).crash();
+        cluster.node(1).crash();
+        cluster.node(1).disk().full(false);
+        cluster.node(1).startLater(0);
+        cluster.node(3).startLater(0);
+        cluster.advanceMillis(30_000);
+        cluster.node(2).startLater(0);
+        cluster.advanceMillis(30_000);
+        assertThat(cluster.tree(2).find("alone") != null)
+                .as("kept, if it was made")
+                .isEqualTo(made);
+    }
+
+    @Test
+    void whatWaitedForEnoughTreesIsWrittenWhenAnotherComes() {
+        var cluster = withOneTreeAndTwoVotes();
+        cluster.create(2, "held");
+        assertThat(cluster.tree(2).find("held")).isNull();
+        cluster.node(3).startLater(0);
+        cluster.advanceMillis(8000);
+        assertThat(cluster.tree(3).find("held")).isNotNull();
+    }
+
+    private static Cluster withOneTreeAndTwoVotes() {
+        var cluster = Cluster.of(3).startWithoutLoad();
+        cluster.advanceMillis(10_000);
+        cluster.node(1).disk().full(true);
+        cluster.create(2, "too much");
+        cluster.node(3).crash();
+        cluster.advanceMillis(2 * cluster.detectionMillis());
+        assertThat(cluster.node(1).tree().isBroken()).isTrue();
+        assertThat(cluster.node(2).isQuorate()).isTrue();
+        return cluster;
     }
 
     @Test
