@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 import org.quorate.tree.TreeEntry;
 
 /**
@@ -11,21 +12,26 @@ import org.quorate.tree.TreeEntry;
  * of them, which it gives up under pressure. Thread safe.
  */
 final class KnownNodes {
-    /** How often the kernel looked a node up, and the name under which it saw it last. */
-    private record Known(Cached.Name name, long lookups) {}
+    /** How often the kernel looked a node up, and under which name and when it saw it last. */
+    private record Known(Cached.Name name, long lookups, long toldNanos) {}
 
     private final ConcurrentHashMap<Long, Known> nodes = new ConcurrentHashMap<>();
+    private final LongSupplier nanos;
+
+    KnownNodes(LongSupplier nanos) {
+        this.nanos = nanos;
+    }
 
     /** The kernel is about to be told of an entry; counts as one lookup. */
     void told(TreeEntry entry) {
-        var first = new Known(new Cached.Name(entry.parent(), entry.name()), 1);
-        nodes.merge(entry.inode(), first, (old, one) -> new Known(one.name(), old.lookups() + 1));
+        var first = new Known(new Cached.Name(entry.parent(), entry.name()), 1, nanos.getAsLong());
+        nodes.merge(entry.inode(), first, (old, one) -> new Known(one.name(), old.lookups() + 1, one.toldNanos()));
     }
 
     /** The kernel itself gave an entry another name. */
     void moved(TreeEntry entry) {
         var name = new Cached.Name(entry.parent(), entry.name());
-        nodes.computeIfPresent(entry.inode(), (inode, old) -> new Known(name, old.lookups()));
+        nodes.computeIfPresent(entry.inode(), (inode, old) -> new Known(name, old.lookups(), old.toldNanos()));
     }
 
     /** The kernel dropped so many lookups. */
@@ -34,9 +40,16 @@ final class KnownNodes {
         while (known != null) {
             boolean done = known.lookups() <= lookups
                     ? nodes.remove(inode, known)
-                    : nodes.replace(inode, known, new Known(known.name(), known.lookups() - lookups));
+                    : nodes.replace(
+                            inode, known, new Known(known.name(), known.lookups() - lookups, known.toldNanos()));
             known = done ? null : nodes.get(inode);
         }
+    }
+
+    /** Whether the kernel has a node, and was told of it less than so long ago. */
+    boolean wasTold(long inode, long withinNanos) {
+        var known = nodes.get(inode);
+        return known != null && nanos.getAsLong() - known.toldNanos() < withinNanos;
     }
 
     /** The root is always known. */
@@ -65,7 +78,7 @@ final class KnownNodes {
         for (var each : saved) {
             var row = (List<?>) each;
             var name = new Cached.Name((Long) row.get(1), (String) row.get(2));
-            nodes.put((Long) row.get(0), new Known(name, (Long) row.get(3)));
+            nodes.put((Long) row.get(0), new Known(name, (Long) row.get(3), nanos.getAsLong()));
         }
     }
 }

@@ -38,8 +38,9 @@ final class MountSession implements AutoCloseable {
         this.notifying = thread("quorate-mount-notify", notifier);
         var requests = new Requests(
                 settings, trees, state.known(), state.handles(), state.negotiation(), replies::interrupt, own);
+        var polling = new Polling(settings.poll(), System::nanoTime);
         for (int i = 1; i <= settings.readers(); i++) {
-            var reader = new Reader(state.device(), requests, replies, this::ended);
+            var reader = new Reader(state.device(), requests, replies, polling, this::ended);
             readers.put(reader, thread("quorate-mount-" + i, reader));
         }
     }

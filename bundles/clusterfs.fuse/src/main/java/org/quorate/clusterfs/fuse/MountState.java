@@ -17,7 +17,7 @@ record MountState(MountPoint point, FuseDevice device, Negotiation negotiation, 
     private static final int FORMAT = 1;
 
     private MountState(MountPoint point, FuseDevice device) {
-        this(point, device, new Negotiation(), new KnownNodes(), new Handles());
+        this(point, device, new Negotiation(), new KnownNodes(System::nanoTime), new Handles());
     }
 
     /** Mounts. */

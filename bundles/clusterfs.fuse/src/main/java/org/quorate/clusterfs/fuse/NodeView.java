@@ -1,5 +1,6 @@
 package org.quorate.clusterfs.fuse;
 
+import java.util.concurrent.TimeUnit;
 import org.quorate.clusterfs.fuse.protocol.Attributes;
 import org.quorate.clusterfs.fuse.protocol.Response;
 import org.quorate.tree.ClusterTree;
@@ -39,6 +40,11 @@ final class NodeView {
     Response.Entry told(ClusterTree tree, TreeEntry entry) {
         known.told(entry);
         return entry(tree.entry(entry.inode()).orElse(entry));
+    }
+
+    /** Whether the kernel may believe what it was told of an entry for half the time still. If it does not, it asks. */
+    boolean isFresh(TreeEntry entry) {
+        return known.wasTold(entry.inode(), TimeUnit.SECONDS.toNanos(attributeSeconds(entry)) / 2);
     }
 
     /** Without counting. */

@@ -21,15 +21,17 @@ final class Reader implements Runnable {
     private final FuseDevice device;
     private final Requests requests;
     private final Replies replies;
+    private final Polling polling;
     private final IntConsumer ended;
     private final Interruption interruption = new Interruption();
     private volatile boolean stopped;
 
     /** Ended is told the errno. */
-    Reader(FuseDevice device, Requests requests, Replies replies, IntConsumer ended) {
+    Reader(FuseDevice device, Requests requests, Replies replies, Polling polling, IntConsumer ended) {
         this.device = device;
         this.requests = requests;
         this.replies = replies;
+        this.polling = polling;
         this.ended = ended;
     }
 
@@ -51,6 +53,7 @@ final class Reader implements Runnable {
                 int length = device.read(buffer);
                 if (length >= 0) {
                     serve(buffer, length);
+                    polling.await(() -> device.isReadable(buffer));
                 } else if (!isPassing(-length)) {
                     ended.accept(-length);
                     return;

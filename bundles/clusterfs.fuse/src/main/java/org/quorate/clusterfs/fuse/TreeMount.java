@@ -4,6 +4,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -48,6 +49,14 @@ public final class TreeMount {
         int readers() default 0;
 
         @AttributeDefinition(
+                name = "Poll",
+                min = "0",
+                max = "1000",
+                description =
+                        "Microseconds for which a reader stays awake after a request, if a processor is free. 0: never.")
+        int poll_microseconds() default 100;
+
+        @AttributeDefinition(
                 name = "Wait for the tree",
                 min = "0",
                 max = "60",
@@ -72,7 +81,10 @@ public final class TreeMount {
         this.events = events;
         this.handovers = handovers;
         this.settings = Settings.of(
-                GroupFile.gid(config.group()), config.readers(), Duration.ofSeconds(config.tree_wait_seconds()));
+                GroupFile.gid(config.group()),
+                config.readers(),
+                Duration.of(config.poll_microseconds(), ChronoUnit.MICROS),
+                Duration.ofSeconds(config.tree_wait_seconds()));
         this.trees = new Trees(settings.treeWait());
     }
 

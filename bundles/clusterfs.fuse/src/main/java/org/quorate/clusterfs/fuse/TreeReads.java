@@ -135,7 +135,7 @@ final class TreeReads {
                 NodeView.node(shown), at + 1, NodeView.type(Kind.DIRECTORY) >> 12, at == 0 ? SELF : PARENT, NO_ENTRY);
     }
 
-    /** With attributes only if the entry is still there under that name, and if there is room: it counts as a lookup. */
+    /** With attributes only if the kernel needs them, the entry is still there under that name, and there is room: it counts as a lookup. */
     private DirectoryEntry named(ClusterTree tree, TreeEntry entry, long next, int room, boolean plus) {
         var plain = new DirectoryEntry(
                 NodeView.node(entry.inode()),
@@ -143,7 +143,7 @@ final class TreeReads {
                 NodeView.type(entry.kind()) >> 12,
                 entry.name().getBytes(UTF_8),
                 NO_ENTRY);
-        if (!plus || plain.bytes(true) > room) {
+        if (!plus || plain.bytes(true) > room || view.isFresh(entry)) {
             return plain;
         }
         known.told(entry);

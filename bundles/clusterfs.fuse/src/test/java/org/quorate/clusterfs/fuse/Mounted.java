@@ -44,7 +44,8 @@ final class Mounted implements AutoCloseable {
     }
 
     static Settings settings() {
-        return new Settings(0, GID, 1, CACHE_SECONDS, Duration.ofSeconds(30), Duration.ofMillis(1));
+        return new Settings(
+                0, GID, 1, Duration.ofNanos(100_000), CACHE_SECONDS, Duration.ofSeconds(30), Duration.ofMillis(1));
     }
 
     /** Skips the test where mounting is not possible, and says so where it cannot be overlooked. */

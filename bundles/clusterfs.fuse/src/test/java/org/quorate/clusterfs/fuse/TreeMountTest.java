@@ -23,6 +23,7 @@ class TreeMountTest {
             (proxy, method, arguments) -> switch (method.getName()) {
                 case "group" -> "www-data";
                 case "readers" -> 0;
+                case "poll_microseconds" -> 100;
                 case "tree_wait_seconds" -> 5;
                 default -> throw new AssertionError(method);
             });

@@ -126,6 +126,25 @@ class TreeReadsTest {
     }
 
     @Test
+    void aListingRepeatsAttributesWhenHalfTheirTimeIsOverOrTheKernelHasForgottenThem() {
+        fs.put("a", "1");
+        long node = listedWithAttributes();
+        assertThat(node).isPositive();
+        fs.nanos.set(499_000_000);
+        assertThat(listedWithAttributes()).isZero();
+        fs.nanos.set(500_000_000);
+        assertThat(listedWithAttributes()).isEqualTo(node);
+        fs.ask(new Request.Forget(node, 2));
+        assertThat(listedWithAttributes()).isEqualTo(node);
+    }
+
+    private long listedWithAttributes() {
+        var listing = fs.ask(new Request.ReadDirectory(ROOT, openRoot(), 0, 4096, true), Response.Listing.class);
+        assertThat(listing.entries()).hasSize(3);
+        return listing.entries().getLast().entry().node();
+    }
+
+    @Test
     void aListingNeverExceedsTheRoomThereIs() {
         fs.put("a", "");
         for (int room = 0; room < 400; room++) {

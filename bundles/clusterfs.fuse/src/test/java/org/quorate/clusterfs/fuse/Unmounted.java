@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import org.quorate.clusterfs.fuse.protocol.Request;
 import org.quorate.clusterfs.fuse.protocol.Response;
 import org.quorate.tree.ClusterTree;
@@ -25,7 +26,8 @@ final class Unmounted {
 
     final InMemoryTree tree = new InMemoryTree();
     final Trees trees = new Trees(Duration.ofSeconds(30));
-    final KnownNodes known = new KnownNodes();
+    final AtomicLong nanos = new AtomicLong();
+    final KnownNodes known = new KnownNodes(nanos::get);
     final Handles handles = new Handles();
     /** What the kernel would have been told. */
     final List<String> told = new ArrayList<>();
@@ -48,7 +50,7 @@ final class Unmounted {
     });
 
     private final Requests requests = new Requests(
-            new Settings(0, GID, 1, 1, Duration.ofSeconds(30), Duration.ZERO),
+            new Settings(0, GID, 1, Duration.ZERO, 1, Duration.ofSeconds(30), Duration.ZERO),
             trees,
             known,
             handles,

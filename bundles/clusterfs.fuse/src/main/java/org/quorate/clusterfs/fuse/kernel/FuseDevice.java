@@ -49,6 +49,11 @@ public final class FuseDevice implements AutoCloseable {
         return closed ? -Errno.ENODEV : Libc.read(descriptor, into.segment, into.errno);
     }
 
+    /** Whether {@link #read} would answer at once. Does not wait; what was in the buffer is lost. */
+    public boolean isReadable(NativeBuffer scratch) {
+        return closed || Libc.isReadable(descriptor, scratch.segment);
+    }
+
     /** Writes a reply or a notice. Answers its length or a negative errno. */
     public int write(NativeBuffer from, int length) {
         inUse.readLock().lock();

@@ -3,6 +3,7 @@ package org.quorate.clusterfs.fuse.kernel;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
@@ -25,6 +26,7 @@ final class Libc {
     /** Where a call leaves its errno; one for each thread that calls at the same time. */
     static final StructLayout ERRNO = Linker.Option.captureStateLayout();
 
+    private static final short POLLIN = 1;
     private static final long ERRNO_OFFSET = ERRNO.byteOffset(MemoryLayout.PathElement.groupElement("errno"));
     private static final Linker.Option CAPTURE = Linker.Option.captureCallState("errno");
 
@@ -35,6 +37,8 @@ final class Libc {
             call("read", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG), CAPTURE);
     private static final MethodHandle WRITE =
             call("write", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG), CAPTURE);
+    private static final MethodHandle POLL =
+            call("poll", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT));
     private static final MethodHandle MOUNT =
             call("mount", FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS, ADDRESS, JAVA_LONG, ADDRESS), CAPTURE);
     private static final MethodHandle UMOUNT2 =
@@ -70,6 +74,17 @@ final class Libc {
     static int read(int descriptor, MemorySegment into, MemorySegment errno) {
         try {
             return result((int) (long) READ.invokeExact(errno, descriptor, into, into.byteSize()), errno);
+        } catch (Throwable thrown) {
+            throw impossible(thrown);
+        }
+    }
+
+    /** Whether a read would not wait. The first 8 bytes of the scratch become a {@code struct pollfd}. */
+    static boolean isReadable(int descriptor, MemorySegment scratch) {
+        scratch.set(JAVA_INT, 0, descriptor);
+        scratch.set(JAVA_SHORT, Integer.BYTES, POLLIN);
+        try {
+            return (int) POLL.invokeExact(scratch, 1L, 0) != 0;
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }

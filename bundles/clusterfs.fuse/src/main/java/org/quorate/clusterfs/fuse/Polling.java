@@ -1,0 +1,58 @@
+package org.quorate.clusterfs.fuse;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * Keeps one reader awake for a moment after a request. The next mostly follows within microseconds, and to wake a processor that
+ * has gone to rest takes longer than to answer, on a virtual machine several times. Thread safe.
+ *
+ * <p>It gives way to whoever wants the processor. But a request does not bring back a reader that has given way, as it does one that sleeps;
+ * so on a busy machine readers sleep.
+ */
+final class Polling {
+    /** Who keeps the processor for longer is not just passing a change on. */
+    private static final long DISPLACED_NANOS = Duration.ofMillis(1).toNanos();
+
+    /** Nobody polls for so many times as long as a reader was displaced: that bounds the share of time that callers lose. */
+    private static final int PAUSE_FACTOR = 20;
+
+    private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(10).toNanos();
+
+    private final long limitNanos;
+    private final LongSupplier nanos;
+    private final AtomicBoolean taken = new AtomicBoolean();
+    private volatile long pausedUntilNanos;
+
+    Polling(Duration limit, LongSupplier nanos) {
+        this.limitNanos = limit.toNanos();
+        this.nanos = nanos;
+        this.pausedUntilNanos = nanos.getAsLong();
+    }
+
+    /** Returns when there is a request, or when the reader had better sleep until there is one. */
+    void await(BooleanSupplier request) {
+        long began = nanos.getAsLong();
+        if (began - pausedUntilNanos >= 0 && taken.compareAndSet(false, true)) {
+            try {
+                poll(request, began);
+            } finally {
+                taken.set(false);
+            }
+        }
+    }
+
+    @SuppressWarnings("ThreadPriorityCheck") // nothing but speed depends on the scheduler
+    private void poll(BooleanSupplier request, long began) {
+        long took = 0;
+        while (took < limitNanos && !request.getAsBoolean()) {
+            Thread.yield();
+            took = nanos.getAsLong() - began;
+        }
+        if (took > limitNanos + DISPLACED_NANOS) {
+            pausedUntilNanos = began + took + Math.min(PAUSE_FACTOR * took, MAX_PAUSE_NANOS);
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package org.quorate.clusterfs.fuse;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class PollingTest {
+    private final AtomicLong micros = new AtomicLong(-1_000_000);
+    private final Polling polling = polling(100);
+
+    @Test
+    void itEndsWithARequest() {
+        var looks = new AtomicInteger();
+        polling.await(() -> looks.incrementAndGet() == 3);
+        assertThat(looks).hasValue(3);
+    }
+
+    @Test
+    void withoutARequestItEndsAtItsLimit() {
+        assertThat(looksInVain(polling, 10)).isEqualTo(10);
+        assertThat(looksInVain(polling, 25)).isEqualTo(4);
+        assertThat(looksInVain(polling(0), 10)).isZero();
+    }
+
+    @Test
+    void afterOthersKeptTheProcessorNobodyPollsForTwentyTimesAsLong() {
+        looksInVain(polling, 3000);
+        micros.addAndGet(59_999);
+        assertThat(looksInVain(polling, 10)).isZero();
+        micros.incrementAndGet();
+        assertThat(looksInVain(polling, 10)).isPositive();
+    }
+
+    @Test
+    void aProcessThatStoodStillPollsAgainAfterTenSeconds() {
+        looksInVain(polling, 600_000_000);
+        micros.addAndGet(10_000_000);
+        assertThat(looksInVain(polling, 10)).isPositive();
+    }
+
+    @Test
+    void oneReaderPollsAtATime() {
+        var ofSecond = new AtomicInteger(-1);
+        polling.await(() -> ofSecond.compareAndSet(-1, looksInVain(polling, 10)));
+        assertThat(ofSecond).hasValue(0);
+    }
+
+    private Polling polling(long limitMicros) {
+        return new Polling(Duration.ofNanos(1000 * limitMicros), () -> 1000 * micros.get());
+    }
+
+    private int looksInVain(Polling by, long microsEach) {
+        var looks = new AtomicInteger();
+        by.await(() -> {
+            looks.incrementAndGet();
+            micros.addAndGet(microsEach);
+            return false;
+        });
+        return looks.get();
+    }
+}
