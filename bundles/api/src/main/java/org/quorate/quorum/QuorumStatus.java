@@ -9,7 +9,7 @@ import org.quorate.ring.RingId;
 /**
  * The vote count for one ring.
  *
- * @param provider name of the rules, {@code corosync_votequorum}
+ * @param provider name of the rules, {@code corosync_votequorum} or {@link #NO_PROVIDER}
  * @param localNodeId this node
  * @param ring the ring that was counted
  * @param quorate whether this partition may act
@@ -33,6 +33,9 @@ public record QuorumStatus(
         Set<Flag> flags,
         List<Node> nodes,
         Optional<Device> device) {
+
+    /** Without {@code quorum.provider} nobody counts, and whatever ring there is may act. */
+    public static final String NO_PROVIDER = "none";
 
     /** A count without a quorum device. */
     public QuorumStatus(

@@ -53,7 +53,7 @@ public record RingVotes(
 
     /** Who votes and is not among these members, ascending, if the ring is quorate only with such votes; else nobody. */
     List<Integer> neededBeside(Collection<Member> members) {
-        if (!quorate || ringOfMajority(members) > 0) {
+        if (!quorate) {
             return List.of();
         }
         var absent = new HashMap<>(cast);

@@ -320,7 +320,9 @@ public final class ClusterTreeService implements ClusterTree {
         host.others(configuration == null ? status.localNodeId() != 0 : configured.size() != 1);
         var cast = status.nodes().stream()
                 .collect(Collectors.toMap(QuorumStatus.Node::nodeId, QuorumStatus.Node::votes, (one, _) -> one));
-        int spare = status.totalVotes() - status.quorum();
+        int spare = status.provider().equals(QuorumStatus.NO_PROVIDER)
+                ? status.totalVotes()
+                : status.totalVotes() - status.quorum();
         setVotes(new RingVotes(status.quorate(), status.ring().sequence(), configured, cast, spare));
     }
 

@@ -85,6 +85,7 @@ final class ReplicaHost {
     private volatile List<Member> members = List.of();
     private RingVotes counted = RingVotes.NONE;
     private boolean wasOpen;
+    private boolean lacksTrees;
     private boolean swept;
 
     /**
@@ -245,6 +246,7 @@ final class ReplicaHost {
         try {
             try (var _ = guard.enter()) {
                 if (from == attendance.session()) {
+                    followVotes();
                     handle(from, event);
                 }
             }
@@ -269,7 +271,7 @@ final class ReplicaHost {
         }
         try {
             try (held) {
-                if (from != attendance.session() || !isWhole() || !replica.makesNow(event) || !isPrompt(event)) {
+                if (from != attendance.session() || !isSettled() || !replica.makesNow(event) || !isPrompt(event)) {
                     return false;
                 }
                 promises.begin();
@@ -286,9 +288,9 @@ final class ReplicaHost {
         return true;
     }
 
-    /** Whether this node has all that it ever had: no change can bring more than itself. */
-    private boolean isWhole() {
-        return !damage.isThere() && completeness.isComplete();
+    /** Whether this node has all that it ever had, and knows the votes: no change can bring more than itself. */
+    private boolean isSettled() {
+        return !damage.isThere() && completeness.isComplete() && counted.equals(votes.get());
     }
 
     private boolean isPrompt(ReplicaEvent.Delivered change) {
@@ -297,7 +299,6 @@ final class ReplicaHost {
     }
 
     private void handle(Session from, ReplicaEvent event) {
-        followVotes();
         perform(from, replica.on(event, now()));
         if (replica.mode() != Mode.SYNCED) {
             text = replica.text();
@@ -503,12 +504,14 @@ final class ReplicaHost {
     private void open(Session of) {
         wasOpen = true;
         text = replica.text();
-        if (replica.lacksTrees()) {
+        boolean lacked = lacksTrees;
+        lacksTrees = replica.lacksTrees();
+        if (lacksTrees) {
             LOG.log(Level.INFO, "clusterfs: changes are {0}", text);
             return;
         }
         outbox.open(of.group());
-        if (complete.test(members)) {
+        if (lacked || complete.test(members)) {
             outbox.decide(false);
         }
         if (!swept) {

@@ -49,6 +49,7 @@ final class TestNode implements AutoCloseable, Quorum {
     private volatile boolean quorate;
     private volatile List<Integer> ring = List.of();
     private volatile int quorum = 1;
+    private volatile String provider = "test";
     private boolean open = true;
 
     TestNode(int id, FakeGroups medium, FakeStore store, int deadlineMillis) {
@@ -104,6 +105,12 @@ final class TestNode implements AutoCloseable, Quorum {
         return this;
     }
 
+    /** As without {@code quorum.provider}. */
+    void uncounted() {
+        provider = QuorumStatus.NO_PROVIDER;
+        quorate(true);
+    }
+
     /** So many votes are needed, of those of its ring. */
     TestNode needs(int votes) {
         quorum = votes;
@@ -113,7 +120,7 @@ final class TestNode implements AutoCloseable, Quorum {
     @Override
     public QuorumStatus status() {
         return new QuorumStatus(
-                "test",
+                provider,
                 id,
                 new RingId(id, 4),
                 quorate,

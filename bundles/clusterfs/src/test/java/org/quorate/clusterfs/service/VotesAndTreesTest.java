@@ -11,6 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.spi.quorum.Abstention;
 import org.quorate.tree.TreeError;
@@ -110,16 +112,29 @@ class VotesAndTreesTest {
     }
 
     @Test
-    void whatWasUnderWayWhenTheOtherTreeLeftIsAnsweredWhenThatIsBack() throws Exception {
+    void nothingWaitsWhereNoVotesAreCounted() throws Exception {
+        var two = twoOfThree();
+        var change = two.askWithoutOther();
+        two.writer.uncounted();
+        done(change);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void whatWasUnderWayWhenTheOtherTreeLeftIsAnsweredWhenThatIsBackOrNotNeeded(boolean back) throws Exception {
         var two = twoOfThree();
         medium.slow(true);
         var change = two.writer.tree.mkdir("under way");
         two.writer.until(node -> node.store.has("under way"));
-        two.askWithoutOther();
+        two.loseOther();
         medium.slow(false);
         medium.awaitIdle();
         assertThat(change).isNotDone();
-        two.other.join();
+        if (back) {
+            two.other.join();
+        } else {
+            two.writer.needs(1);
+        }
         done(change);
     }
 
@@ -146,10 +161,14 @@ class VotesAndTreesTest {
 
     private record Two(TestNode writer, TestNode other) {
         /** The other leaves the group and keeps its vote. */
-        CompletableFuture<Long> askWithoutOther() throws InterruptedException {
+        void loseOther() throws InterruptedException {
             other.unbind();
             writer.until(node -> node.tree.status().members().size() == 1);
             assertThat(writer.tree.status().phase()).startsWith("waiting for the file system of node 2");
+        }
+
+        CompletableFuture<Long> askWithoutOther() throws InterruptedException {
+            loseOther();
             var change = writer.tree.mkdir("d");
             assertThat(change).isNotDone();
             return change;

@@ -18,7 +18,6 @@ import org.quorate.ring.RingId;
 
 /** The last count, and who is told of each; all but {@link #status} on the engine's thread. */
 final class Tally {
-    static final String NOBODY_COUNTS = "none";
 
     private static final System.Logger LOG = System.getLogger(Tally.class.getName());
 
@@ -42,7 +41,7 @@ final class Tally {
      */
     Tally(Supplier<ClusterMembers> configured, Optional<String> provider) {
         this.configured = configured;
-        this.provider = provider.orElse(NOBODY_COUNTS);
+        this.provider = provider.orElse(QuorumStatus.NO_PROVIDER);
         this.status = nothing();
     }
 

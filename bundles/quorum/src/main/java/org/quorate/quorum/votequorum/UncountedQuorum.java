@@ -47,7 +47,7 @@ public final class UncountedQuorum implements Quorum {
         var now = ring.status();
         int count = now.members().size();
         return new QuorumStatus(
-                "none",
+                QuorumStatus.NO_PROVIDER,
                 members.localNodeId(),
                 now.ring(),
                 true,

@@ -57,6 +57,7 @@ public final class TreeProcess implements CpgListener {
     private boolean inGroup;
     private boolean open;
     private boolean wasOpen;
+    private boolean lacksTrees;
     private RingVotes votes = RingVotes.NONE;
     private boolean broken;
     private int failures;
@@ -397,8 +398,10 @@ public final class TreeProcess implements CpgListener {
 
     private void open() {
         wasOpen = true;
-        open = replica != null && !replica.lacksTrees();
-        if (open && isComplete()) {
+        boolean lacked = lacksTrees;
+        lacksTrees = replica == null || replica.lacksTrees();
+        open = !lacksTrees;
+        if (open && (lacked || isComplete())) {
             decide();
         }
         while (open && !held.isEmpty()) {
