@@ -19,9 +19,6 @@ final class TokenWatch {
      */
     private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** So much longer it waits for the rest of a {@link Company}: the kernel makes the files of one folder one after the other. */
-    private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
-
     /** A node whose transport is exchanged has no socket for some hundred milliseconds, and is not gone. */
     private static final long EXCHANGE_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
 
@@ -108,10 +105,9 @@ final class TokenWatch {
     /** It goes on, unless it stays here for a while. */
     void forward(Token token, int successor, long now) {
         turnaround.passes(rest.says(), path.awaits(), now);
-        boolean gathers = company.isIncomplete(now);
-        long until = rest.says() ? lingerUntilNanos + (gathers ? GATHER_NANOS : 0) : expectedNanos(now);
+        long until = rest.says() ? lingerUntilNanos : expectedNanos(now);
         boolean fast = rotation.tookNanos() < settings.holdNanos() / 2;
-        path.forward(token, successor, fast, now < until, gathers);
+        path.forward(token, successor, fast, now < until, company.isIncomplete(now));
         await(now);
         boolean rests = rest.mayRest();
         rotation.left(now, rests);
