@@ -80,7 +80,7 @@ public final class Replica {
 
     /** Where the replica is and what it waits for, in words. */
     public String text() {
-        return lacksTrees() ? Phase.Synced.textWithout(votes.neededBeside(members)) : phase.text();
+        return lacksTrees() ? Phase.Synced.textWithout(lacking()) : phase.text();
     }
 
     /**
@@ -89,9 +89,11 @@ public final class Replica {
      * has ever had lacks none: the others may run corosync alone.
      */
     public boolean lacksTrees() {
-        return phase instanceof Phase.Synced
-                && Tree.ring(tree.version()) > 0
-                && !votes.neededBeside(members).isEmpty();
+        return !lacking().isEmpty();
+    }
+
+    private List<Integer> lacking() {
+        return phase instanceof Phase.Synced && Tree.ring(tree.version()) > 0 ? votes.neededBeside(members) : List.of();
     }
 
     /** This process in the group. */
@@ -210,9 +212,9 @@ public final class Replica {
     /** With quorum mostly come members, and with them a round; if none come, only leaving begins one. */
     private void counted(RingVotes count, Effects effects) {
         boolean before = votes.quorate();
-        var was = text();
+        var lacked = lacking();
         votes = count;
-        if (!text().equals(was)) {
+        if (!lacking().equals(lacked)) {
             move(phase, "the votes have changed", effects);
         }
         if (count.quorate() && !before && phase instanceof Phase.Behind) {
