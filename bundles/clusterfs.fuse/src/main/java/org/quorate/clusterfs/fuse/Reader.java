@@ -53,7 +53,7 @@ final class Reader implements Runnable {
                 int length = device.read(buffer);
                 if (length >= 0) {
                     serve(buffer, length);
-                    polling.await(() -> device.isReadable(buffer));
+                    polling.await(() -> stopped || device.isReadable(buffer));
                 } else if (!isPassing(-length)) {
                     ended.accept(-length);
                     return;
