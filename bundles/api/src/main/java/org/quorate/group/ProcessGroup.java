@@ -31,12 +31,28 @@ public interface ProcessGroup extends AutoCloseable {
     }
 
     /**
+     * Runs a task that sends, and waits for nothing. If the token rests at this node, a provider may then put the messages in order on this
+     * thread, and {@linkplain GroupListener#take offer} them to their listeners before it returns: that saves waking a thread and being woken by it.
+     */
+    default void promptly(Runnable sending) {
+        sending.run();
+    }
+
+    /**
      * To be called by the listener, while it is called. Runs the task as the listener was called then, once all members of the ring have
      * received what was delivered to this process so far, so that it outlives this node. If the ring breaks before, that is
      * when the next one has formed: then all have it who came along, and the listener was told who did not. A provider that cannot
      * know it runs the task at once.
      */
     default void whenHeldByAll(Runnable task) {
+        task.run();
+    }
+
+    /**
+     * Runs a task that waits for nothing, on whatever thread, once what was delivered to this process so far has left this node. That is at once, unless
+     * the provider keeps it back for a moment, as others here are about to send, too: then what is done for each can be done for all.
+     */
+    default void whenSent(Runnable task) {
         task.run();
     }
 

@@ -8,7 +8,7 @@
  * org.quorate.group.GroupListener#take take} a message before, where microseconds count.
  */
 @Export
-@Version("1.2.0")
+@Version("1.3.0")
 @NullMarked
 package org.quorate.group;
 

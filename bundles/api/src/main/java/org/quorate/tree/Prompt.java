@@ -17,7 +17,7 @@ public final class Prompt {
 
     /**
      * Asks for a change, and promises it of all that depends on the future which the call answers. The call does not wait while the ring has no
-     * room; what is asked for next can then be made first.
+     * room; what is asked for next can then be made first. The change may be made on this thread, and prompt listeners be called on it, before the call returns.
      */
     public static <T> T promise(Supplier<T> change) {
         return ScopedValue.where(PROMISED, true).call(change::get);

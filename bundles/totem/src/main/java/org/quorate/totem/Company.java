@@ -15,7 +15,7 @@ final class Company {
     private static final int TRIALS = 4;
 
     /** Trials from one comparison to the next; between, the better way is gone. */
-    private static final int ROUND = 64;
+    private static final int ROUND = 256;
 
     /** Departures of the token after which it is seen who never came in time. */
     private static final int SOME_TIME = 16;
@@ -89,7 +89,8 @@ final class Company {
     }
 
     private void time(int programs, long now) {
-        if (now - answeredNanos > MOMENT_NANOS) {
+        boolean alone = speaking + programs + thinking == 1; // then both ways are the same, and chance would choose
+        if (alone || now - answeredNanos > MOMENT_NANOS) {
             answers = 0;
             beganNanos = now;
         } else {

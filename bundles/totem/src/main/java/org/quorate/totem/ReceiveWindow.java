@@ -44,6 +44,12 @@ final class ReceiveWindow {
         return true;
     }
 
+    /** Takes the place of the packet with its number, which nobody else has seen. */
+    void replace(Multicast packet) {
+        assert has(packet.seq()) : "a packet of this node is kept until all have it";
+        packets[packet.seq() & (SIZE - 1)] = packet;
+    }
+
     /** Counts one more visit of the token on which this packet was missing. */
     int missed(int seq) {
         int slot = seq & (SIZE - 1);

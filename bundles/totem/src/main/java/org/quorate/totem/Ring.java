@@ -90,8 +90,8 @@ public final class Ring {
             case FrameReceived(var frame) -> received(frame);
             case TimerExpired(var timer) -> expired(timer);
             case RingEvent.Refused(var node) -> refused(node);
-            case RingEvent.Submitted(var message, var followed) -> {
-                path.submit(message, followed);
+            case RingEvent.Submitted(var message, var sequel) -> {
+                path.submit(message, sequel);
                 wake();
             }
             case RingEvent.SubmittedToSynchronise(var message) -> {
@@ -146,9 +146,18 @@ public final class Ring {
         return watch.held();
     }
 
-    /** Whether the token waits here for the next message, and goes on in a moment. */
-    public boolean lingers() {
-        return phase == Phase.OPERATIONAL && path.rest().lingers();
+    /** Whether messages were delivered here that have not left yet, as more may go into their packet. */
+    public boolean keepsBack() {
+        return path.hasOpenPacket();
+    }
+
+    /** Whether the token is here, so that what is submitted is put in order at once. */
+    public boolean atHand() {
+        return phase == Phase.OPERATIONAL && path.rest().atHand();
+    }
+
+    private boolean lingers() {
+        return atHand() && path.rest().lingers();
     }
 
     /** All members have received the packets of this ring up to this number, so that they outlive this node. */
@@ -293,6 +302,7 @@ public final class Ring {
     // ---- membership (paper, section 5)
 
     private void gather(String why) {
+        path.closePacket();
         formation.forgetToken();
         watch.stop();
         search.askAll();
@@ -460,6 +470,7 @@ public final class Ring {
     }
 
     private void leave() {
+        path.closePacket();
         effects.add(new Broadcast(search.goodbye(ring().sequence())));
         for (var timer : RingTimer.values()) {
             disarm(timer);

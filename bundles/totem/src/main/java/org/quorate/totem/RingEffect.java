@@ -26,6 +26,12 @@ public sealed interface RingEffect {
     /** A packet in its place in the order. */
     record Deliver(Multicast multicast) implements RingEffect {}
 
+    /**
+     * Messages of this node that have their place in the order, in a packet that may still grow. Each of its parts comes so, and the next {@link
+     * Deliver} is of the whole packet, in which nothing is new then.
+     */
+    record DeliverAhead(Multicast part) implements RingEffect {}
+
     /** Between two regular configurations: those who come from the old one together. */
     record InstallTransitional(RingId ring, List<Integer> members, List<Integer> left) implements RingEffect {}
 

@@ -27,9 +27,8 @@ public sealed interface RingEvent {
      * A message to be ordered. While services synchronise it waits.
      *
      * @param message not empty
-     * @param followed whether another message that belongs to it comes in a moment: the token is not to leave between them
      */
-    record Submitted(byte[] message, boolean followed) implements RingEvent {}
+    record Submitted(byte[] message, Sequel sequel) implements RingEvent {}
 
     /** A message of the synchronisation itself; it is dropped if the ring breaks before it is sent. */
     record SubmittedToSynchronise(byte[] message) implements RingEvent {}

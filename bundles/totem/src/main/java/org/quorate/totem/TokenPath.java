@@ -50,6 +50,11 @@ final class TokenPath {
     private int lastSentTo;
     private boolean arrivalProven;
 
+    /** Whether what was submitted last may wait here for as long as the token does. */
+    private boolean patient;
+
+    private @Nullable OpenPacket open;
+
     TokenPath(RingSettings settings, List<RingEffect> effects, Peers peers) {
         this.settings = settings;
         this.self = settings.self();
@@ -74,9 +79,10 @@ final class TokenPath {
 
     // ---- messages in and out
 
-    void submit(byte[] message, boolean followed) {
+    void submit(byte[] message, Sequel sequel) {
         normal.add(message);
-        rest.submitted(followed);
+        patient = sequel != Sequel.ANY;
+        rest.submitted(sequel == Sequel.MESSAGE);
     }
 
     void submitToSynchronise(byte[] message) {
@@ -132,6 +138,10 @@ final class TokenPath {
         while (Sequences.less(delivered, highSeq)) {
             var next = regular.get(delivered + 1);
             if (next == null) {
+                return;
+            }
+            if (open != null && open.whole() == next) {
+                open.deliver(effects);
                 return;
             }
             delivered++;
@@ -286,6 +296,9 @@ final class TokenPath {
         lastSentTo = successor;
         arrivalProven = false;
         rest.forwards(token, fast, early, gathers, waits());
+        if (!rest.lingers() || !patient) {
+            closePacket();
+        }
         if (!rest.atHand()) {
             effects.add(new Send(successor, token));
         }
@@ -301,6 +314,7 @@ final class TokenPath {
     }
 
     void sendAgain() {
+        closePacket();
         rest.leave();
         if (lastSent != null) {
             effects.add(new Send(lastSentTo, lastSent));
@@ -359,8 +373,14 @@ final class TokenPath {
             if (packet == null) {
                 break;
             }
-            next++;
-            sequence(Multicast.ordinary(packet, self, next, sentSinceStart++, ring), next);
+            if (open != null && open.add(packet, areaBytes)) {
+                current.replace(open.whole());
+            } else {
+                closePacket();
+                next++;
+                var multicast = Multicast.ordinary(packet, self, next, sentSinceStart++, ring);
+                sequence(multicast, patient && OpenPacket.canGrow(packet));
+            }
         }
         advanceAru();
         return next;
@@ -374,17 +394,41 @@ final class TokenPath {
                 break;
             }
             next++;
-            sequence(Multicast.recovered(old, self, next, sentSinceStart++, ring), next);
+            sequence(Multicast.recovered(old, self, next, sentSinceStart++, ring), false);
         }
         advanceAru();
         return next;
     }
 
-    private void sequence(Multicast multicast, int seq) {
-        current.put(seq, multicast);
-        highSeq = seq;
-        rest.spoke(seq);
-        effects.add(new Broadcast(multicast));
+    private void sequence(Multicast multicast, boolean staysOpen) {
+        current.put(multicast.seq(), multicast);
+        highSeq = multicast.seq();
+        rest.spoke(highSeq);
+        if (staysOpen) {
+            open = new OpenPacket(multicast);
+        } else {
+            effects.add(new Broadcast(multicast));
+        }
+    }
+
+    boolean hasOpenPacket() {
+        return open != null;
+    }
+
+    /** Sends the packet that could still grow, if there is one. To be called before the token leaves, or the ring ends. */
+    void closePacket() {
+        var closed = open;
+        if (closed == null) {
+            return;
+        }
+        if (closed.isBegun()) {
+            closed.deliver(effects);
+        }
+        open = null;
+        effects.add(new Broadcast(closed.whole()));
+        if (closed.isBegun()) {
+            deliver();
+        }
     }
 
     // ---- change of the ring

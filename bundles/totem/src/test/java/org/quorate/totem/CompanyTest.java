@@ -51,6 +51,20 @@ class CompanyTest {
         assertThat(company.isIncomplete(now)).isFalse();
     }
 
+    @Test
+    void whatWasLearntOfSeveralOutlastsOneThatSpeaksAlone() {
+        learn(600, 300);
+        for (int i = 0; i < 100_000; i++) {
+            company.speaks(1);
+            now += TimeUnit.MICROSECONDS.toNanos(300);
+            answerAll();
+        }
+        company.speaks(PROGRAMS);
+        answerAll();
+        company.speaks(1);
+        assertThat(company.isIncomplete(now)).isTrue();
+    }
+
     /** Answers take so long if the token goes at once, and so long if it waits for all. */
     private void learn(int hurryingMicros, int gatheringMicros) {
         answerAll();

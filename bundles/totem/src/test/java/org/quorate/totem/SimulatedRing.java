@@ -259,9 +259,13 @@ final class SimulatedRing {
         }
 
         void send(String text) {
+            send(text, Sequel.ANY);
+        }
+
+        void send(String text, Sequel sequel) {
             for (var message :
                     Cpg.encode(id, GROUP, 100 + id, ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)))) {
-                executive.on(new RingEvent.Submitted(message.array(), false), now);
+                executive.on(new RingEvent.Submitted(message.array(), sequel), now);
             }
         }
 

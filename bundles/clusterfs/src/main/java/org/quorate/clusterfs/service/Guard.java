@@ -19,9 +19,9 @@ final class Guard {
         return held;
     }
 
-    /** Answers null at once if somebody else has it. */
+    /** Answers null at once if anybody has it, also this thread: it is in the midst of something then. */
     @Nullable
     Held tryEnter() {
-        return lock.tryLock() ? held : null;
+        return !lock.isHeldByCurrentThread() && lock.tryLock() ? held : null;
     }
 }

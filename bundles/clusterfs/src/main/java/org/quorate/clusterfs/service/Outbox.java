@@ -64,7 +64,18 @@ final class Outbox {
      * prompt serves others, and does not wait: another thread does.
      */
     void submit(Request request) {
-        if (!submit(request, !request.isPrompt())) {
+        var group = open;
+        if (!request.isPrompt()) {
+            submit(request, true);
+        } else if (group == null) {
+            submitAtOnce(request);
+        } else {
+            group.promptly(() -> submitAtOnce(request));
+        }
+    }
+
+    private void submitAtOnce(Request request) {
+        if (!submit(request, false)) {
             waitAside(() -> submit(request, true));
         }
     }

@@ -414,7 +414,8 @@ final class ReplicaHost {
         if (request != null && request.made(applied)) {
             if (request.isForced()) {
                 outbox.awaitHolders(of.group(), request);
-                writer.answer(request);
+                // One commit for all who write together.
+                of.group().whenSent(() -> writer.answer(request));
             } else {
                 answered.add(request);
             }

@@ -5,7 +5,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/** Totals since the start: written by the ring thread, read by anybody. */
+/** Totals since the start: written by the ring thread or its stand-in, read by anybody. */
 final class Counters {
     /** What is counted; the keys are those of corosync's {@code stats.srp} where it has one. */
     enum Counter {
@@ -58,7 +58,7 @@ final class Counters {
 
     private final AtomicLongArray values = new AtomicLongArray(ALL.length);
 
-    /** On the ring thread only. */
+    /** One thread at a time. */
     void count(Counter counter) {
         int index = counter.ordinal();
         values.setRelease(index, values.getPlain(index) + 1);

@@ -18,6 +18,7 @@ import org.quorate.group.GroupMember;
 import org.quorate.group.MembershipChange;
 import org.quorate.group.ProcessGroup;
 import org.quorate.group.Urgency;
+import org.quorate.totem.Sequel;
 import org.quorate.totem.cpg.Cpg;
 import org.quorate.totem.cpg.CpgListener;
 import org.quorate.totem.cpg.CpgProcess;
@@ -25,7 +26,7 @@ import org.quorate.totem.cpg.CpgReason;
 
 /**
  * A local process in a group: sends by way of the ring host, and hears on a thread of its own. What its listener takes at once, it
- * hears on the ring thread, unless something waits before it.
+ * hears on the ring thread, or on that of a sender who stands in for it, unless something waits before it.
  */
 final class LocalProcess implements ProcessGroup, CpgListener {
     private static final System.Logger LOG = System.getLogger(LocalProcess.class.getName());
@@ -56,7 +57,6 @@ final class LocalProcess implements ProcessGroup, CpgListener {
 
     private final Thread thread;
     private volatile boolean parked;
-    private boolean signalled;
     private boolean expelled;
 
     /** Of the message that was delivered last, for who calls the listener. */
@@ -163,12 +163,30 @@ final class LocalProcess implements ProcessGroup, CpgListener {
             throw new GroupException(GroupException.Cause.LEFT, "group " + name.strip() + ": this process has left");
         }
         var pieces = Cpg.encode(self.nodeId(), wireName, self.pid(), parts);
-        if (!host.submit(new Outgoing.Message(pieces, urgency), deadline)) {
+        if (!host.submit(new Outgoing.Message(pieces, sequel(urgency)), deadline)) {
             throw new GroupException(
                     GroupException.Cause.BUSY,
                     "group " + name.strip() + ": no room to send within " + deadline.toMillis() + " ms; the ring is "
                             + host.phase());
         }
+    }
+
+    private static Sequel sequel(Urgency urgency) {
+        return switch (urgency) {
+            case LATER -> Sequel.MESSAGE;
+            case USUAL -> Sequel.ANY;
+            case AWAITED -> Sequel.ANSWER;
+        };
+    }
+
+    @Override
+    public void whenSent(Runnable task) {
+        host.whenSent(task);
+    }
+
+    @Override
+    public void promptly(Runnable sending) {
+        host.promptly(sending);
     }
 
     @Override
@@ -239,15 +257,11 @@ final class LocalProcess implements ProcessGroup, CpgListener {
     private void add(Event event) {
         behindBytes.addAndGet(event.bytes());
         events.add(event);
-        if (!signalled) {
-            signalled = true;
-            host.signalLater(this);
-        }
+        host.signalLater(this);
     }
 
-    /** Offers what a batch has brought to the listener, and wakes the delivery thread for what is left; once for all. */
+    /** Offers what a batch has brought to the listener, and wakes the delivery thread for what is left; once for all. On any thread. */
     void signal() {
-        signalled = false;
         if (!offerAll() && parked) {
             LockSupport.unpark(thread);
         }
@@ -255,8 +269,8 @@ final class LocalProcess implements ProcessGroup, CpgListener {
 
     /** Answers whether nothing is left. */
     private boolean offerAll() {
-        if (!calling.tryLock()) {
-            return false; // the delivery thread is at it, and looks once more before it parks
+        if (calling.isHeldByCurrentThread() || !calling.tryLock()) {
+            return false; // who is at it looks once more, or the delivery thread does
         }
         try {
             var event = events.peek();

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.quorate.group.Urgency;
+import org.quorate.totem.Sequel;
 
 /** Messages on their way to the ring thread; those who send wait while it is full. */
 final class Outgoing {
@@ -33,7 +33,7 @@ final class Outgoing {
      *
      * @param pieces stay together
      */
-    record Message(List<ByteBuffer> pieces, Urgency urgency) {}
+    record Message(List<ByteBuffer> pieces, Sequel sequel) {}
 
     /** Adds a message; answers false if there was no room in time. */
     boolean offer(Message message, Duration deadline) throws InterruptedException {
@@ -49,7 +49,7 @@ final class Outgoing {
         return messages.isEmpty();
     }
 
-    /** Hands over the next message; on the ring thread only. Answers false if there is none. */
+    /** Hands over the next message; for who has the core only. Answers false if there is none. */
     boolean poll(Consumer<Message> taker) {
         var message = messages.poll();
         if (message == null) {

@@ -5,7 +5,6 @@ import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Queue;
@@ -16,7 +15,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.quorate.group.Urgency;
 import org.quorate.group.host.Counters.Counter;
 import org.quorate.ring.LinkStatus;
 import org.quorate.ring.RingPhase;
@@ -44,16 +42,14 @@ import org.quorate.totem.service.QuorumBarrier;
 import org.quorate.totem.service.Receipts;
 
 /**
- * The ring thread. It alone touches the core, and turns its effects into I/O; everything else reaches it as a task.
+ * The ring thread. It drives the core, and turns its effects into I/O; everything else reaches it as a task. Only a sender that finds it asleep
+ * beside the token may {@linkplain StandIn stand in} for it.
  *
  * <p>A message that is sent wakes the thread only if the token is held: else the token is under way, and what waits is
  * taken when it comes.
  */
 final class RingHost implements Executive.Host {
     private static final System.Logger LOG = System.getLogger(RingHost.class.getName());
-
-    /** Packets ready for the token; more wait outside, where they can still be counted in messages. */
-    private static final int MAX_QUEUED_PACKETS = 256;
 
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -72,7 +68,10 @@ final class RingHost implements Executive.Host {
     private final Detours detours = new Detours(this::schedule, this::log);
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Queue<Frame> toSelf = new ArrayDeque<>();
-    private final List<LocalProcess> toSignal = new ArrayList<>();
+    private final Hearers hearers = new Hearers();
+    private final Departures departures = new Departures();
+    private final Intake intake;
+    private final StandIn standIn;
     private final Reception reception;
     private final Wire wire;
     private final Engines engines;
@@ -87,12 +86,6 @@ final class RingHost implements Executive.Host {
     private volatile org.quorate.ring.RingId installed = org.quorate.ring.RingId.NONE;
     private volatile List<Integer> members = List.of();
     private boolean started;
-
-    /** Messages taken last for which somebody waits until all have them. */
-    private int awaited;
-
-    /** Whether what was taken last is not sent yet, and may go together with the token or with what follows. */
-    private boolean patient;
 
     RingHost(
             NodeSettings settings,
@@ -126,6 +119,8 @@ final class RingHost implements Executive.Host {
                 .name("quorate-ring")
                 .priority(Thread.MAX_PRIORITY)
                 .unstarted(this::run);
+        this.intake = new Intake(outgoing, executive, counters);
+        this.standIn = new StandIn(this, thread, executive, timers, intake, hearers, departures);
     }
 
     void start() {
@@ -144,15 +139,27 @@ final class RingHost implements Executive.Host {
 
     /** Puts a message into the queue; answers false if there was no room in time. */
     boolean submit(Outgoing.Message message, Duration deadline) throws InterruptedException {
-        var patience =
-                Thread.currentThread() == thread ? Duration.ZERO : deadline; // who takes a message must not wait here
-        if (!outgoing.offer(message, patience)) {
+        boolean standsIn = standIn.isActing();
+        boolean drives = standsIn || Thread.currentThread() == thread; // nobody else would make room
+        if (!outgoing.offer(message, drives ? Duration.ZERO : deadline)) {
             return false;
         }
-        if (wakeForMessages) {
+        if (wakeForMessages && !standsIn) {
             wake();
         }
         return true;
+    }
+
+    /** As {@link org.quorate.group.ProcessGroup#promptly}. */
+    void promptly(Runnable sending) {
+        if (!wakeForMessages || !standIn.run(sending)) {
+            sending.run();
+        }
+    }
+
+    /** As {@link org.quorate.group.ProcessGroup#whenSent}. */
+    void whenSent(Runnable task) {
+        departures.await(task);
     }
 
     void execute(Runnable task) {
@@ -184,7 +191,7 @@ final class RingHost implements Executive.Host {
         }
     }
 
-    private void wake() {
+    void wake() {
         if (asleep) {
             wire.wakeup();
             LockSupport.unpark(thread);
@@ -207,7 +214,7 @@ final class RingHost implements Executive.Host {
     /** Runs the task when all members have received all up to that place: at once on this thread, or later on the ring thread. */
     void awaitHolders(long place, Runnable task) {
         if (receipts.await(place, task) && wakeForMessages) {
-            execute(() -> event(new RingEvent.AwaitedUpTo((int) place)));
+            standIn.executes(() -> event(new RingEvent.AwaitedUpTo((int) place)));
         }
     }
 
@@ -304,6 +311,11 @@ final class RingHost implements Executive.Host {
 
     // ---- on the ring thread
 
+    /** Something came while it slept. */
+    void resume() {
+        standIn.resumes();
+    }
+
     boolean isSynchronised() {
         return executive.isSynchronised();
     }
@@ -345,11 +357,12 @@ final class RingHost implements Executive.Host {
     }
 
     void signalLater(LocalProcess process) {
-        toSignal.add(process);
+        hearers.add(process);
     }
 
     private void run() {
         try {
+            resume();
             while (running) {
                 turn();
             }
@@ -359,6 +372,8 @@ final class RingHost implements Executive.Host {
         } finally {
             running = false;
             wire.close();
+            departures.keptBack(false);
+            departures.runDue();
             runTasks(); // whoever waits for one is let go
         }
     }
@@ -374,7 +389,7 @@ final class RingHost implements Executive.Host {
         for (int waiting = toSelf.size(); waiting > 0; waiting--) {
             handle(toSelf.remove());
         }
-        takeOutgoing();
+        intake.take();
         flush();
         sleep();
         timers.expire(System.nanoTime(), timer -> event(new RingEvent.TimerExpired(timer)));
@@ -382,64 +397,38 @@ final class RingHost implements Executive.Host {
     }
 
     private void flush() {
+        departures.keptBack(executive.ring().keepsBack());
         if (holdsToken()) {
-            signal(); // before the others take the processors: an idle ring has time
+            hearers.signal(); // before the others take the processors: an idle ring has time
         }
-        if (!patient || !executive.ring().lingers()) { // else it goes with the next message, or with the token
-            wire.flush();
-            patient = false;
-        }
-        signal();
+        wire.flush();
+        departures.runDue();
+        hearers.signal();
     }
 
     private void sleep() {
         // Published before the queues are looked at: who adds after the look sees it, and wakes this thread.
         wakeForMessages = holdsToken() || !executive.isSynchronised();
         asleep = true;
-        boolean busy = !running
-                || !tasks.isEmpty()
-                || !toSelf.isEmpty()
-                || (wakeForMessages && canTake() && !outgoing.isEmpty());
-        long timeout = busy ? 0 : timers.untilNext(System.nanoTime());
-        if (!wire.receive(timeout) && timeout > 0) {
-            LockSupport.parkNanos(this, timeout);
+        boolean busy = !running || !tasks.isEmpty() || !toSelf.isEmpty() || (wakeForMessages && intake.isDue());
+        long now = System.nanoTime();
+        long timeout = busy ? 0 : timers.untilNext(now);
+        standIn.sleeps(now, timeout);
+        try {
+            if (!wire.receive(timeout) && timeout > 0) {
+                LockSupport.parkNanos(this, timeout);
+            }
+        } finally {
+            resume();
         }
         asleep = false;
         reception.finishDiscarding(wire);
     }
 
-    private boolean canTake() {
-        return executive.isSynchronised() && executive.ring().queued() < MAX_QUEUED_PACKETS;
-    }
-
-    private void takeOutgoing() {
-        while (canTake() && submitNext()) {}
-        if (awaited > 0) {
-            event(new RingEvent.Awaited(awaited));
-            awaited = 0;
-        }
-    }
-
     /** What it has sent is heard before its leave, full queue or not. */
     private void takeOut(LocalProcess process) {
-        while (submitNext()) {}
+        intake.takeAll();
         cpg.leave(process.wireName(), process.self().pid());
-    }
-
-    private boolean submitNext() {
-        boolean found = outgoing.poll(this::submit);
-        if (found) {
-            counters.count(Counter.SUBMITTED);
-        }
-        return found;
-    }
-
-    private void submit(Outgoing.Message message) {
-        for (var piece : message.pieces()) {
-            event(new RingEvent.Submitted(piece.array(), message.urgency() == Urgency.LATER));
-        }
-        awaited += message.urgency() == Urgency.AWAITED ? 1 : 0;
-        patient = message.urgency() != Urgency.USUAL;
     }
 
     void event(RingEvent event) {
@@ -471,13 +460,6 @@ final class RingHost implements Executive.Host {
         }
     }
 
-    private void signal() {
-        for (int i = 0; i < toSignal.size(); i++) { // no iterator: what is heard may bring more
-            toSignal.get(i).signal();
-        }
-        toSignal.clear();
-    }
-
     private void cannotPersist(IOException e) {
         fatal.accept("ring: cannot use " + journal + " (" + e.getMessage() + "); make the folder writable");
     }
@@ -497,7 +479,7 @@ final class RingHost implements Executive.Host {
                     case Relayed _ -> Counter.RELAYED;
                 });
         if (frame instanceof Token || frame instanceof Relayed relayed && relayed.frame() instanceof Token) {
-            takeOutgoing();
+            intake.take();
         }
         event(new RingEvent.FrameReceived(frame));
         long rotation = executive.ring().takeRotation();
@@ -514,6 +496,9 @@ final class RingHost implements Executive.Host {
 
     @Override
     public void perform(RingEffect effect) {
+        if (standIn.defers(effect)) {
+            return;
+        }
         switch (effect) {
             case RingEffect.Broadcast(var frame) -> {
                 if (wire.isOpen()) {
@@ -534,8 +519,10 @@ final class RingHost implements Executive.Host {
             case RingEffect.DiscardReceived() -> reception.discard();
             case RingEffect.PhaseChanged(var from, var to, var why) -> phaseChanged(from, to, why);
             case RingEffect.WaysChanged(var ways) -> detours.changed(ways);
-            case RingEffect.Deliver _, RingEffect.InstallTransitional _, RingEffect.InstallRegular _ ->
-                throw new AssertionError("the executive keeps " + effect);
+            case RingEffect.Deliver _,
+                    RingEffect.DeliverAhead _,
+                    RingEffect.InstallTransitional _,
+                    RingEffect.InstallRegular _ -> throw new AssertionError("the executive keeps " + effect);
         }
     }
 
@@ -563,8 +550,8 @@ final class RingHost implements Executive.Host {
     }
 
     @Override
-    public void delivered(Multicast multicast) {
-        receipts.delivering(multicast.seq());
+    public void delivering(int seq) {
+        receipts.delivering(seq);
     }
 
     @Override

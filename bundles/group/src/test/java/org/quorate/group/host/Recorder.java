@@ -97,6 +97,10 @@ final class Recorder implements GroupListener {
         await(() -> members.size() == count, count + " members");
     }
 
+    void awaitMessage(String text) throws InterruptedException {
+        await(() -> messages.reversed().stream().anyMatch(message -> message.endsWith(":" + text)), text);
+    }
+
     void awaitMessages(int count) throws InterruptedException {
         await(() -> messages.size() >= count, count + " messages");
     }

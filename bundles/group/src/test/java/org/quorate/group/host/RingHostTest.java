@@ -33,6 +33,7 @@ import org.quorate.group.GroupException;
 import org.quorate.group.GroupListener;
 import org.quorate.group.GroupMember;
 import org.quorate.group.MembershipChange;
+import org.quorate.group.Urgency;
 import org.quorate.ring.RingPhase;
 import org.quorate.spi.transport.TransportSettings;
 import org.quorate.totem.RingEvent;
@@ -99,6 +100,83 @@ class RingHostTest {
                 .isEqualTo(recorders.get(1).messages());
         assertThat(taker.takenOn()).containsExactly("quorate-ring");
         taker.awaitHeldByAll(alone + 6000);
+    }
+
+    @Test
+    void whoSendsPromptlyWhileTheTokenRestsHereHearsItOnHisOwnThread() throws Exception {
+        startCluster(3);
+        int sent = sendUntilStandingIn(Urgency.USUAL);
+        recorders.get(2).awaitMessages(sent);
+        assertThat(recorders.get(2).messages()).isEqualTo(recorders.get(0).messages());
+    }
+
+    @Test
+    void whatAStandInKeepsBackLeavesThoughNothingFollows() throws Exception {
+        startCluster(3);
+        int sent = sendUntilStandingIn(Urgency.LATER);
+        var left = new CompletableFuture<Boolean>();
+        processes.get(0).whenSent(() -> left.complete(true));
+        recorders.get(2).awaitMessages(sent);
+        assertThat(left).succeedsWithin(DEADLINE);
+    }
+
+    @Test
+    void standInsKeepTheOrderOfEachSenderAndOfAll() throws Exception {
+        startCluster(3);
+        var taker = recorders.get(0);
+        taker.ask(processes.get(0));
+        int before = sendUntilStandingIn(Urgency.AWAITED);
+        taker.take(message -> !message.endsWith("77"));
+        var senders = IntStream.range(0, 4)
+                .mapToObj(number -> Thread.ofPlatform().start(() -> {
+                    for (int i = 0; i < 500; i++) {
+                        sendPromptly(number == 3 ? 1 : 0, Urgency.values()[i % 3], "s" + number + " " + i);
+                        awaitMessage(taker, "s" + number + " " + i);
+                    }
+                }))
+                .toList();
+        for (var sender : senders) {
+            sender.join();
+        }
+        sendPromptly(0, Urgency.AWAITED, "last"); // of what others say a node learns it only when the token comes by
+        taker.awaitHeldByAll(before + 2001);
+        recorders.get(2).awaitMessages(before + 2001);
+        assertThat(taker.messages())
+                .hasSize(before + 2001)
+                .isEqualTo(recorders.get(2).messages());
+    }
+
+    private static void awaitMessage(Recorder recorder, String text) {
+        try {
+            recorder.awaitMessage(text);
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /** It can when ring thread and delivery thread have come to rest. Answers how many messages that took. */
+    private int sendUntilStandingIn(Urgency urgency) throws InterruptedException {
+        var taker = recorders.get(0);
+        taker.take(message -> true);
+        int sent = 0;
+        while (!taker.takenOn().contains(Thread.currentThread().getName())) {
+            assertThat(sent).isLessThan(10_000);
+            recorders.get(2).awaitMessages(sent);
+            sendPromptly(0, urgency, "message " + sent);
+            taker.awaitMessages(++sent);
+        }
+        return sent;
+    }
+
+    private void sendPromptly(int node, Urgency urgency, String text) {
+        var process = processes.get(node);
+        process.promptly(() -> {
+            try {
+                process.send(urgency, Duration.ZERO, text(text));
+            } catch (GroupException | InterruptedException e) {
+                throw new AssertionError(e);
+            }
+        });
     }
 
     @Test
@@ -282,7 +360,7 @@ class RingHostTest {
                 network.inject(1, of(3, 2, ByteOrder.BIG_ENDIAN));
                 network.inject(1, of(4, 1000 + i, ByteOrder.LITTLE_ENDIAN));
             }
-            processes.get(0).send(DEADLINE, text("still here"));
+            processes.get(1).send(DEADLINE, text("comes behind them"));
             recorders.get(0).awaitMessages(1);
         } finally {
             logger.removeHandler(handler);

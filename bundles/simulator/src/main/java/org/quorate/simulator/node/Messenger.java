@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.quorate.simulator.Invariant;
 import org.quorate.simulator.world.Chance;
+import org.quorate.totem.Sequel;
 import org.quorate.totem.cpg.Cpg;
 import org.quorate.totem.cpg.CpgListener;
 import org.quorate.totem.cpg.CpgProcess;
@@ -65,7 +66,7 @@ public final class Messenger implements CpgListener {
         var content = ByteBuffer.allocate(Math.max(bytes, HEADER_BYTES)).order(ByteOrder.LITTLE_ENDIAN);
         content.putLong(sent).putInt(node.pid()).putInt(content.capacity());
         fill(content, sent);
-        if (node.submit(Cpg.encode(node.id(), GROUP, node.pid(), content.flip()), Outgoing.Sequel.ANY)) {
+        if (node.submit(Cpg.encode(node.id(), GROUP, node.pid(), content.flip()), Sequel.ANY)) {
             sent++;
         }
     }

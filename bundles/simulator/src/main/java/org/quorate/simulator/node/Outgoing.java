@@ -7,22 +7,13 @@ import java.util.Queue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.quorate.totem.RingEvent;
+import org.quorate.totem.Sequel;
 
 /** Messages that a node's processes have sent and its ring has not taken. */
 final class Outgoing {
     private static final int MAX_PIECES = 2000;
 
     private final Queue<Piece> pieces = new ArrayDeque<>();
-
-    /** What its sender does after a message. */
-    enum Sequel {
-        /** Whatever it likes. */
-        ANY,
-        /** Sends another one that belongs to it. */
-        MESSAGE,
-        /** Waits until all have it. */
-        ANSWER
-    }
 
     private record Piece(byte[] bytes, Sequel sequel) {}
 
@@ -46,7 +37,7 @@ final class Outgoing {
         int awaited = 0;
         while (!pieces.isEmpty() && takes.getAsBoolean()) {
             var piece = pieces.remove();
-            ring.accept(new RingEvent.Submitted(piece.bytes(), piece.sequel() == Sequel.MESSAGE));
+            ring.accept(new RingEvent.Submitted(piece.bytes(), piece.sequel()));
             awaited += piece.sequel() == Sequel.ANSWER ? 1 : 0;
         }
         if (awaited > 0) {

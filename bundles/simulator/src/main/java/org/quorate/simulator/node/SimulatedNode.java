@@ -18,6 +18,7 @@ import org.quorate.totem.RingEffect;
 import org.quorate.totem.RingEvent;
 import org.quorate.totem.RingEvent.FrameReceived;
 import org.quorate.totem.RingTimer;
+import org.quorate.totem.Sequel;
 import org.quorate.totem.cpg.Cpg;
 import org.quorate.totem.frame.Frame;
 import org.quorate.totem.frame.Multicast;
@@ -345,7 +346,7 @@ public final class SimulatedNode implements Executive.Host {
     // ---- messages
 
     /** As {@code LocalProcess.send}. Answers false if there is no room. */
-    boolean submit(List<ByteBuffer> pieces, Outgoing.Sequel sequel) {
+    boolean submit(List<ByteBuffer> pieces, Sequel sequel) {
         return outgoing.add(pieces, sequel);
     }
 
@@ -410,8 +411,10 @@ public final class SimulatedNode implements Executive.Host {
             }
             case RingEffect.WaysChanged(var ways) ->
                 world.note(() -> this + (ways.isEmpty() ? " reaches all" : " reaches others by way: " + ways));
-            case RingEffect.Deliver _, RingEffect.InstallTransitional _, RingEffect.InstallRegular _ ->
-                throw new AssertionError("the executive keeps " + effect);
+            case RingEffect.Deliver _,
+                    RingEffect.DeliverAhead _,
+                    RingEffect.InstallTransitional _,
+                    RingEffect.InstallRegular _ -> throw new AssertionError("the executive keeps " + effect);
         }
     }
 
@@ -423,8 +426,12 @@ public final class SimulatedNode implements Executive.Host {
     }
 
     @Override
+    public void delivering(int seq) {
+        receipts.delivering(seq);
+    }
+
+    @Override
     public void delivered(Multicast multicast) {
-        receipts.delivering(multicast.seq());
         world.judge().delivered(this, multicast);
     }
 

@@ -28,6 +28,7 @@ import org.quorate.clusterfs.wire.FrameCodec;
 import org.quorate.clusterfs.wire.Operation;
 import org.quorate.clusterfs.wire.OperationCodec;
 import org.quorate.simulator.world.World;
+import org.quorate.totem.Sequel;
 import org.quorate.totem.cpg.Cpg;
 import org.quorate.totem.cpg.CpgListener;
 import org.quorate.totem.cpg.CpgProcess;
@@ -316,7 +317,7 @@ public final class TreeProcess implements CpgListener {
     }
 
     private void send(ByteBuffer[] parts) {
-        if (!node.submit(Cpg.encode(node.id(), GROUP, node.pid(), parts), Outgoing.Sequel.ANY)) {
+        if (!node.submit(Cpg.encode(node.id(), GROUP, node.pid(), parts), Sequel.ANY)) {
             later(() -> on(new ReplicaEvent.Expelled("no room to send")));
         }
     }
@@ -451,8 +452,7 @@ public final class TreeProcess implements CpgListener {
         long number = ++count;
         var parts = OperationCodec.encode(new Operation.Make(request.change()), node.seconds(), number);
         if (node.submit(
-                Cpg.encode(node.id(), GROUP, node.pid(), parts),
-                request.isForced() ? Outgoing.Sequel.ANSWER : Outgoing.Sequel.MESSAGE)) {
+                Cpg.encode(node.id(), GROUP, node.pid(), parts), request.isForced() ? Sequel.ANSWER : Sequel.MESSAGE)) {
             pending.put(number, request);
         } else {
             request.answer(Errno.EBUSY, node.now());

@@ -6,6 +6,7 @@ import java.util.List;
 enum Mutant {
     HALF_OF_THE_VOTES_IS_QUORUM(Edit.constant("quorum.votes.VoteArithmetic", "majority", 1, 0, 0)),
     ARU_GOES_PAST_A_HOLE(Edit.answer("totem.TokenPath", "advanceAru", "has", 1)),
+    A_PACKET_THAT_GREW_IS_KEPT_AS_IT_WAS(Edit.body("totem.ReceiveWindow", "replace", code -> code.return_())),
     RING_ID_IS_NOT_PERSISTED(Edit.answer("totem.Formation", "commit", "add", 0)),
     RECOVERED_MESSAGES_ARE_DROPPED(Edit.answer("totem.TokenPath", "takeRecovered", "put", 0)),
     MESSAGES_OF_OTHER_RINGS_ARE_TAKEN(Edit.answer("totem.Ring", "multicast", "isOf", 1)),

@@ -52,6 +52,16 @@ public final class Multicast implements Frame {
         return complete(packet, RECOVERED, node, seq, count, ring);
     }
 
+    /**
+     * Another payload under the same header.
+     *
+     * @param other as for {@link #ordinary}
+     */
+    public Multicast with(byte[] other) {
+        System.arraycopy(packet, 0, other, 0, HEADER_BYTES);
+        return new Multicast(other);
+    }
+
     private static Multicast complete(byte[] packet, int kind, int node, int seq, int count, RingId ring) {
         FrameCodec.putHeader(packet, FrameCodec.MULTICAST, kind, node);
         INT.set(packet, 13, node);

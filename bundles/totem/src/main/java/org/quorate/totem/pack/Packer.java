@@ -9,6 +9,12 @@ import org.quorate.totem.frame.Multicast;
 public final class Packer {
     static final int HEADER_BYTES = 8;
 
+    // Places in a packet.
+    static final int FRAGMENTED = Multicast.HEADER_BYTES + 4;
+    static final int LENGTHS = Multicast.HEADER_BYTES + HEADER_BYTES;
+    private static final int CONTINUATION = Multicast.HEADER_BYTES + 5;
+    private static final int COUNT = Multicast.HEADER_BYTES + 6;
+
     /** A shorter piece is not worth its length field. */
     private static final int LEAST_FRAGMENT_BYTES = 32;
 
@@ -61,6 +67,40 @@ public final class Packer {
         if (count > 0) {
             close(0);
         }
+    }
+
+    /** Whether the last message in a packet ends there. */
+    public static boolean endsWhole(byte[] packet) {
+        return packet[FRAGMENTED] == 0;
+    }
+
+    /** The room that blocks and their lengths take in a packet. */
+    public static int areaOf(byte[] packet) {
+        return packet.length - LENGTHS;
+    }
+
+    /** One packet in the place of two that follow each other, of which the first {@linkplain #endsWhole ends whole}. The header is left empty. */
+    public static byte[] join(byte[] first, byte[] second) {
+        assert endsWhole(first) : "only the last block of a packet can go on in the next";
+        int firstLengths = Short.BYTES * count(first);
+        int secondLengths = Short.BYTES * count(second);
+        return ByteBuffer.allocate(first.length + areaOf(second))
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .position(FRAGMENTED)
+                .put(second[FRAGMENTED])
+                .put(first[CONTINUATION])
+                .putShort((short) (count(first) + count(second)))
+                .put(first, LENGTHS, firstLengths)
+                .put(second, LENGTHS, secondLengths)
+                .put(first, LENGTHS + firstLengths, areaOf(first) - firstLengths)
+                .put(second, LENGTHS + secondLengths, areaOf(second) - secondLengths)
+                .array();
+    }
+
+    /** Of the blocks in a packet. */
+    static int count(byte[] packet) {
+        return Short.toUnsignedInt(
+                ByteBuffer.wrap(packet).order(ByteOrder.LITTLE_ENDIAN).getShort(COUNT));
     }
 
     private int room() {

@@ -14,10 +14,6 @@ import org.quorate.totem.frame.Multicast;
  * it can begin that message again for members who came in its middle; those who have its beginning drop it then.
  */
 public final class SendQueue {
-    private static final int FRAGMENTED = Multicast.HEADER_BYTES + 4;
-    private static final int COUNT = Multicast.HEADER_BYTES + 6;
-    private static final int LENGTHS = Multicast.HEADER_BYTES + Packer.HEADER_BYTES;
-
     private final Deque<byte[]> waiting = new ArrayDeque<>();
     private final List<byte[]> sentInPart = new ArrayList<>();
     private final Packer packer;
@@ -51,10 +47,10 @@ public final class SendQueue {
     public byte @Nullable [] poll() {
         var packet = waiting.poll();
         if (packet != null) {
-            if (packet[FRAGMENTED] == 0) {
+            if (Packer.endsWhole(packet)) {
                 sentInPart.clear();
             } else {
-                if (count(packet) > 1) {
+                if (Packer.count(packet) > 1) {
                     sentInPart.clear();
                 }
                 sentInPart.add(packet);
@@ -77,20 +73,15 @@ public final class SendQueue {
 
     private static byte[] lastBlockOnly(byte[] packet) {
         var in = ByteBuffer.wrap(packet).order(ByteOrder.LITTLE_ENDIAN);
-        int length = Short.toUnsignedInt(in.getShort(LENGTHS + Short.BYTES * (count(packet) - 1)));
-        return ByteBuffer.allocate(LENGTHS + Short.BYTES + length)
+        int length = Short.toUnsignedInt(in.getShort(Packer.LENGTHS + Short.BYTES * (Packer.count(packet) - 1)));
+        return ByteBuffer.allocate(Packer.LENGTHS + Short.BYTES + length)
                 .order(ByteOrder.LITTLE_ENDIAN)
-                .position(FRAGMENTED)
-                .put(packet[FRAGMENTED])
+                .position(Packer.FRAGMENTED)
+                .put(packet[Packer.FRAGMENTED])
                 .put((byte) 0)
                 .putShort((short) 1)
                 .putShort((short) length)
                 .put(packet, packet.length - length, length)
                 .array();
-    }
-
-    private static int count(byte[] packet) {
-        return Short.toUnsignedInt(
-                ByteBuffer.wrap(packet).order(ByteOrder.LITTLE_ENDIAN).getShort(COUNT));
     }
 }

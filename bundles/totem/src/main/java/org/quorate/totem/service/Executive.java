@@ -13,6 +13,7 @@ import org.quorate.totem.RingEffect;
 import org.quorate.totem.RingEvent;
 import org.quorate.totem.RingSettings;
 import org.quorate.totem.RingTimer;
+import org.quorate.totem.Sequel;
 import org.quorate.totem.frame.Frame;
 import org.quorate.totem.frame.Multicast;
 import org.quorate.totem.frame.RingId;
@@ -26,7 +27,7 @@ import org.quorate.totem.relay.Relay;
 public final class Executive {
     /** Who carries out what the executive asks for. It must not call back into {@link #on}. */
     public interface Host {
-        /** An effect that is not the executive's own: all but {@code Deliver} and the two installations. */
+        /** An effect that is not the executive's own: all but the deliveries and the two installations. */
         void perform(RingEffect effect);
 
         /** A new ring; the services are about to synchronise. */
@@ -41,7 +42,10 @@ public final class Executive {
         /** A frame for the ring, however it came, before the ring has it. */
         default void received(Frame frame) {}
 
-        /** A packet in its place in the order, before the services have what is in it. */
+        /** What the services get next is of the packet with this number. */
+        default void delivering(int seq) {}
+
+        /** A packet in its place in the order, as all members have it. */
         default void delivered(Multicast multicast) {}
     }
 
@@ -64,6 +68,10 @@ public final class Executive {
     private boolean installed;
     private boolean running;
     private boolean inTurn;
+
+    /** The services have had all that is in the next packet. */
+    private boolean deliveredAhead;
+
     private long nowNanos;
     private long malformed;
 
@@ -118,7 +126,7 @@ public final class Executive {
         on(
                 inTurn
                         ? new RingEvent.SubmittedToSynchronise(message.array())
-                        : new RingEvent.Submitted(message.array(), false),
+                        : new RingEvent.Submitted(message.array(), Sequel.ANY),
                 nowNanos);
     }
 
@@ -179,6 +187,10 @@ public final class Executive {
                 host.perform(effect);
                 relay.send(node, frame);
             }
+            case RingEffect.DeliverAhead(var part) -> {
+                deliveredAhead = true;
+                unpack(part);
+            }
             case RingEffect.Deliver(var multicast) -> deliver(multicast);
             case RingEffect.InstallTransitional install -> {
                 synchronisation.abort();
@@ -220,6 +232,14 @@ public final class Executive {
 
     private void deliver(Multicast multicast) {
         host.delivered(multicast);
+        if (!deliveredAhead) {
+            unpack(multicast);
+        }
+        deliveredAhead = false;
+    }
+
+    private void unpack(Multicast multicast) {
+        host.delivering(multicast.seq());
         if (!members.contains(multicast.originator())) {
             malformed++; // came inside the packet of another, as one of the old ring
             return;

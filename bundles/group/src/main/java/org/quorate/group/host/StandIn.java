@@ -1,0 +1,140 @@
+package org.quorate.group.host;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.locks.ReentrantLock;
+import org.quorate.totem.RingEffect;
+import org.quorate.totem.service.Executive;
+
+/**
+ * Lets another thread drive the core while the ring thread sleeps and the token is here: a message is then in order after microseconds, and
+ * neither thread has to wake the other ({@code docs/design/ring-thread.md}).
+ *
+ * <p>The ring thread has the lock of the core whenever it is awake. A stand-in never waits for it, calls no listener with it, and does not touch
+ * the transport: frames wait here for the ring thread.
+ */
+final class StandIn {
+    private final RingHost host;
+    private final Thread ringThread;
+    private final Executive executive;
+    private final Timers timers;
+    private final Intake intake;
+    private final Hearers hearers;
+    private final Departures departures;
+    private final ReentrantLock core = new ReentrantLock();
+
+    // ---- guarded by the lock
+
+    private final Queue<RingEffect> unsent = new ArrayDeque<>();
+    private long sleepsSinceNanos;
+    private long sleepsForNanos;
+
+    StandIn(
+            RingHost host,
+            Thread ringThread,
+            Executive executive,
+            Timers timers,
+            Intake intake,
+            Hearers hearers,
+            Departures departures) {
+        this.host = host;
+        this.ringThread = ringThread;
+        this.executive = executive;
+        this.timers = timers;
+        this.intake = intake;
+        this.hearers = hearers;
+        this.departures = departures;
+    }
+
+    // ---- on the ring thread
+
+    /** Others may stand in until it {@linkplain #resumes resumes}. */
+    void sleeps(long nowNanos, long timeoutNanos) {
+        sleepsSinceNanos = nowNanos;
+        sleepsForNanos = timeoutNanos;
+        core.unlock();
+    }
+
+    /** To be called before it touches the core, as often as it likes. What was left for it is sent first. */
+    void resumes() {
+        if (!core.isHeldByCurrentThread()) {
+            core.lock();
+            for (var effect = unsent.poll(); effect != null; effect = unsent.poll()) {
+                host.perform(effect);
+            }
+        }
+    }
+
+    // ---- on any thread
+
+    /** Whether this thread stands in now. */
+    boolean isActing() {
+        return Thread.currentThread() != ringThread && core.isHeldByCurrentThread();
+    }
+
+    /** Keeps an effect for the ring thread if it is for the transport, and this is another thread. Answers whether it did. */
+    boolean defers(RingEffect effect) {
+        boolean sends = effect instanceof RingEffect.Broadcast || effect instanceof RingEffect.Send;
+        return sends && isActing() && unsent.add(effect);
+    }
+
+    /** Runs a task as the ring thread would, and takes the messages that wait. Answers false, and does nothing, if that cannot be now. */
+    boolean run(Runnable task) {
+        if (Thread.currentThread() == ringThread || core.isHeldByCurrentThread() || !core.tryLock()) {
+            return false;
+        }
+        if (!executive.isSynchronised() || !executive.ring().atHand()) {
+            core.unlock();
+            return false;
+        }
+        try {
+            task.run();
+        } finally {
+            finish();
+        }
+        return true;
+    }
+
+    /** Drives the core on this thread if that can be, and else has the ring thread do it. */
+    void executes(Runnable work) {
+        if (!run(() -> drive(work))) {
+            host.execute(work);
+        }
+    }
+
+    /** A defect of the core stops the ring, on whichever thread it shows. */
+    private void drive(Runnable work) {
+        try {
+            work.run();
+        } catch (RuntimeException | Error e) {
+            host.execute(() -> {
+                throw e;
+            });
+        }
+    }
+
+    /** Frames are to leave while the listeners hear; a timer can wait until they have. */
+    private void finish() {
+        List<LocalProcess> untold;
+        boolean sends;
+        boolean oversleeps;
+        try {
+            drive(intake::take);
+            departures.keptBack(executive.ring().keepsBack());
+            untold = hearers.take();
+            sends = !unsent.isEmpty();
+            oversleeps = timers.untilNext(sleepsSinceNanos) < sleepsForNanos;
+            sleepsForNanos = sends || oversleeps ? 0 : sleepsForNanos;
+        } finally {
+            core.unlock();
+        }
+        if (sends) {
+            host.wake();
+        }
+        untold.forEach(LocalProcess::signal);
+        if (oversleeps && !sends) {
+            host.wake();
+        }
+    }
+}
