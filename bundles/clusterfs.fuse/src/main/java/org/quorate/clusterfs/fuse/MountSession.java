@@ -39,8 +39,9 @@ final class MountSession implements AutoCloseable {
         var requests = new Requests(
                 settings, trees, state.known(), state.handles(), state.negotiation(), replies::interrupt, own);
         var polling = new Polling(settings.poll(), System::nanoTime);
+        var crowd = new Crowd();
         for (int i = 1; i <= settings.readers(); i++) {
-            var reader = new Reader(state.device(), requests, replies, polling, this::ended);
+            var reader = new Reader(state.device(), requests, replies, polling, crowd, i > 1, this::ended);
             readers.put(reader, thread("quorate-mount-" + i, reader));
         }
     }

@@ -1,13 +1,12 @@
 package org.quorate.clusterfs.fuse;
 
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps one reader awake for a moment after a request. The next mostly follows within microseconds, and to wake a processor that
- * has gone to rest takes longer than to answer, on a virtual machine several times. Thread safe.
+ * Keeps the first reader awake for a moment after a request. The next mostly follows within microseconds, and to wake a processor that
+ * has gone to rest takes longer than to answer, on a virtual machine several times. For one thread.
  *
  * <p>It gives way to whoever wants the processor. But a request does not bring back a reader that has given way, as it does one that sleeps;
  * so on a busy machine readers sleep.
@@ -23,8 +22,7 @@ final class Polling {
 
     private final long limitNanos;
     private final LongSupplier nanos;
-    private final AtomicBoolean taken = new AtomicBoolean();
-    private volatile long pausedUntilNanos;
+    private long pausedUntilNanos;
 
     Polling(Duration limit, LongSupplier nanos) {
         this.limitNanos = limit.toNanos();
@@ -35,12 +33,8 @@ final class Polling {
     /** Returns when there is a request, or when the reader had better sleep until there is one. */
     void await(BooleanSupplier request) {
         long began = nanos.getAsLong();
-        if (began - pausedUntilNanos >= 0 && taken.compareAndSet(false, true)) {
-            try {
-                poll(request, began);
-            } finally {
-                taken.set(false);
-            }
+        if (began - pausedUntilNanos >= 0) {
+            poll(request, began);
         }
     }
 

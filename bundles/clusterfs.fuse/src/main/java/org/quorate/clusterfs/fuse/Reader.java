@@ -22,16 +22,32 @@ final class Reader implements Runnable {
     private final Requests requests;
     private final Replies replies;
     private final Polling polling;
+    private final Crowd crowd;
+    private final boolean standsBy;
     private final IntConsumer ended;
     private final Interruption interruption = new Interruption();
     private volatile boolean stopped;
 
-    /** Ended is told the errno. */
-    Reader(FuseDevice device, Requests requests, Replies replies, Polling polling, IntConsumer ended) {
+    /**
+     * Not running yet.
+     *
+     * @param standsBy whether it reads only while there is a crowd
+     * @param ended is told the errno
+     */
+    Reader(
+            FuseDevice device,
+            Requests requests,
+            Replies replies,
+            Polling polling,
+            Crowd crowd,
+            boolean standsBy,
+            IntConsumer ended) {
         this.device = device;
         this.requests = requests;
         this.replies = replies;
         this.polling = polling;
+        this.crowd = crowd;
+        this.standsBy = standsBy;
         this.ended = ended;
     }
 
@@ -43,22 +59,37 @@ final class Reader implements Runnable {
     /** What it has taken is served, the rest stays with the kernel. To be repeated until its thread has ended. */
     void stop() {
         stopped = true;
+        crowd.wake();
         interruption.interrupt();
     }
 
     private void serveAll() {
         try (var arena = Arena.ofConfined()) {
             var buffer = new NativeBuffer(arena, Negotiation.BUFFER_BYTES);
-            while (!stopped) {
+            while (awaitTurn()) {
                 int length = device.read(buffer);
                 if (length >= 0) {
                     serve(buffer, length);
-                    polling.await(() -> stopped || device.isReadable(buffer));
+                    if (!standsBy && !crowd.isThere()) {
+                        polling.await(() -> stopped || device.isReadable(buffer));
+                    }
                 } else if (!isPassing(-length)) {
                     ended.accept(-length);
                     return;
                 }
             }
+        }
+    }
+
+    /** Answers false if it is stopped. */
+    private boolean awaitTurn() {
+        try {
+            if (standsBy) {
+                crowd.await(() -> stopped);
+            }
+            return !stopped;
+        } catch (InterruptedException e) {
+            throw new AssertionError("nobody interrupts a reader but by a signal", e);
         }
     }
 
@@ -70,7 +101,9 @@ final class Reader implements Runnable {
     private void serve(NativeBuffer buffer, int length) {
         try {
             var header = RequestHeader.read(buffer.bytes(), length);
-            replies.answer(header.unique(), answer(header, buffer), buffer);
+            var response = answer(header, buffer);
+            crowd.count(header.caller(), !response.isDone());
+            replies.answer(header.unique(), response, buffer);
         } catch (MalformedRequestException malformed) {
             LOG.log(Level.WARNING, "mount: dropped {0}", malformed.getMessage());
         }

@@ -7,17 +7,14 @@ import java.time.Duration;
  *
  * @param uid owner of everything
  * @param gid group of everything
- * @param readers threads that take requests
- * @param poll how long one of them stays awake after a request
+ * @param readers threads that take requests; all but one only while there is a {@link Crowd}
+ * @param poll how long that one stays awake after a request
  * @param cacheSeconds how long the kernel may believe names and attributes; what changes meanwhile it is told
  * @param treeWait how long callers wait while there is no tree
  * @param interruptGrace how long a change may go on after its caller was interrupted
  */
 record Settings(
         int uid, int gid, int readers, Duration poll, int cacheSeconds, Duration treeWait, Duration interruptGrace) {
-    /** A reader never waits. Where processors are few, a second one would only be woken in turn with the first. */
-    private static final int PROCESSORS_PER_READER = 2;
-
     private static final int MOST_READERS = 4;
     private static final int CACHE_SECONDS = 1;
     private static final Duration INTERRUPT_GRACE = Duration.ofSeconds(1);
@@ -25,7 +22,7 @@ record Settings(
     /** As configured; 0 readers: by the number of processors. */
     static Settings of(int gid, int readers, Duration poll, Duration treeWait) {
         int processors = Runtime.getRuntime().availableProcessors();
-        int threads = readers > 0 ? readers : Math.clamp(processors / PROCESSORS_PER_READER, 1, MOST_READERS);
+        int threads = readers > 0 ? readers : Math.min(processors, MOST_READERS);
         return new Settings(0, gid, threads, poll, CACHE_SECONDS, treeWait, INTERRUPT_GRACE);
     }
 }

@@ -45,7 +45,9 @@ public final class TreeMount {
                 name = "Readers",
                 min = "0",
                 max = "16",
-                description = "Threads that take requests from the kernel. 0: one for every two processors, at most 4.")
+                description =
+                        "Threads that take requests from the kernel while several programs read at once; else one does."
+                                + " 0: one for each processor, at most 4.")
         int readers() default 0;
 
         @AttributeDefinition(

@@ -41,13 +41,6 @@ class PollingTest {
         assertThat(looksInVain(polling, 10)).isPositive();
     }
 
-    @Test
-    void oneReaderPollsAtATime() {
-        var ofSecond = new AtomicInteger(-1);
-        polling.await(() -> ofSecond.compareAndSet(-1, looksInVain(polling, 10)));
-        assertThat(ofSecond).hasValue(0);
-    }
-
     private Polling polling(long limitMicros) {
         return new Polling(Duration.ofNanos(1000 * limitMicros), () -> 1000 * micros.get());
     }

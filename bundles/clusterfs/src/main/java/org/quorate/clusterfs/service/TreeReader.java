@@ -55,7 +55,7 @@ record TreeReader(Tree tree, boolean quorate, VirtualEntries virtual) {
             }
             return virtual.list(inode);
         }
-        var directory = existing(tree.entry(inode), "inode " + inode);
+        var directory = existing(inode);
         if (!directory.isDirectory()) {
             throw Errors.of(Errno.ENOTDIR, "list " + directory.path());
         }
@@ -81,11 +81,19 @@ record TreeReader(Tree tree, boolean quorate, VirtualEntries virtual) {
             }
             return content;
         }
-        var entry = existing(tree.entry(inode), "inode " + inode);
+        var entry = existing(inode);
         if (entry.isDirectory()) {
             throw Errors.of(Errno.EISDIR, "read " + entry.path());
         }
         return entry.content();
+    }
+
+    private Entry existing(long inode) throws TreeException {
+        var entry = tree.entry(inode);
+        if (entry == null) {
+            throw Errors.of(Errno.ENOENT, "inode " + inode);
+        }
+        return entry;
     }
 
     private static Entry existing(@Nullable Entry entry, String what) throws TreeException {

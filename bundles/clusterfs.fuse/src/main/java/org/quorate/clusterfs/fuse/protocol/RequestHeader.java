@@ -8,13 +8,14 @@ import java.nio.ByteBuffer;
  * |  0 len u32 | 4 opcode u32 | 8 unique u64 | 16 nodeid u64       |
  * | 24 uid u32 | 28 gid u32   | 32 pid u32   | 36 extlen u16, padding |
  * </pre>
- * Who asks is not kept: the kernel checks permissions itself ({@code default_permissions}).
+ * The user who asks is not kept: the kernel checks permissions itself ({@code default_permissions}).
  *
  * @param length of the whole request in bytes
  * @param unique number of the request, repeated in the reply
  * @param node what the request is about; 0 for requests about no node
+ * @param caller id of the thread that asks; 0 if the kernel does by itself, or the thread is in a namespace that is not seen from here
  */
-public record RequestHeader(int length, int opcode, long unique, long node) {
+public record RequestHeader(int length, int opcode, long unique, long node, int caller) {
     /** Length in bytes. */
     public static final int BYTES = 40;
 
@@ -23,6 +24,6 @@ public record RequestHeader(int length, int opcode, long unique, long node) {
         if (length < BYTES || in.getInt(0) != length) {
             throw new MalformedRequestException(Errno.EIO, "a request of " + length + " bytes");
         }
-        return new RequestHeader(length, in.getInt(4), in.getLong(8), in.getLong(16));
+        return new RequestHeader(length, in.getInt(4), in.getLong(8), in.getLong(16), in.getInt(32));
     }
 }
