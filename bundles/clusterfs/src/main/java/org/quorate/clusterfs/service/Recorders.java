@@ -45,7 +45,9 @@ final class Recorders {
     }
 
     private static Stream<PlacedEntry> entries(Tree tree) {
-        return placed(StreamSupport.stream(tree.inodes().spliterator(), false));
+        return StreamSupport.stream(tree.inodes().spliterator(), false)
+                .filter(Recorders::isTold)
+                .map(Recorders::placed);
     }
 
     void add(TreeRecorder recorder, Tree tree) {
@@ -76,7 +78,7 @@ final class Recorders {
         if (list.isEmpty()) {
             untold |= alone && applied.error() == null;
         } else if (applied.error() == null) {
-            var put = placed(applied.put().stream()).toList();
+            var put = placed(applied.put());
             var removed = left(applied.before(), applied.after(), applied.put(), applied.removed());
             var author = request == null ? Optional.<Author>empty() : request.author();
             tell(new TreeStep.Made(version(applied.after()), put, removed, alone, author));
@@ -103,7 +105,7 @@ final class Recorders {
         boolean diverged = after.version() <= before.version()
                 || changed.stream().anyMatch(entry -> entry.version() <= before.version());
         var removed = left(before, after, changed, replaced.removed());
-        tell(new TreeStep.TakenOver(version(after), placed(changed.stream()).toList(), removed, diverged));
+        tell(new TreeStep.TakenOver(version(after), placed(changed), removed, diverged));
     }
 
     void shared(Tree tree) {
@@ -120,15 +122,26 @@ final class Recorders {
                 left.add(old);
             }
         }
-        return left.isEmpty()
-                ? List.of()
-                : placed(left.stream().filter(old -> after.find(old.path()) == null))
-                        .toList();
+        left.removeIf(old -> after.find(old.path()) != null);
+        return placed(left);
     }
 
-    private static Stream<PlacedEntry> placed(Stream<Entry> entries) {
-        return entries.filter(entry -> !TemporaryNames.isTemporary(entry.name()))
-                .map(entry -> new PlacedEntry(entry.path(), Rows.of(entry)));
+    private static List<PlacedEntry> placed(List<Entry> entries) {
+        var placed = new ArrayList<PlacedEntry>(entries.size());
+        for (var entry : entries) { // no stream: twice for each change, while the ring waits
+            if (isTold(entry)) {
+                placed.add(placed(entry));
+            }
+        }
+        return List.copyOf(placed);
+    }
+
+    private static boolean isTold(Entry entry) {
+        return !TemporaryNames.isTemporary(entry.name());
+    }
+
+    private static PlacedEntry placed(Entry entry) {
+        return new PlacedEntry(entry.path(), Rows.of(entry));
     }
 
     private void tell(TreeStep step) {

@@ -19,6 +19,9 @@ final class Backlog {
     /** So much is written without waiting for more: what lives through several collections of young objects costs full ones. */
     private static final long MANY_BYTES = 1 << 20;
 
+    /** Likewise; of small changes it is their number that takes the memory. */
+    private static final int MANY_STEPS = 3000;
+
     /**
      * A step.
      *
@@ -49,9 +52,13 @@ final class Backlog {
             shorten();
             urgent = true;
         }
-        if (urgent || bytes > MANY_BYTES) {
+        if (urgent || isMuch()) {
             notifyAll();
         }
+    }
+
+    private boolean isMuch() {
+        return bytes > MANY_BYTES || steps.size() > MANY_STEPS;
     }
 
     /** Writing failed: all of it waits again, before what came meanwhile. */
@@ -142,7 +149,7 @@ final class Backlog {
         while (steps.isEmpty() && !urgent && !closed) {
             wait();
         }
-        await(companyMillis, () -> urgent || closed || bytes > MANY_BYTES);
+        await(companyMillis, () -> urgent || closed || isMuch());
         var all = steps;
         steps = new ArrayList<>();
         bytes = 0;

@@ -6,13 +6,13 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Types;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.quorate.history.service.Backlog.Waiting;
 import org.quorate.spi.history.PlacedEntry;
@@ -28,10 +28,16 @@ final class StepWriter implements AutoCloseable {
 
     private static final byte[] NOTHING = {};
 
+    /** They take some 50 µs. */
+    private static final int STEPS_IN_A_ROW = 8;
+
+    /** A batch is delayed by so much at most. */
+    private static final long POLITE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
     private final Connection connection;
     private final MessageDigest sha256;
-    private final PreparedStatement step;
-    private final PreparedStatement entry;
+    private final NewRows steps;
+    private final NewRows entries;
     private final PreparedStatement content;
     private final PreparedStatement present;
     private final PreparedStatement all;
@@ -45,11 +51,20 @@ final class StepWriter implements AutoCloseable {
     StepWriter(Connection connection) throws SQLException {
         this.connection = connection;
         sha256 = sha256();
-        step = connection.prepareStatement("INSERT INTO step (seq, version, writer, time, cause, alone, user, reason)"
-                + " VALUES (?, ?, ?, ?, ?, ?, ?, ?)");
-        entry = connection.prepareStatement(
-                "INSERT INTO entry (seq, folder, name, kind, inode, version, writer, mtime, size, content)"
-                        + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)");
+        steps = new NewRows(connection, "step", "seq", "version", "writer", "time", "cause", "alone", "user", "reason");
+        entries = new NewRows(
+                connection,
+                "entry",
+                "seq",
+                "folder",
+                "name",
+                "kind",
+                "inode",
+                "version",
+                "writer",
+                "mtime",
+                "size",
+                "content");
         content = connection.prepareStatement("INSERT OR IGNORE INTO content (hash, data) VALUES (?, ?)");
         present = connection.prepareStatement("SELECT id, kind, inode, version, writer, mtime, size FROM entry"
                 + " WHERE folder = ? AND name = ? ORDER BY seq DESC LIMIT 1");
@@ -71,19 +86,38 @@ final class StepWriter implements AutoCloseable {
     /** All of them or none. Answers the trees that were lost. */
     List<Lost> write(List<Waiting> batch) throws SQLException {
         var lost = new ArrayList<Lost>();
+        steps.clear();
+        entries.clear();
         Sql.atomically(connection, () -> {
             seq = Math.max(
                     Sql.number(connection, "SELECT max(seq) FROM step"),
                     Sql.number(connection, "SELECT max(seq) FROM snapshot"));
+            long began = System.nanoTime();
             for (var waiting : batch) {
                 write(waiting).ifPresent(lost::add);
+                giveWay(began);
             }
+            flush();
         });
         return lost;
     }
 
+    /**
+     * Lets those have the processor for whom somebody waits; else they get it after a whole time slice. A low priority would do that, too, but
+     * starve this thread on a busy machine.
+     */
+    @SuppressWarnings("ThreadPriorityCheck") // nothing but speed depends on the scheduler
+    private void giveWay(long beganNanos) {
+        if (seq % STEPS_IN_A_ROW == 0 && System.nanoTime() - beganNanos < POLITE_NANOS) {
+            Thread.yield();
+        }
+    }
+
     private Optional<Lost> write(Waiting waiting) throws SQLException {
         var after = waiting.step().after();
+        if (!(waiting.step() instanceof TreeStep.Made)) {
+            flush(); // all others look at what was before
+        }
         switch (waiting.step()) {
             case TreeStep.Found found -> found(found);
             case TreeStep.Made made -> {
@@ -136,50 +170,57 @@ final class StepWriter implements AutoCloseable {
     }
 
     private void add(TreeVersion after, Cause cause, boolean alone, Optional<Author> author) throws SQLException {
-        step.setLong(1, ++seq);
-        step.setLong(2, after.version());
-        step.setLong(3, Integer.toUnsignedLong(after.writer()));
-        step.setLong(4, Integer.toUnsignedLong(after.timeSeconds()));
-        step.setInt(5, cause.ordinal());
-        step.setBoolean(6, alone);
-        step.setString(7, author.map(Author::user).orElse(null));
-        step.setString(8, author.map(Author::reason).orElse(null));
-        step.executeUpdate();
+        steps.add(
+                ++seq,
+                after.version(),
+                Integer.toUnsignedLong(after.writer()),
+                Integer.toUnsignedLong(after.timeSeconds()),
+                cause.ordinal(),
+                alone ? 1 : 0,
+                author.map(Author::user).orElse(null),
+                author.map(Author::reason).orElse(null));
     }
 
-    private void put(Iterable<PlacedEntry> entries) throws SQLException {
-        for (var placed : entries) {
+    private void put(Iterable<PlacedEntry> made) throws SQLException {
+        for (var placed : made) {
             add(placed.path(), placed.entry().type(), placed.entry());
         }
     }
 
-    private void remove(Iterable<PlacedEntry> entries) throws SQLException {
-        for (var placed : entries) {
+    private void remove(Iterable<PlacedEntry> gone) throws SQLException {
+        for (var placed : gone) {
             add(placed.path(), GONE, placed.entry());
         }
     }
 
     private void add(String path, int kind, StoredEntry of) throws SQLException {
         var text = Names.toText(path);
-        entry.setLong(1, seq);
-        entry.setString(2, Names.folder(text));
-        entry.setString(3, Names.name(text));
-        entry.setInt(4, kind);
-        entry.setLong(5, of.inode());
-        entry.setLong(6, of.version());
-        entry.setLong(7, Integer.toUnsignedLong(of.writer()));
-        entry.setLong(8, Integer.toUnsignedLong(of.mtimeSeconds()));
-        entry.setInt(9, kind == GONE ? 0 : of.data().length);
-        if (kind == GONE || of.data().length == 0) {
-            entry.setNull(10, Types.BLOB);
-        } else {
-            byte[] hash = sha256.digest(of.data());
-            entry.setBytes(10, hash);
-            content.setBytes(1, hash);
-            content.setBytes(2, of.data());
-            content.executeUpdate();
-        }
-        entry.executeUpdate();
+        int size = kind == GONE ? 0 : of.data().length;
+        entries.add(
+                seq,
+                Names.folder(text),
+                Names.name(text),
+                kind,
+                of.inode(),
+                of.version(),
+                Integer.toUnsignedLong(of.writer()),
+                Integer.toUnsignedLong(of.mtimeSeconds()),
+                size,
+                size == 0 ? null : store(of.data()));
+    }
+
+    /** Answers by what it is found. */
+    private byte[] store(byte[] data) throws SQLException {
+        byte[] hash = sha256.digest(data);
+        content.setBytes(1, hash);
+        content.setBytes(2, data);
+        content.executeUpdate();
+        return hash;
+    }
+
+    private void flush() throws SQLException {
+        steps.flush();
+        entries.flush();
     }
 
     /** Writes what is otherwise in the tree than in the file. */
@@ -193,6 +234,7 @@ final class StepWriter implements AutoCloseable {
                 same.add(known);
             }
         }
+        flush();
         var gone = new ArrayList<PlacedEntry>();
         try (var rows = all.executeQuery()) {
             while (rows.next()) {

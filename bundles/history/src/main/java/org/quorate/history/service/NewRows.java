@@ -1,0 +1,58 @@
+package org.quorate.history.service;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rows on their way into a table, within a transaction. Several in one statement cost SQLite two fifths less, if it need not be able to take
+ * that statement back by itself: so who fails ends the transaction. Used by one thread.
+ */
+final class NewRows {
+    private static final int ROWS_AT_ONCE = 16;
+
+    private final int columns;
+    private final PreparedStatement one;
+    private final PreparedStatement several;
+    private final List<@Nullable Object> values = new ArrayList<>();
+
+    NewRows(Connection connection, String table, String... names) throws SQLException {
+        columns = names.length;
+        var head = "INSERT OR ROLLBACK INTO " + table + " (" + String.join(", ", names) + ") VALUES ";
+        var row = "(" + String.join(", ", Collections.nCopies(columns, "?")) + ")";
+        one = connection.prepareStatement(head + row);
+        several = connection.prepareStatement(head + String.join(", ", Collections.nCopies(ROWS_AT_ONCE, row)));
+    }
+
+    /** A query finds it after {@link #flush}. */
+    void add(@Nullable Object... row) throws SQLException {
+        assert row.length == columns : "a value for each column";
+        Collections.addAll(values, row);
+        if (values.size() == ROWS_AT_ONCE * columns) {
+            flush(several, values.size());
+        }
+    }
+
+    void flush() throws SQLException {
+        flush(one, columns);
+    }
+
+    private void flush(PreparedStatement statement, int parameters) throws SQLException {
+        for (int from = 0; from < values.size(); from += parameters) {
+            for (int i = 0; i < parameters; i++) {
+                statement.setObject(i + 1, values.get(from + i));
+            }
+            statement.executeUpdate();
+        }
+        values.clear();
+    }
+
+    /** Forgets what a transaction that failed has left. */
+    void clear() {
+        values.clear();
+    }
+}
