@@ -40,7 +40,12 @@ record BenchFolder(Path path, boolean temporary) {
 
     /** Nothing may be mounted in it any more. */
     void delete() throws IOException {
-        Files.walkFileTree(path, new SimpleFileVisitor<>() {
+        delete(path);
+    }
+
+    /** Any folder, with all that is in it. */
+    static void delete(Path top) throws IOException {
+        Files.walkFileTree(top, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
                 Files.delete(file);

@@ -1,14 +1,17 @@
 package org.quorate.launcher.bench;
 
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
 import org.quorate.launcher.bench.FileLoad.Operation;
 
@@ -29,12 +32,7 @@ final class FilesPart {
     private static final Duration SETTLING = Duration.ofSeconds(1);
 
     /** The way through the mount is long, and an operation comes seldom: the compiler has to see some ten thousands. */
-    private static final int MIN_WARM_ROUNDS = 6;
-
-    private static final int MAX_WARM_ROUNDS = 8;
-
-    /** Less is noise. */
-    private static final double STILL_FASTER = 1.05;
+    private static final int WARM_ROUNDS = 4;
 
     private final BenchOptions options;
     private final FileLoad load;
@@ -133,7 +131,7 @@ final class FilesPart {
 
     private void measure(Contender contender, Step step, List<Path> trees) throws StartException, InterruptedException {
         var time = Duration.ofSeconds(options.seconds());
-        var result = load(trees, "m", step, time);
+        var result = load.run(folders(trees, "m", step), step.operation(), step.writers(), time);
         Side side = contender.side();
         figures.add(side, step.rate(), result.perSecond());
         figures.add(side, step.p50(), result.p50());
@@ -149,37 +147,46 @@ final class FilesPart {
         }
     }
 
-    /** All that is measured, until it does not become faster any more. */
+    /** All that is measured, equally long each time: to end when it gets no faster would end it in slow spells of the machine. */
     private void warmUp(List<Path> trees) throws StartException, InterruptedException {
         if (trees.isEmpty()) {
             figures.note(PREFIX, "not mounted");
             progress.println("files: the tree is not mounted; that takes root, /dev/fuse and nodes with a tree");
             return;
         }
-        double before = 0;
-        for (int round = 1; round <= MAX_WARM_ROUNDS; round++) {
+        for (int round = 1; round <= WARM_ROUNDS; round++) {
             double sum = 0;
+            var used = new ArrayList<Path>();
             for (Step step : steps(options)) {
-                if (step.operation().writes()) {
-                    sum += load(trees, "w" + round, step, WARM_WINDOW).perSecond();
-                } else if (round == 1) { // it is done so often that it is compiled at once
-                    load(trees, "w", step, WARM_WINDOW);
+                if (step.operation().writes() || round == 1) { // reading is done so often that it is compiled at once
+                    var folders = folders(trees, "w", step);
+                    double rate = load.run(folders, step.operation(), step.writers(), WARM_WINDOW)
+                            .perSecond();
+                    sum += step.operation().writes() ? rate : 0;
+                    used.addAll(folders);
                 }
             }
             progress.printf("files: warm-up: %.0f op/s, all ways to write added up%n", sum);
-            if (round >= MIN_WARM_ROUNDS && sum < STILL_FASTER * before) {
-                break;
-            }
-            before = sum;
+            remove(used);
         }
     }
 
-    /** In folders of that name. */
-    private FileLoad.Result load(List<Path> trees, String name, Step step, Duration time)
-            throws StartException, InterruptedException {
-        List<Path> folders = IntStream.range(0, step.onEachNode() ? trees.size() : 1)
+    /** The windows begin with an empty tree, as those of the peer do, and a fast machine does not fill it before. */
+    private static void remove(List<Path> folders) throws StartException, InterruptedException {
+        Parallel.on(IntStream.range(0, folders.size()).boxed().toList(), number -> {
+            try {
+                BenchFolder.delete(folders.get(number));
+                return true;
+            } catch (IOException e) {
+                throw StartException.environment(folders.get(number) + " is not removed: " + Reason.of(e));
+            }
+        });
+    }
+
+    /** One, or one on each node. */
+    private static List<Path> folders(List<Path> trees, String name, Step step) {
+        return IntStream.range(0, step.onEachNode() ? trees.size() : 1)
                 .mapToObj(i -> trees.get(i).resolve("bench-" + name + "-" + step.rate() + "-" + i))
                 .toList();
-        return load.run(folders, step.operation(), step.writers(), time);
     }
 }
