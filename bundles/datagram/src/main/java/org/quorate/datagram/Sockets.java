@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 final class Sockets {
     private static final ThreadLocal<Map<Object, Sockets>> OF_THREAD = ThreadLocal.withInitial(HashMap::new);
 
+    /** A token that comes right behind a packet is passed on before anybody here deals with what is in that packet. */
+    private static final int READS_IN_A_ROW = 4;
+
     private final Object owner;
     private final boolean epoll = Epoll.isAvailable();
 
@@ -135,7 +138,9 @@ final class Sockets {
                 .channelFactory(() -> epoll ? new EpollDatagramChannel(family) : new NioDatagramChannel(family))
                 .option(ChannelOption.ALLOCATOR, DatagramPort.BUFFERS)
                 // No recvmmsg: Netty does not tell the lengths of what the kernel joined from it.
-                .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(DatagramPort.MAX_BYTES));
+                .option(
+                        ChannelOption.RECVBUF_ALLOCATOR,
+                        new FixedRecvByteBufAllocator(DatagramPort.MAX_BYTES).maxMessagesPerRead(READS_IN_A_ROW));
     }
 
     /** As {@link DatagramLoop#receive}. */

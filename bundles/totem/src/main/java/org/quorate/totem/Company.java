@@ -11,11 +11,17 @@ final class Company {
     /** After so many answers it is seen how long each took. */
     private static final int TRIAL = 64;
 
-    /** So often each way is tried. The quickest trial counts, as a pause makes them longer only. */
+    /** So often each way is tried, in turn, so that a slow spell hits both. The quickest trial counts, as a pause makes them longer only. */
     private static final int TRIALS = 4;
+
+    /** Trials of one way that follow each other: the first is spent on finding the step. */
+    private static final int IN_A_ROW = 2;
 
     /** Trials from one comparison to the next; between, the better way is gone. */
     private static final int ROUND = 256;
+
+    /** The same if the token is not to wait: to be wrong about that costs half of the answers, to try costs little. */
+    private static final int HURRIED_ROUND = 64;
 
     /** Departures of the token after which it is seen who never came in time. */
     private static final int SOME_TIME = 16;
@@ -49,6 +55,14 @@ final class Company {
     void speaks(int programs) {
         speaking += programs;
         thinking = Math.max(0, thinking - programs);
+    }
+
+    /**
+     * Somebody begins what he will wait for. If others wait already he is one more than they: programs that take turns at a lock would else be
+     * taken for a single one.
+     */
+    void begins() {
+        thinking = waiting > 0 ? Math.max(thinking, 1) : thinking;
     }
 
     /** The token goes on, with what they said. For whom it has waited many times in vain is gone, or has nothing to say. */
@@ -101,13 +115,14 @@ final class Company {
             return;
         }
         long each = (now - beganNanos) / answers;
-        if (trial < TRIALS) {
+        boolean compares = trial < 2 * TRIALS;
+        if (compares && gathers) {
+            gatheringNanos = trial == IN_A_ROW ? each : Math.min(gatheringNanos, each);
+        } else if (compares) {
             hurryingNanos = trial == 0 ? each : Math.min(hurryingNanos, each);
-        } else if (trial < 2 * TRIALS) {
-            gatheringNanos = trial == TRIALS ? each : Math.min(gatheringNanos, each);
         }
-        trial = (trial + 1) % ROUND;
-        gathers = trial < 2 * TRIALS ? trial >= TRIALS : gatheringNanos < hurryingNanos - hurryingNanos / 16;
+        trial = (trial + 1) % (gathers ? ROUND : HURRIED_ROUND);
+        gathers = trial < 2 * TRIALS ? trial / IN_A_ROW % 2 == 1 : gatheringNanos < hurryingNanos - hurryingNanos / 16;
         answers = 0;
         beganNanos = now;
     }

@@ -91,7 +91,7 @@ public final class Ring {
             case TimerExpired(var timer) -> expired(timer);
             case RingEvent.Refused(var node) -> refused(node);
             case RingEvent.Submitted(var message, var sequel) -> {
-                path.submit(message, sequel);
+                watch.submit(message, sequel);
                 wake();
             }
             case RingEvent.SubmittedToSynchronise(var message) -> {

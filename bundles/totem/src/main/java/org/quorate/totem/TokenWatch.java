@@ -204,6 +204,14 @@ final class TokenWatch {
 
     // ---- it rests, or is lost
 
+    /** A message is to be sent. */
+    void submit(byte[] message, Sequel sequel) {
+        path.submit(message, sequel);
+        if (sequel == Sequel.MESSAGE) {
+            company.begins();
+        }
+    }
+
     /** So many wait until all have what was submitted last. */
     void awaited(int programs) {
         company.speaks(programs);

@@ -52,13 +52,40 @@ class CompanyTest {
     }
 
     @Test
+    void aMachineThatBecomesSlowWhileBothWaysAreTriedDoesNotDecide() {
+        answerAll();
+        speakTogether(64, 600, 300);
+        speakTogether(200, 1800, 900);
+        company.speaks(1);
+        assertThat(company.isIncomplete(now)).isTrue();
+    }
+
+    @Test
+    void whoBeginsWhileAnotherWaitsIsWaitedForNextTime() {
+        learn(600, 300);
+        speakAlone(100);
+        company.speaks(1);
+        assertThat(company.isIncomplete(now)).isFalse();
+        company.leaves();
+        company.begins();
+        company.answered(now);
+        company.speaks(1);
+        assertThat(company.isIncomplete(now)).isTrue();
+    }
+
+    @Test
+    void whoBeginsAfterHisOwnAnswerIsNoCompanyForHimself() {
+        learn(600, 300);
+        speakAlone(100);
+        company.begins();
+        company.speaks(1);
+        assertThat(company.isIncomplete(now)).isFalse();
+    }
+
+    @Test
     void whatWasLearntOfSeveralOutlastsOneThatSpeaksAlone() {
         learn(600, 300);
-        for (int i = 0; i < 100_000; i++) {
-            company.speaks(1);
-            now += TimeUnit.MICROSECONDS.toNanos(300);
-            answerAll();
-        }
+        speakAlone(100_000);
         company.speaks(PROGRAMS);
         answerAll();
         company.speaks(1);
@@ -68,13 +95,25 @@ class CompanyTest {
     /** Answers take so long if the token goes at once, and so long if it waits for all. */
     private void learn(int hurryingMicros, int gatheringMicros) {
         answerAll();
-        for (int i = 0; i < 1000; i++) {
+        speakTogether(1000, hurryingMicros, gatheringMicros);
+    }
+
+    private void speakTogether(int times, int hurryingMicros, int gatheringMicros) {
+        for (int i = 0; i < times; i++) {
             company.speaks(1);
             boolean gathers = company.isIncomplete(now);
             company.speaks(PROGRAMS - 1);
             now += TimeUnit.MICROSECONDS.toNanos(gathers ? gatheringMicros : hurryingMicros);
             company.leaves();
             company.answered(now);
+        }
+    }
+
+    private void speakAlone(int times) {
+        for (int i = 0; i < times; i++) {
+            company.speaks(1);
+            now += TimeUnit.MICROSECONDS.toNanos(300);
+            answerAll();
         }
     }
 
