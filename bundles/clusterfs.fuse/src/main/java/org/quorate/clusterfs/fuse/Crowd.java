@@ -30,7 +30,7 @@ final class Crowd {
      * A request has come.
      *
      * @param caller its thread; 0 if the kernel asks by itself
-     * @param change whether its answer has to wait, as that of a change does
+     * @param change whether it asks for one
      */
     synchronized void count(int caller, boolean change) {
         if (caller != 0 && caller != lastCaller) {

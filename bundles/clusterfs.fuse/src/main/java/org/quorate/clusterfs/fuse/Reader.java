@@ -101,9 +101,8 @@ final class Reader implements Runnable {
     private void serve(NativeBuffer buffer, int length) {
         try {
             var header = RequestHeader.read(buffer.bytes(), length);
-            var response = answer(header, buffer);
-            crowd.count(header.caller(), !response.isDone());
-            replies.answer(header.unique(), response, buffer);
+            crowd.count(header.caller(), header.isChange());
+            replies.answer(header.unique(), answer(header, buffer), buffer);
         } catch (MalformedRequestException malformed) {
             LOG.log(Level.WARNING, "mount: dropped {0}", malformed.getMessage());
         }

@@ -152,15 +152,19 @@ final class StoreWriter {
         }
     }
 
-    /** A request to be answered when all that was written before is committed. */
+    /** A request to be answered when all that was written before is committed; refused if this is closed. */
     void answer(Request request) {
         lock.lock();
         try {
-            waiting.requests.add(request);
-            work.signal();
+            if (!closing) {
+                waiting.requests.add(request);
+                work.signal();
+                return;
+            }
         } finally {
             lock.unlock();
         }
+        request.refuse(Errno.EBUSY, "the service ends; it may still be made");
     }
 
     /** Whether {@link #awaitRoom} would not wait. */

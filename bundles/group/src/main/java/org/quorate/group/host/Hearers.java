@@ -15,7 +15,7 @@ final class Hearers {
 
     void signal() {
         while (!untold.isEmpty()) { // what is heard may bring more
-            untold.removeFirst().signal();
+            untold.removeFirst().signal(Integer.MAX_VALUE);
         }
     }
 

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -39,6 +40,9 @@ final class LocalProcess implements ProcessGroup, CpgListener {
 
     /** What each process needs that a change of the membership names. */
     private static final int NAMED_BYTES = 40;
+
+    /** So long who leaves waits for a call of the listener to end. */
+    private static final Duration LAST_CALL = Duration.ofSeconds(5);
 
     private static final MembershipChange.Reason[] REASONS = reasons();
 
@@ -217,7 +221,10 @@ final class LocalProcess implements ProcessGroup, CpgListener {
 
     private void join() {
         try {
-            thread.join(Duration.ofSeconds(5));
+            thread.join(LAST_CALL);
+            if (calling.tryLock(LAST_CALL.toNanos(), TimeUnit.NANOSECONDS)) { // a stand-in may be calling the listener
+                calling.unlock();
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -260,21 +267,25 @@ final class LocalProcess implements ProcessGroup, CpgListener {
         host.signalLater(this);
     }
 
-    /** Offers what a batch has brought to the listener, and wakes the delivery thread for what is left; once for all. On any thread. */
-    void signal() {
-        if (!offerAll() && parked) {
+    /**
+     * Offers what a batch has brought to the listener, and wakes the delivery thread for what is left; once for all. On any thread.
+     *
+     * @param most events to be offered
+     */
+    void signal(int most) {
+        if (!offer(most) && parked) {
             LockSupport.unpark(thread);
         }
     }
 
     /** Answers whether nothing is left. */
-    private boolean offerAll() {
+    private boolean offer(int most) {
         if (calling.isHeldByCurrentThread() || !calling.tryLock()) {
             return false; // who is at it looks once more, or the delivery thread does
         }
         try {
             var event = events.peek();
-            while (event != null && !out.get() && offer(event)) {
+            for (int offered = 0; offered < most && event != null && !out.get() && offer(event); offered++) {
                 behindBytes.addAndGet(-event.bytes());
                 events.remove();
                 event = events.peek();

@@ -412,8 +412,7 @@ final class RingHost implements Executive.Host {
         asleep = true;
         boolean busy = !running || !tasks.isEmpty() || !toSelf.isEmpty() || (wakeForMessages && intake.isDue());
         long now = System.nanoTime();
-        long timeout = busy ? 0 : timers.untilNext(now);
-        standIn.sleeps(now, timeout);
+        long timeout = standIn.sleeps(now, busy ? 0 : timers.untilNext(now));
         try {
             if (!wire.receive(timeout) && timeout > 0) {
                 LockSupport.parkNanos(this, timeout);

@@ -3,6 +3,7 @@ package org.quorate.group.host;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.quorate.totem.RingEffect;
 import org.quorate.totem.service.Executive;
@@ -15,6 +16,15 @@ import org.quorate.totem.service.Executive;
  * the transport: frames wait here for the ring thread.
  */
 final class StandIn {
+    /** Events for each listener. The ring thread may add to them meanwhile, for as long as others send, and a stand-in has work of its own. */
+    static final int MOST_OFFERED = 32;
+
+    /** So long after one has stood in, the next one is expected. */
+    private static final long EXPECTED_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
+    /** Meanwhile the ring thread sleeps no longer than the token waits for a next message: so it need not be woken to set that timer. */
+    private static final long NAP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
     private final RingHost host;
     private final Thread ringThread;
     private final Executive executive;
@@ -29,6 +39,7 @@ final class StandIn {
     private final Queue<RingEffect> unsent = new ArrayDeque<>();
     private long sleepsSinceNanos;
     private long sleepsForNanos;
+    private long actedNanos = System.nanoTime() - EXPECTED_NANOS;
 
     StandIn(
             RingHost host,
@@ -49,11 +60,15 @@ final class StandIn {
 
     // ---- on the ring thread
 
-    /** Others may stand in until it {@linkplain #resumes resumes}. */
-    void sleeps(long nowNanos, long timeoutNanos) {
+    /** Others may stand in until it {@linkplain #resumes resumes}. Answers how long it is to sleep at most. */
+    long sleeps(long nowNanos, long timeoutNanos) {
+        boolean expected =
+                nowNanos - actedNanos < EXPECTED_NANOS && executive.ring().atHand();
+        long most = expected ? Math.min(timeoutNanos, NAP_NANOS) : timeoutNanos;
         sleepsSinceNanos = nowNanos;
-        sleepsForNanos = timeoutNanos;
+        sleepsForNanos = most;
         core.unlock();
+        return most;
     }
 
     /** To be called before it touches the core, as often as it likes. What was left for it is sent first. */
@@ -120,6 +135,7 @@ final class StandIn {
         boolean sends;
         boolean oversleeps;
         try {
+            actedNanos = System.nanoTime();
             drive(intake::take);
             departures.keptBack(executive.ring().keepsBack());
             untold = hearers.take();
@@ -132,7 +148,7 @@ final class StandIn {
         if (sends) {
             host.wake();
         }
-        untold.forEach(LocalProcess::signal);
+        untold.forEach(process -> process.signal(MOST_OFFERED));
         if (oversleeps && !sends) {
             host.wake();
         }

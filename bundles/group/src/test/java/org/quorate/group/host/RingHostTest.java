@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -146,6 +147,36 @@ class RingHostTest {
                 .isEqualTo(recorders.get(2).messages());
     }
 
+    @Test
+    void aStandInLeavesToTheDeliveryThreadWhatOthersSendMeanwhile() throws Exception {
+        startCluster(3);
+        var standIn = Thread.currentThread();
+        var taker = recorders.get(0);
+        var takenHere = new AtomicInteger();
+        recorders.get(1).ask(processes.get(1));
+        taker.take(message -> {
+            if (Thread.currentThread() == standIn && takenHere.incrementAndGet() == 1) {
+                sendUntilAllHaveThem(1, 200);
+            }
+            return true;
+        });
+        int sent = sendUntilStandingIn(Urgency.USUAL, taker);
+        taker.awaitMessages(sent + 200);
+        assertThat(takenHere).hasValue(StandIn.MOST_OFFERED);
+    }
+
+    private void sendUntilAllHaveThem(int node, int count) {
+        var recorder = recorders.get(node);
+        send(processes.get(node), count - 1);
+        sendPromptly(node, Urgency.AWAITED, "last");
+        try {
+            recorder.awaitMessage("last");
+            recorder.awaitHeldByAll(recorder.messages().size());
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
     private static void awaitMessage(Recorder recorder, String text) {
         try {
             recorder.awaitMessage(text);
@@ -156,8 +187,11 @@ class RingHostTest {
 
     /** It can when ring thread and delivery thread have come to rest. Answers how many messages that took. */
     private int sendUntilStandingIn(Urgency urgency) throws InterruptedException {
-        var taker = recorders.get(0);
-        taker.take(message -> true);
+        recorders.get(0).take(message -> true);
+        return sendUntilStandingIn(urgency, recorders.get(0));
+    }
+
+    private int sendUntilStandingIn(Urgency urgency, Recorder taker) throws InterruptedException {
         int sent = 0;
         while (!taker.takenOn().contains(Thread.currentThread().getName())) {
             assertThat(sent).isLessThan(10_000);
