@@ -71,7 +71,7 @@ final class Reader implements Runnable {
                 if (length >= 0) {
                     serve(buffer, length);
                     if (!standsBy && !crowd.isThere()) {
-                        polling.await(() -> stopped || device.isReadable(buffer));
+                        polling.await(() -> stopped || device.isReadable(buffer), replies.areAwaited());
                     }
                 } else if (!isPassing(-length)) {
                     ended.accept(-length);

@@ -62,6 +62,11 @@ final class Replies {
         return Response.NONE;
     }
 
+    /** Whether any is still to come. */
+    boolean areAwaited() {
+        return !waiting.isEmpty();
+    }
+
     /** Waits until all changes are answered; answers false if the time is over before. */
     synchronized boolean awaitAll(Duration time) throws InterruptedException {
         long deadline = System.nanoTime() + time.toNanos();

@@ -55,7 +55,7 @@ public final class TreeMount {
                 min = "0",
                 max = "1000",
                 description =
-                        "Microseconds for which a reader stays awake after a request, if a processor is free. 0: never.")
+                        "Microseconds for which a reader stays awake after a request, if a processor is free; five times as long while a change is under way. 0: never.")
         int poll_microseconds() default 100;
 
         @AttributeDefinition(

@@ -14,7 +14,7 @@ class PollingTest {
     @Test
     void itEndsWithARequest() {
         var looks = new AtomicInteger();
-        polling.await(() -> looks.incrementAndGet() == 3);
+        polling.await(() -> looks.incrementAndGet() == 3, false);
         assertThat(looks).hasValue(3);
     }
 
@@ -35,6 +35,21 @@ class PollingTest {
     }
 
     @Test
+    void whileAChangeIsUnderWayItGoesOnForLonger() {
+        assertThat(looksInVain(polling, 10, true)).isEqualTo(50);
+        assertThat(looksInVain(polling(0), 10, true)).isZero();
+    }
+
+    @Test
+    void aQuietTimeBeforeExcusesSomeMillisecondsButNoMore() {
+        micros.addAndGet(60_000_000);
+        looksInVain(polling, 15_000);
+        assertThat(looksInVain(polling, 10)).isPositive();
+        looksInVain(polling, 15_000);
+        assertThat(looksInVain(polling, 10)).isZero();
+    }
+
+    @Test
     void aProcessThatStoodStillPollsAgainAfterTenSeconds() {
         looksInVain(polling, 600_000_000);
         micros.addAndGet(10_000_000);
@@ -46,12 +61,18 @@ class PollingTest {
     }
 
     private int looksInVain(Polling by, long microsEach) {
+        return looksInVain(by, microsEach, false);
+    }
+
+    private int looksInVain(Polling by, long microsEach, boolean changing) {
         var looks = new AtomicInteger();
-        by.await(() -> {
-            looks.incrementAndGet();
-            micros.addAndGet(microsEach);
-            return false;
-        });
+        by.await(
+                () -> {
+                    looks.incrementAndGet();
+                    micros.addAndGet(microsEach);
+                    return false;
+                },
+                changing);
         return looks.get();
     }
 }
