@@ -22,8 +22,8 @@ final class TokenWatch {
     /** A node whose transport is exchanged has no socket for some hundred milliseconds, and is not gone. */
     private static final long EXCHANGE_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
 
-    /** Of the token timeout, where that is long. */
-    private static final int DOUBT_DIVISOR = 4;
+    /** Of the token timeout, where that is long. With corosync's default the next ring is there within a second. */
+    private static final int DOUBT_DIVISOR = 6;
 
     private final int self;
     private final TokenPath path;
@@ -41,6 +41,7 @@ final class TokenWatch {
     private long lingerUntilNanos;
     private long dueNanos;
     private long repeatAtNanos;
+    private long missedAtNanos;
 
     TokenWatch(RingSettings settings, TokenPath path, List<RingEffect> effects) {
         this.self = settings.self();
@@ -148,7 +149,7 @@ final class TokenWatch {
 
     /** The next node has it: from there on it is in the care of others. */
     void arrived(long now) {
-        repeatIn(settings.tokenRetransmitNanos(), now);
+        repeatIn(hurries ? settings.joinNanos() : settings.tokenRetransmitNanos(), now);
     }
 
     /** The ring is over. */
@@ -170,13 +171,21 @@ final class TokenWatch {
                 now);
     }
 
+    /** While it is waited for only a moment, it is sent and called for often: who is back within that moment is to pass it on in time. */
     private void expect(long now) {
-        repeatIn(rotation.patienceNanos(), now);
+        long patience = rotation.patienceNanos();
+        repeatIn(hurries ? Math.min(patience, settings.joinNanos()) : patience, now);
     }
 
     private void repeatIn(long delayNanos, long now) {
         repeatAtNanos = now + delayNanos;
         arm(RingTimer.TOKEN_RETRANSMIT, delayNanos, now);
+    }
+
+    private void repeatWithin(long delayNanos, long now) {
+        if (now + delayNanos < repeatAtNanos) {
+            repeatIn(delayNanos, now);
+        }
     }
 
     private void arm(RingTimer timer, long delayNanos, long now) {
@@ -194,6 +203,7 @@ final class TokenWatch {
         hurries = true;
         goesRound = false;
         arm(RingTimer.TOKEN, Math.min(momentNanos(), Math.max(0, dueNanos - now)), now);
+        repeatWithin(settings.joinNanos(), now);
         return true;
     }
 
@@ -256,6 +266,10 @@ final class TokenWatch {
     /** Another node has something to send. */
     void called(long now) {
         rest.called();
+        if (overdue && now - missedAtNanos >= settings.joinNanos() / 2) {
+            missedAtNanos = now; // the caller waits now, however patient this node has become
+            path.sendAgain();
+        }
         if (!rest.waitsForRest()) {
             letGo(now);
         }
@@ -270,8 +284,8 @@ final class TokenWatch {
             var next = path.prolong(token);
             path.deliver(); // nobody waits for the token, but somebody here for the message that woke the ring
             forward(next, path.successor(), now);
-        } else if (now + rotation.patienceNanos() < repeatAtNanos) {
-            expect(now);
+        } else {
+            repeatWithin(rotation.patienceNanos(), now);
         }
     }
 
@@ -282,7 +296,8 @@ final class TokenWatch {
      */
     void missed(boolean operational, long now) {
         overdue = operational; // lost, or it rests without our knowing
-        calling |= overdue && path.waits();
+        missedAtNanos = now;
+        calling |= overdue && (hurries || path.waits());
         call();
         path.sendAgain();
         rotation.repeated();

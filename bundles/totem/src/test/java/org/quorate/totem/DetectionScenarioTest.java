@@ -42,6 +42,18 @@ class DetectionScenarioTest {
         }
     }
 
+    /** Of three nodes: as Proxmox sets it, and corosync's default. */
+    @ParameterizedTest
+    @ValueSource(ints = {3125, 3650})
+    void withTheUsualTokenTimeoutsThatTakesLessThanASecond(int tokenMillis) {
+        var cluster = new SimulatedRing(1, 3, self -> RingSettings.of(self, tokenMillis, 1500));
+        cluster.startAll().advanceMillis(5000);
+        cluster.node(3).crash();
+        cluster.node(2).on(new RingEvent.Refused(3));
+        long took = millisUntil(cluster, () -> cluster.node(1).members.size() == 2);
+        assertThat(took).isLessThan(900);
+    }
+
     @Test
     void aLivingNodeThatIsSaidToBeGoneStays() {
         var cluster = atRest(2, 3);
@@ -53,18 +65,33 @@ class DetectionScenarioTest {
         assertThat(cluster.alive()).allSatisfy(node -> assertThat(node.rings).isEqualTo(rings));
     }
 
-    /** The transport is exchanged: for a moment there is no socket. */
-    @Test
-    void whoIsBackInAMomentCostsNoRing() {
-        var cluster = atRest(5, 3);
-        int rings = cluster.node(1).rings;
-        cluster.lossRule = (from, to, packet) -> from == 2 || to == 2;
-        cluster.node(1).on(new RingEvent.Refused(2));
-        cluster.node(3).on(new RingEvent.Refused(2));
-        cluster.advanceMillis(300);
-        cluster.lossRule = (from, to, packet) -> false;
-        cluster.advanceMillis(3000);
-        assertThat(cluster.alive()).allSatisfy(node -> assertThat(node.rings).isEqualTo(rings));
+    /** The transport is exchanged: for a moment there is no socket. Wherever the token is just then, and whoever is told. */
+    @ParameterizedTest
+    @ValueSource(ints = {1000, TOKEN_MILLIS, 2400, 3125, 3650})
+    void whoIsBackInAMomentCostsNoRing(int tokenMillis) {
+        for (int seed = 0; seed < 90; seed++) {
+            var cluster = new SimulatedRing(seed, 3, self -> RingSettings.of(self, tokenMillis, 1500));
+            cluster.startAll().advanceMillis(5000 + 23 * seed);
+            int rings = cluster.node(1).rings;
+            if (seed % 2 == 1) {
+                cluster.node(1 + seed / 9 % 3).send("under way");
+                cluster.advanceMicros(3 * seed);
+            }
+            int away = 1 + seed % 3;
+            int notTold = 1 + seed / 3 % 3;
+            cluster.lossRule = (from, to, packet) -> from == away || to == away;
+            for (int node = 1; node <= 3; node++) {
+                if (node != away && node != notTold) {
+                    cluster.node(node).on(new RingEvent.Refused(away));
+                }
+            }
+            cluster.advanceMillis(300);
+            cluster.lossRule = (from, to, packet) -> false;
+            cluster.advanceMillis(3000);
+            assertThat(cluster.alive())
+                    .as("seed %d", seed)
+                    .allSatisfy(node -> assertThat(node.rings).isEqualTo(rings));
+        }
     }
 
     @Test
