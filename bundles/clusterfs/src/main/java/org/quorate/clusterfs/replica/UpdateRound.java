@@ -1,9 +1,8 @@
 package org.quorate.clusterfs.replica;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.tree.DamagedTreeException;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Tree;
@@ -14,11 +13,14 @@ import org.quorate.clusterfs.tree.TreeLoader;
 final class UpdateRound {
     private final Member leader;
     private final TreeIndex index;
-    private final Map<Long, Entry> received = new HashMap<>();
+
+    /** By their position in the index. */
+    private final @Nullable Entry[] received;
 
     UpdateRound(Member leader, TreeIndex index) {
         this.leader = leader;
         this.index = index;
+        this.received = new Entry[index.size()];
     }
 
     Member leader() {
@@ -35,7 +37,7 @@ final class UpdateRound {
         for (var entry : entries) {
             int at = index.find(entry.inode());
             if (at >= 0 && index.matches(at, entry)) {
-                received.put(entry.inode(), entry);
+                received[at] = entry;
             } else {
                 all = false;
             }
@@ -47,20 +49,17 @@ final class UpdateRound {
     ReplicaEffect.Replaced finish(Tree own) throws DamagedTreeException {
         var rows = new ArrayList<Entry>(index.size());
         for (int i = 0; i < index.size(); i++) {
-            long inode = index.inode(i);
-            var entry = received.getOrDefault(inode, own.entry(inode));
-            if (entry == null || !index.matches(i, entry)) {
-                throw new DamagedTreeException("the leader did not send inode " + inode);
-            }
-            rows.add(entry);
+            var entry = received[i];
+            rows.add(entry != null ? entry : kept(own, i));
         }
         var tree = TreeLoader.load(rows, own.guests());
         if (!tree.index().equals(index)) {
             throw new DamagedTreeException("the entries do not give the leader's index");
         }
         var put = new ArrayList<Entry>();
+        int at = 0; // of the root
         for (var entry : tree.inodes()) {
-            if (!index.matches(index.find(entry.inode()), own.entry(entry.inode()))) {
+            if (!index.matches(++at, own.entry(entry.inode()))) {
                 put.add(entry);
             }
         }
@@ -71,5 +70,14 @@ final class UpdateRound {
             }
         }
         return new ReplicaEffect.Replaced(own, tree, List.copyOf(put), List.copyOf(removed));
+    }
+
+    /** What was not sent is as this node has it. */
+    private Entry kept(Tree own, int at) throws DamagedTreeException {
+        var entry = own.entry(index.inode(at));
+        if (entry == null || !index.matches(at, entry)) {
+            throw new DamagedTreeException("the leader did not send inode " + index.inode(at));
+        }
+        return entry;
     }
 }

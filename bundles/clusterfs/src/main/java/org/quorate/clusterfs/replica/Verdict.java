@@ -16,15 +16,15 @@ import org.quorate.clusterfs.tree.TreeIndex;
  * @param leader who has it
  * @param index of the leader's tree
  * @param synced members that have the same tree, the leader included
- * @param lacking inodes of the leader's tree that some member lacks or has otherwise, ascending
+ * @param others indexes of the other members
  * @param unreadable members whose state is damaged; for the others they have nothing
  */
-record Verdict(Member leader, TreeIndex index, Set<Member> synced, List<Long> lacking, List<Member> unreadable) {
+record Verdict(Member leader, TreeIndex index, Set<Member> synced, List<TreeIndex> others, List<Member> unreadable) {
 
     /** Of the states of members, at least one of which must be readable. */
     static Verdict of(SortedMap<Member, byte[]> states) throws MalformedException {
         var synced = new HashSet<Member>();
-        var others = new LinkedHashSet<TreeIndex>();
+        var others = new ArrayList<TreeIndex>();
         var unreadable = new ArrayList<Member>();
         Member leader = null;
         TreeIndex best = null;
@@ -53,7 +53,7 @@ record Verdict(Member leader, TreeIndex index, Set<Member> synced, List<Long> la
         if (leader == null || best == null) {
             throw new MalformedException("no member has a readable state");
         }
-        return new Verdict(leader, best, synced, lacking(best, others, !unreadable.isEmpty()), unreadable);
+        return new Verdict(leader, best, synced, others, unreadable);
     }
 
     private static boolean isAhead(TreeIndex index, TreeIndex best) {
@@ -62,11 +62,13 @@ record Verdict(Member leader, TreeIndex index, Set<Member> synced, List<Long> la
                 : Integer.compareUnsigned(index.rootMtimeSeconds(), best.rootMtimeSeconds()) > 0;
     }
 
-    private static List<Long> lacking(TreeIndex index, Set<TreeIndex> others, boolean all) {
+    /** Inodes of the leader's tree that some member lacks or has otherwise, ascending. */
+    List<Long> lacking() {
+        var distinct = new LinkedHashSet<>(others);
         var lacking = new ArrayList<Long>();
         for (int i = 0; i < index.size(); i++) {
             int at = i;
-            if (all || others.stream().anyMatch(other -> !index.isKnownTo(other, at))) {
+            if (!unreadable.isEmpty() || distinct.stream().anyMatch(other -> !index.isKnownTo(other, at))) {
                 lacking.add(index.inode(at));
             }
         }

@@ -37,6 +37,9 @@ public final class Entry {
 
     private static final byte[] NOTHING = {};
 
+    /** Only copied: that is quicker than to ask the providers for each of a tree's entries. */
+    private static final MessageDigest UNUSED = lookUpSha256();
+
     private final long inode;
     private final long parent;
     private final long version;
@@ -206,6 +209,14 @@ public final class Entry {
     }
 
     static MessageDigest sha256() {
+        try {
+            return (MessageDigest) UNUSED.clone();
+        } catch (CloneNotSupportedException _) {
+            return lookUpSha256();
+        }
+    }
+
+    private static MessageDigest lookUpSha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

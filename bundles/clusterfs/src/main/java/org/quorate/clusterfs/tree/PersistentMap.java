@@ -2,7 +2,9 @@ package org.quorate.clusterfs.tree;
 
 import java.util.ArrayDeque;
 import java.util.Iterator;
+import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,24 @@ public final class PersistentMap<K extends Comparable<? super K>, V> {
     /** The map without keys. */
     public static <K extends Comparable<? super K>, V> PersistentMap<K, V> empty() {
         return new PersistentMap<>(null);
+    }
+
+    /**
+     * The map of these values, made in linear time.
+     *
+     * @param ascending by their keys, of which no two are equal
+     */
+    static <K extends Comparable<? super K>, V> PersistentMap<K, V> of(List<V> ascending, Function<V, K> key) {
+        return new PersistentMap<>(of(ascending, key, 0, ascending.size()));
+    }
+
+    private static <K, V> @Nullable Node<K, V> of(List<V> ascending, Function<V, K> key, int from, int to) {
+        if (from == to) {
+            return null;
+        }
+        int middle = (from + to) >>> 1;
+        var value = ascending.get(middle);
+        return node(key.apply(value), value, of(ascending, key, from, middle), of(ascending, key, middle + 1, to));
     }
 
     /** Number of keys. */

@@ -49,11 +49,22 @@ public final class Tree {
 
     /** A tree with nothing but its root, at version 1. */
     public static Tree empty() {
-        return of(Entry.root(1, 0, 0), Guests.NONE);
+        return of(Entry.root(1, 0, 0), List.of(), List.of(), Guests.NONE);
     }
 
-    static Tree of(Entry root, Guests guests) {
-        return new Tree(root, PersistentMap.empty(), PersistentMap.empty(), guests, 0);
+    /**
+     * Of entries that are known to make a tree.
+     *
+     * @param byInode all but the root, by ascending inode
+     * @param byPlace the same by the inode of their directory, then by name
+     */
+    static Tree of(Entry root, List<Entry> byInode, List<Entry> byPlace, Guests guests) {
+        return new Tree(
+                root,
+                PersistentMap.of(byInode, Entry::inode),
+                PersistentMap.of(byPlace, entry -> new Place(entry.parent(), entry.name())),
+                guests,
+                byInode.stream().mapToLong(Entry::size).sum());
     }
 
     /** Raised by one with each change. */

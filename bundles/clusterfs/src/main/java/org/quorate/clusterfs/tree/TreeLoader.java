@@ -3,9 +3,11 @@ package org.quorate.clusterfs.tree;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Makes a tree of rows in any order, or says which row does not fit. */
 public final class TreeLoader {
@@ -18,8 +20,11 @@ public final class TreeLoader {
     private final Map<Long, Entry> rows = new HashMap<>();
     private final Map<Long, List<Entry>> byParent = new HashMap<>();
     private final Entry root;
+    private Guests guests;
+    private long paths;
 
-    private TreeLoader(Collection<Entry> all) throws DamagedTreeException {
+    private TreeLoader(Collection<Entry> all, Guests noGuests) throws DamagedTreeException {
+        guests = noGuests;
         for (var row : all) {
             if (rows.put(row.inode(), row) != null) {
                 throw new DamagedTreeException("inode " + row.inode() + " exists twice");
@@ -48,7 +53,7 @@ public final class TreeLoader {
      * @param before whose counters of guests go on
      */
     public static Tree load(Collection<Entry> rows, Guests before) throws DamagedTreeException {
-        return new TreeLoader(rows).tree(before.emptied());
+        return new TreeLoader(rows, before.emptied()).tree();
     }
 
     private void check(Entry row) throws DamagedTreeException {
@@ -70,38 +75,50 @@ public final class TreeLoader {
         }
     }
 
-    private Tree tree(Guests noGuests) throws DamagedTreeException {
-        var tree = Tree.of(root, noGuests);
-        var guests = noGuests;
-        long paths = 0;
+    private Tree tree() throws DamagedTreeException {
+        var byPlace = new ArrayList<Entry>(rows.size());
         var directories = new ArrayDeque<Entry>(List.of(root));
         while (!directories.isEmpty()) {
             var directory = directories.remove();
-            for (var row : byParent.getOrDefault(directory.inode(), List.of())) {
-                var entry = row.below(directory);
-                paths += entry.path().length();
-                if (paths > MAX_PATHS) {
-                    throw new DamagedTreeException("its paths have more than " + MAX_PATHS + " characters");
+            var children = byParent.get(directory.inode());
+            if (children != null) {
+                children.sort(Comparator.comparing(Entry::name));
+                Entry before = null;
+                for (var row : children) {
+                    var entry = place(row, directory, before);
+                    byPlace.add(entry);
+                    if (entry.isDirectory()) {
+                        directories.add(entry);
+                    }
+                    before = entry;
                 }
-                if (tree.child(directory.inode(), entry.name()) != null) {
-                    throw damaged(entry, "has the name of another entry of its directory");
-                }
-                tree = tree.with(entry);
-                if (entry.isDirectory()) {
-                    directories.add(entry);
-                    continue;
-                }
-                var guest = GuestConfig.of(entry.path());
-                if (guest != null && guests.config(guest.id()) != null) {
-                    throw damaged(entry, "configures guest " + Integer.toUnsignedString(guest.id()) + " a second time");
-                }
-                guests = guests.with(guest);
             }
         }
-        if (tree.entries() != rows.size()) {
+        if (byPlace.size() + 1 != rows.size()) {
             throw new DamagedTreeException("directories are inside each other, out of reach of the root");
         }
-        return tree.with(guests);
+        byPlace.sort(Comparator.comparingLong(Entry::parent)); // stable: the names of a directory stay in order
+        var byInode = new ArrayList<>(byPlace);
+        byInode.sort(Comparator.comparingLong(Entry::inode));
+        return Tree.of(root, byInode, byPlace, guests);
+    }
+
+    /** @param before its neighbour in that directory, by name */
+    private Entry place(Entry row, Entry directory, @Nullable Entry before) throws DamagedTreeException {
+        var entry = row.below(directory);
+        paths += entry.path().length();
+        if (paths > MAX_PATHS) {
+            throw new DamagedTreeException("its paths have more than " + MAX_PATHS + " characters");
+        }
+        if (before != null && before.name().equals(entry.name())) {
+            throw damaged(entry, "has the name of another entry of its directory");
+        }
+        var guest = entry.isDirectory() ? null : GuestConfig.of(entry.path());
+        if (guest != null && guests.config(guest.id()) != null) {
+            throw damaged(entry, "configures guest " + Integer.toUnsignedString(guest.id()) + " a second time");
+        }
+        guests = guests.with(guest);
+        return entry;
     }
 
     private static DamagedTreeException damaged(Entry row, String what) {

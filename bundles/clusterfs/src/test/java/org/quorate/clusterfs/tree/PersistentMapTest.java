@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PersistentMapTest {
@@ -38,6 +39,19 @@ class PersistentMapTest {
         var later = map.with(1, "c").without(2).with(3, "d");
         assertThat(map.values()).containsExactly("a", "b");
         assertThat(later.values()).containsExactly("c", "d");
+    }
+
+    @Test
+    void oneThatIsMadeAtOnceIsAsShallowAsCanBeAndTakesChanges() {
+        for (int size = 0; size < 130; size++) {
+            var values = IntStream.range(0, size).boxed().toList();
+            var map = PersistentMap.of(values, value -> 2 * value);
+            assertThat(map.values()).containsExactlyElementsOf(values);
+            assertThat(map.size()).isEqualTo(size);
+            assertThat(map.height()).isEqualTo(Integer.SIZE - Integer.numberOfLeadingZeros(size));
+            assertThat(values).allMatch(value -> value.equals(map.get(2 * value)));
+            assertThat(map.with(-1, -1).without(0).values()).startsWith(-1).hasSize(Math.max(1, size));
+        }
     }
 
     @Test
