@@ -5,14 +5,16 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CompilersTest {
-    @Test
-    void theCompilersOfThisProcessArePreferred() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {Compilers.FIRST, Compilers.SECOND})
+    void theCompilersOfThisProcessArePreferred(String compiler) throws Exception {
         assumeTrue(Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0), "needs root");
-        Compilers.hurry();
-        assertThat(Compilers.threads())
+        Compilers.hurry(compiler);
+        assertThat(Compilers.threads(compiler))
                 .isNotEmpty()
                 .allSatisfy(thread -> assertThat(nice(thread)).isEqualTo(-3));
     }

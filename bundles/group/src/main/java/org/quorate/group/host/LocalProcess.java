@@ -44,6 +44,9 @@ final class LocalProcess implements ProcessGroup, CpgListener {
     /** So long who leaves waits for a call of the listener to end. */
     private static final Duration LAST_CALL = Duration.ofSeconds(5);
 
+    /** Next to the ring thread, and before the compilers: while a service exchanges its state, the whole cluster waits for this thread. */
+    private static final int PRIORITY = Thread.MAX_PRIORITY - 1;
+
     private static final MembershipChange.Reason[] REASONS = reasons();
 
     private final RingHost host;
@@ -114,6 +117,7 @@ final class LocalProcess implements ProcessGroup, CpgListener {
         this.whenOut = whenOut;
         this.thread = Thread.ofPlatform()
                 .name("quorate-group-" + name.strip())
+                .priority(PRIORITY)
                 .daemon()
                 .unstarted(this::run);
     }
