@@ -89,7 +89,7 @@ class RunningNodeTest {
     void aTransportThatNobodyHasIsNamedWithThoseThatThereAre() throws Exception {
         try (var node = start()) {
             var ring = "org.quorate.group";
-            node.shell("bundle:stop org.quorate.transport.udpu; bundle:stop " + ring + "; bundle:start " + ring);
+            node.shell("stop org.quorate.transport.udpu; bundle:stop " + ring + "; bundle:start " + ring);
             Await.until(
                     "it says so",
                     () -> node.output().contains("there is no transport udpu,")

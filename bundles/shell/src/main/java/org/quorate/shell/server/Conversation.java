@@ -25,7 +25,7 @@ final class Conversation {
     private static final List<String> OF_GOGO = List.of("session-", "pipe-", "job controller ");
 
     /** Where a command without a scope is looked for: what the node is about comes before what any shell has. */
-    private static final String SCOPES = "shell:pvecm:tree:gogo:felix:*";
+    private static final String SCOPES = "shell:pvecm:tree:gogo:bundle:felix:*";
 
     /** What commands find in the session of a client. */
     static void prepare(CommandSession session, Hello hello) {
