@@ -1,6 +1,7 @@
 package org.quorate.clusterfs.fuse.kernel;
 
-import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.StampedLock;
 import org.quorate.clusterfs.fuse.protocol.Errno;
 
 /**
@@ -13,7 +14,7 @@ public final class FuseDevice implements AutoCloseable {
     private static final String PATH = "/dev/fuse";
 
     private final int descriptor;
-    private final ReentrantReadWriteLock inUse = new ReentrantReadWriteLock();
+    private final ReadWriteLock inUse = new StampedLock().asReadWriteLock();
     private volatile boolean closed;
 
     private FuseDevice(int descriptor) {
