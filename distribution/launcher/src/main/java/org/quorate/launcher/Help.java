@@ -86,9 +86,9 @@ public final class Help {
                      [--wait SECONDS] [--json]
                      is the network fit for a cluster? With machines that listen, or with all of a corosync.conf that
                      are started with the same code; exit code 1 if not
-              bench  [--only ring,files,start,failure] [--seconds T] [--sizes LIST] [--repeat N] [--nodes N] [--dir DIR] [--json]
-                     [--settings FILE] [--transport %1$s [--crypto CIPHER/HASH]]
-                     [--peer-scripts DIR [--in-namespaces | --on-loopback] [--loss LIST]]
+              bench  [--only ring,files,start,failover,failure,recovery,stores] [--seconds T] [--sizes LIST] [--repeat N] [--nodes N]
+                     [--dir DIR] [--json] [--settings FILE] [--token MS] [--transport %1$s [--crypto CIPHER/HASH]]
+                     [--peer-scripts DIR [--in-namespaces | --on-loopback] [--loss LIST] [--store-jars DIR]]
                      measure a cluster of three nodes, or N, on this machine, beside corosync if DIR has scripts to run it
               simulate [--seeds N] [--minutes M | --seconds S] [--nodes K] [--fault CLASS,...] [--from SEED] [--threads T]
                      [--json], or --seed SEED [--trace]

@@ -6,13 +6,11 @@ import java.util.function.IntFunction;
 
 /** The {@code corosync.conf} of our nodes. Corosync beside them has the same token timeout and the same encryption. */
 final class BenchConfig {
-    /** As the demo's: a node that was killed is noticed within two to three seconds. */
-    static final int TOKEN_MILLIS = 1000;
-
     private BenchConfig() {}
 
     /** @param second the address of a node on link 1; empty: there is none */
-    static String text(Network network, Wire wire, List<Integer> nodes, Optional<IntFunction<String>> second) {
+    static String text(
+            Network network, Wire wire, int tokenMillis, List<Integer> nodes, Optional<IntFunction<String>> second) {
         var text = new StringBuilder("""
                 # Written by 'quorate bench'. An ordinary corosync.conf: see corosync.conf(5).
                 totem {
@@ -35,7 +33,7 @@ final class BenchConfig {
                         wire.transport(),
                         wire.cipher(),
                         wire.hash(),
-                        TOKEN_MILLIS,
+                        tokenMillis,
                         network.port(),
                         second.isEmpty() ? "" : """
 

@@ -14,16 +14,19 @@ import org.quorate.launcher.StartException;
 
 /**
  * {@code quorate bench [--nodes N] [--only PARTS] [--seconds T] [--sizes LIST] [--repeat N] [--dir DIR] [--json]
- * [--settings FILE] [--transport NAME] [--crypto CIPHER/HASH] [--peer-scripts DIR [--in-namespaces | --on-loopback] [--loss LIST]]}.
+ * [--settings FILE] [--transport NAME] [--crypto CIPHER/HASH] [--token MS]
+ * [--peer-scripts DIR [--in-namespaces | --on-loopback] [--loss LIST] [--store-jars DIR]]}.
  *
  * @param nodes how many; figures of clusters of another size cannot be compared
  * @param parts what is measured
  * @param seconds of each figure that is a rate
  * @param sizes of messages, in bytes
  * @param wire the transport and its encryption
+ * @param tokenMillis {@code totem.token}, ours and the peer's
  * @param settings of our nodes' bundles, as in {@code etc/quorate.json}
  * @param folder kept afterwards; absent: a temporary one
  * @param peerScripts where the scripts are that run corosync
+ * @param storeJars where etcd's Java client is
  * @param namespaces whether our nodes are in network namespaces, too
  * @param losses percent of the packets that are lost; none: it is not measured
  */
@@ -34,13 +37,21 @@ record BenchOptions(
         List<Integer> sizes,
         int repeat,
         Wire wire,
+        int tokenMillis,
         Optional<Path> settings,
         Optional<Path> folder,
         boolean json,
         Optional<Path> peerScripts,
+        Optional<Path> storeJars,
         boolean namespaces,
         List<Integer> losses) {
     static final int USUAL_NODES = 3;
+
+    /** As the demo's: a node that was killed is noticed within two to three seconds. */
+    static final int USUAL_TOKEN_MILLIS = 1000;
+
+    /** A new ring is waited for only a minute. */
+    private static final int MAX_TOKEN_MILLIS = 10_000;
 
     /** Each is a process of more than 100 MB. */
     private static final int MAX_NODES = 16;
@@ -53,13 +64,15 @@ record BenchOptions(
     /** Beyond that no ring is expected to stand. */
     private static final int MAX_LOSS = 30;
 
-    /** What can be asked for by itself. */
+    /** What can be asked for by itself; the last two are measured only then. */
     enum Part {
         RING,
         FILES,
         START,
         FAILOVER,
-        FAILURE
+        FAILURE,
+        RECOVERY,
+        STORES
     }
 
     static BenchOptions of(List<String> words) throws StartException {
@@ -76,6 +89,8 @@ record BenchOptions(
                         "--transport",
                         "--crypto",
                         "--peer-scripts",
+                        "--store-jars",
+                        "--token",
                         "--nodes",
                         "--loss"),
                 Set.of("--json", "--in-namespaces", "--on-loopback"));
@@ -99,19 +114,33 @@ record BenchOptions(
                 arguments.value("--transport").orElse(Wire.USUAL.transport()),
                 arguments.value("--crypto").orElse(Wire.NONE),
                 scripts.isPresent());
+        int nodes = arguments.number("--nodes", USUAL_NODES, 2, MAX_NODES);
+        var parts = parts(arguments.value("--only"), namespaces && wire.hasLinks());
+        Optional<Path> storeJars = arguments.path("--store-jars");
+        if (parts.contains(Part.STORES) && (!namespaces || storeJars.isEmpty() || nodes != USUAL_NODES)) {
+            throw StartException.usage(
+                    COMMAND + ": --only stores needs --peer-scripts DIR, --store-jars DIR, three nodes"
+                            + " and no --on-loopback: etcd and ZooKeeper run in namespaces");
+        }
+        if (parts.contains(Part.RECOVERY) && nodes < USUAL_NODES) {
+            throw StartException.usage(
+                    COMMAND + ": --only recovery needs three nodes or more: one of two has no quorum");
+        }
         return new BenchOptions(
-                arguments.number("--nodes", USUAL_NODES, 2, MAX_NODES),
-                parts(arguments.value("--only"), namespaces && wire.hasLinks()),
+                nodes,
+                parts,
                 arguments.number("--seconds", USUAL_SECONDS, 1, 3600),
                 arguments.value("--sizes").isEmpty()
                         ? USUAL_SIZES
                         : numbers("--sizes", arguments.value("--sizes").get(), MAX_SIZE),
                 arguments.number("--repeat", 1, 1, 100),
                 wire,
+                arguments.number("--token", USUAL_TOKEN_MILLIS, USUAL_TOKEN_MILLIS, MAX_TOKEN_MILLIS),
                 arguments.path("--settings"),
                 arguments.path("--dir"),
                 arguments.has("--json"),
                 scripts,
+                storeJars,
                 namespaces,
                 losses.isEmpty() ? List.of() : numbers("--loss", losses.get(), MAX_LOSS));
     }
@@ -119,7 +148,9 @@ record BenchOptions(
     /** @param links whether there can be two of them, and one can fail */
     private static Set<Part> parts(Optional<String> text, boolean links) throws StartException {
         if (text.isEmpty()) {
-            return links ? EnumSet.allOf(Part.class) : EnumSet.complementOf(EnumSet.of(Part.FAILOVER));
+            return links
+                    ? EnumSet.of(Part.RING, Part.FILES, Part.START, Part.FAILOVER, Part.FAILURE)
+                    : EnumSet.of(Part.RING, Part.FILES, Part.START, Part.FAILURE);
         }
         Set<Part> parts = EnumSet.noneOf(Part.class);
         for (String word : text.get().split(",", -1)) {

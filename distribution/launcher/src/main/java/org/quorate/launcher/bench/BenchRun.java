@@ -26,6 +26,7 @@ final class BenchRun {
     private final List<Contenders> repetitions = new ArrayList<>();
     private final Optional<Namespaces> namespaces;
     private final Optional<FuseFloor> floor;
+    private final Optional<Stores> stores;
     private boolean closed;
 
     /**
@@ -42,6 +43,10 @@ final class BenchRun {
                 .map(scripts -> new Namespaces(scripts, folder.path().resolve("net")));
         this.floor =
                 FilesPart.isScaled(options) ? Optional.of(new FuseFloor(folder.path(), children)) : Optional.empty();
+        this.stores = namespaces
+                .filter(_ -> options.has(Part.STORES))
+                .map(found -> new Stores(
+                        options.peerScripts().orElseThrow(), options.storeJars().orElseThrow(), found, children));
     }
 
     Map<String, String> facts() {
@@ -51,6 +56,10 @@ final class BenchRun {
     /** All of it. */
     Figures measure() throws StartException, InterruptedException {
         String before = load();
+        var began = ProcessorTime.now();
+        if (stores.isPresent()) {
+            stores.get().check();
+        }
         if (options.has(Part.FILES)) {
             facts.put("disk", DiskFloor.of(folder.path()).toString());
         }
@@ -91,7 +100,7 @@ final class BenchRun {
         facts.put(
                 "machine",
                 Runtime.getRuntime().availableProcessors() + " cores, load average " + before + " before the run, "
-                        + load() + " after it");
+                        + load() + " after it" + ProcessorTime.now().stolenSince(began));
         return figures;
     }
 
@@ -100,8 +109,8 @@ final class BenchRun {
         boolean failover = options.has(Part.FAILOVER);
         Optional<IntFunction<String>> second = namespaces.filter(_ -> failover).map(found -> found::secondAddress);
         var ours = new QuorateNodes(options, folder.homes(number), program, network, key, second, children);
-        var peer = tools.map(found -> new CorosyncNodes(
-                options.numbers(), namespaces.orElseThrow(), found, options.wire(), key, failover, children));
+        var peer = tools.map(
+                found -> new CorosyncNodes(options, namespaces.orElseThrow(), found, key, failover, children));
         var contenders = new Contenders(ours, peer, progress);
         repetitions.add(contenders);
         return contenders;
@@ -132,7 +141,14 @@ final class BenchRun {
         if (options.has(Part.FILES)) {
             new FilesPart(options, files, floor, figures, progress).run(contenders);
         }
+        if (stores.isPresent()) {
+            new StoresPart(options, stores.get(), figures, progress).run(contenders.ours());
+        }
         contenders.each(this::memory);
+        if (options.has(Part.RECOVERY)) {
+            new RecoveryPart(options, files, namespaces.filter(_ -> options.namespaces()), figures, progress)
+                    .run(contenders.ours(), victim());
+        }
         if (options.has(Part.FAILURE)) {
             contenders.each(contender -> {
                 progress.println("failure: " + contender.name());
@@ -181,6 +197,7 @@ final class BenchRun {
         for (Contenders contenders : repetitions) {
             contenders.stop(); // what they have left mounted
         }
+        stores.ifPresent(Stores::stop);
         if (namespaces.isPresent()) {
             namespaces.get().down();
         }

@@ -23,6 +23,11 @@ final class Contenders {
         this.progress = progress;
     }
 
+    /** For what has no peer among them. */
+    QuorateNodes ours() {
+        return ours;
+    }
+
     /** Why the peer was not measured to the end. */
     Optional<String> leftOut() {
         return leftOut;

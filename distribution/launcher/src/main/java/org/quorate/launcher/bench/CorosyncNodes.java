@@ -33,6 +33,7 @@ final class CorosyncNodes implements Contender {
     private final Optional<Path> treeProgram;
     private final String version;
     private final Wire wire;
+    private final int token;
     private final Optional<ClusterKey> key;
     private final boolean second;
     private final Children children;
@@ -43,23 +44,24 @@ final class CorosyncNodes implements Contender {
     /**
      * Not started yet.
      *
+     * @param options how many there are, their transport and token timeout
      * @param key there if the wire is encrypted
      * @param second whether there is a link 1
      */
     CorosyncNodes(
-            List<Integer> nodes,
+            BenchOptions options,
             Namespaces namespaces,
             CorosyncTools tools,
-            Wire wire,
             Optional<ClusterKey> key,
             boolean second,
             Children children) {
-        this.nodes = nodes;
+        this.nodes = options.numbers();
         this.namespaces = namespaces;
         this.program = tools.program();
         this.treeProgram = tools.files().map(CorosyncTools.FilePrograms::tree);
         this.version = tools.version();
-        this.wire = wire;
+        this.wire = options.wire();
+        this.token = options.tokenMillis();
         this.key = key;
         this.second = second;
         this.children = children;
@@ -126,7 +128,7 @@ final class CorosyncNodes implements Contender {
 
     /** What the script does not write into its section; of a setting that is there twice the last counts. */
     private List<String> totem() {
-        List<String> lines = new ArrayList<>(List.of("token: " + BenchConfig.TOKEN_MILLIS));
+        List<String> lines = new ArrayList<>(List.of("token: " + token));
         key.ifPresent(made -> lines.addAll(
                 List.of("crypto_cipher: " + wire.cipher(), "crypto_hash: " + wire.hash(), "keyfile: " + made.file())));
         return lines;

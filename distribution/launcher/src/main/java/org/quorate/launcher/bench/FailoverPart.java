@@ -65,8 +65,8 @@ final class FailoverPart {
     }
 
     /** Twice {@code knet_ping_timeout}, which is half of the token timeout in force. */
-    static double boundSeconds(int nodes) {
-        return (BenchConfig.TOKEN_MILLIS + 650 * Math.max(0, nodes - 2)) / 1000.0;
+    static double boundSeconds(BenchOptions options) {
+        return (options.tokenMillis() + 650 * Math.max(0, options.nodes() - 2)) / 1000.0;
     }
 
     void run(Contenders contenders) throws StartException, InterruptedException {

@@ -3,7 +3,9 @@ package org.quorate.launcher.bench;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
@@ -14,6 +16,7 @@ import org.quorate.launcher.StartException;
  */
 final class FileProgram implements FileLoad {
     private static final int SPARE_SECONDS = 60;
+    private static final Pattern OF_ANOTHER_PROCESS = Pattern.compile("/proc/([0-9]+)/root(/.*)");
 
     private final Path program;
     private final Children children;
@@ -57,20 +60,29 @@ final class FileProgram implements FileLoad {
     }
 
     private KeyValues work(Path folder, Operation operation, int writers, Duration time) throws StartException {
-        var answer = children.run(
-                List.of(
-                        program.toString(),
-                        folder.toString(),
-                        word(operation),
-                        Integer.toString(writers),
-                        Long.toString(time.toSeconds()),
-                        Integer.toString(operation.writes() ? operation.bytes() : Operation.STOCK)),
-                SPARE_SECONDS + (int) time.toSeconds());
+        var words = new ArrayList<>(in(folder, program));
+        words.addAll(List.of(
+                word(operation),
+                Integer.toString(writers),
+                Long.toString(time.toSeconds()),
+                Integer.toString(operation.writes() ? operation.bytes() : Operation.STOCK)));
+        var answer = children.run(words, SPARE_SECONDS + (int) time.toSeconds());
         if (answer.exitCode() != 0) {
             throw StartException.environment("fsbench in " + folder + " ended with exit code " + answer.exitCode()
                     + ": " + answer.text().strip());
         }
         return KeyValues.parse(answer.text());
+    }
+
+    /**
+     * A program and its folder. Where that is among the mounts of another process it runs there, as it did for pmxcfs's figures: the way
+     * through {@code /proc} would be walked for each file.
+     */
+    static List<String> in(Path folder, Path program) {
+        var other = OF_ANOTHER_PROCESS.matcher(folder.toString());
+        return other.matches()
+                ? List.of("nsenter", "--mount", "--target=" + other.group(1), program.toString(), other.group(2))
+                : List.of(program.toString(), folder.toString());
     }
 
     private static String word(Operation operation) {

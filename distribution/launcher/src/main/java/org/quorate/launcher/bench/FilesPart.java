@@ -2,6 +2,7 @@ package org.quorate.launcher.bench;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +18,11 @@ import org.quorate.launcher.bench.FileLoad.Operation;
 
 /** Files through the mounts. The peer is a file system that does no more over corosync than it must; and pmxcfs, as it was recorded. */
 final class FilesPart {
+    /** How the names of the folders begin that a run makes in the tree. */
+    static final String FOLDER = "bench-";
+
+    static final String NOT_MOUNTED = "not mounted";
+
     /** So many times as fast as the peer. */
     private static final double ONE_WRITER = 1.5;
 
@@ -150,7 +156,7 @@ final class FilesPart {
     /** All that is measured, equally long each time: to end when it gets no faster would end it in slow spells of the machine. */
     private void warmUp(List<Path> trees) throws StartException, InterruptedException {
         if (trees.isEmpty()) {
-            figures.note(PREFIX, "not mounted");
+            figures.note(PREFIX, NOT_MOUNTED);
             progress.println("files: the tree is not mounted; that takes root, /dev/fuse and nodes with a tree");
             return;
         }
@@ -171,8 +177,18 @@ final class FilesPart {
         }
     }
 
+    /** Removes what this run has made in a tree. */
+    static void clear(Path tree) throws StartException, InterruptedException {
+        try (var all = Files.list(tree)) {
+            remove(all.filter(folder -> folder.getFileName().toString().startsWith(FOLDER))
+                    .toList());
+        } catch (IOException e) {
+            throw StartException.environment(tree + ": " + Reason.of(e));
+        }
+    }
+
     /** The windows begin with an empty tree, as those of the peer do, and a fast machine does not fill it before. */
-    private static void remove(List<Path> folders) throws StartException, InterruptedException {
+    static void remove(List<Path> folders) throws StartException, InterruptedException {
         Parallel.on(IntStream.range(0, folders.size()).boxed().toList(), number -> {
             try {
                 BenchFolder.delete(folders.get(number));
@@ -186,7 +202,7 @@ final class FilesPart {
     /** One, or one on each node. */
     private static List<Path> folders(List<Path> trees, String name, Step step) {
         return IntStream.range(0, step.onEachNode() ? trees.size() : 1)
-                .mapToObj(i -> trees.get(i).resolve("bench-" + name + "-" + step.rate() + "-" + i))
+                .mapToObj(i -> trees.get(i).resolve(FOLDER + name + "-" + step.rate() + "-" + i))
                 .toList();
     }
 }

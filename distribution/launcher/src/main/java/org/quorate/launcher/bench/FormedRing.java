@@ -51,7 +51,8 @@ record FormedRing(LocalDateTime open, LocalDateTime formed) {
         return Optional.empty();
     }
 
-    private static Optional<LocalDateTime> time(String line) {
+    /** Of a line of a log. */
+    static Optional<LocalDateTime> time(String line) {
         try {
             return Optional.of(LocalDateTime.parse(line.substring(0, Math.min(TIME.length(), line.length())), FORMAT));
         } catch (DateTimeParseException _) {

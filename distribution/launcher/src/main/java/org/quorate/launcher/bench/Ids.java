@@ -19,8 +19,18 @@ final class Ids {
     static final String GC_COUNT = "gc.count";
     static final String GC_P99 = "gc.p99";
     static final String GC_MAX = "gc.max";
+    static final String RECOVERY = "recovery.";
+    static final String CREATED_UNDER_LOSS = RECOVERY + "loss";
+    static final String STALL = RECOVERY + "stall";
+    static final String FETCH = RECOVERY + "fetch";
+    static final String FETCH_FROM_START = RECOVERY + "fetch.start";
 
     private Ids() {}
+
+    /** Files that clients in Java make, and what as many do with that store. */
+    static String beside(Stores.Store store) {
+        return "stores." + store.name().toLowerCase(Locale.ROOT);
+    }
 
     static String messages(int size, int senders) {
         return "ring.messages." + size + "." + senders;

@@ -33,9 +33,14 @@ final class Namespaces {
         return net + "." + node;
     }
 
+    /** Where the scripts keep what is of a node. */
+    Path folder(int node) {
+        return state.resolve("node" + node);
+    }
+
     /** The {@code corosync.conf} that the script has written for a node. */
     Path configuration(int node) {
-        return state.resolve("node" + node + "/etc-corosync/corosync.conf");
+        return folder(node).resolve("etc-corosync/corosync.conf");
     }
 
     /** On link 1, which takes the same cable: what fails on it is told by the addresses. */
@@ -80,13 +85,18 @@ final class Namespaces {
 
     /** The script with its arguments, as a command. */
     List<String> words(String... arguments) {
+        return wordsOf("cluster.sh", arguments);
+    }
+
+    /** The same of any script beside it that works in its namespaces. */
+    List<String> wordsOf(String script, String... arguments) {
         var words = new ArrayList<>(List.of(
                 "env",
                 "CLBENCH=" + state,
                 "CLBENCH_PFX=" + prefix,
                 "CLBENCH_NET=" + net,
                 "bash",
-                scripts.resolve("cluster.sh").toString()));
+                scripts.resolve(script).toString()));
         words.addAll(List.of(arguments));
         return words;
     }

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,7 @@ final class QuorateNodes implements Contender {
     private static final String ROTATION = "rotation_us";
 
     private static final String CORES = "cpu";
+    private static final String LOG = "log/quorate.log";
 
     private static final Duration START_BOUND = Duration.ofSeconds(90);
 
@@ -42,6 +45,7 @@ final class QuorateNodes implements Contender {
     private final Path program;
     private final Network network;
     private final Wire wire;
+    private final int token;
     private final Optional<ClusterKey> key;
     private final Optional<IntFunction<String>> second;
     private final Children children;
@@ -72,6 +76,7 @@ final class QuorateNodes implements Contender {
         this.program = program;
         this.network = network;
         this.wire = options.wire();
+        this.token = options.tokenMillis();
         this.key = key;
         this.second = second;
         this.children = children;
@@ -104,7 +109,7 @@ final class QuorateNodes implements Contender {
             Path config = node(number).config();
             try {
                 Files.createDirectories(config.getParent());
-                Files.writeString(config, BenchConfig.text(network, wire, nodes, second));
+                Files.writeString(config, BenchConfig.text(network, wire, token, nodes, second));
             } catch (IOException e) {
                 throw StartException.environment(config + ": " + Reason.of(e) + "; choose another --dir");
             }
@@ -134,6 +139,37 @@ final class QuorateNodes implements Contender {
         Children.stop(List.of(process(number)));
         ask(1, "bench:await " + (nodes.size() - 1) + " " + NEW_RING_SECONDS);
         return start(number);
+    }
+
+    /** Starts a node that is not running, as a new one: with its configuration, and nothing else. */
+    Fetch startEmpty(int number) throws StartException, InterruptedException {
+        Path home = node(number).home();
+        Path log = home.resolve(LOG);
+        try {
+            BenchFolder.delete(home.resolve("db"));
+            BenchFolder.delete(home.resolve("state"));
+            int known = Files.readAllLines(log).size();
+            var started = LocalDateTime.now(ZoneId.systemDefault());
+            long beganNanos = System.nanoTime();
+            start(number);
+            while (System.nanoTime() - beganNanos < START_BOUND.toNanos()) {
+                Thread.sleep(Duration.ofSeconds(1)); // the times are those of the log: looking is not to disturb
+                var fetch =
+                        Fetch.of(Files.readAllLines(log).stream().skip(known).toList(), nodes.size(), started);
+                if (fetch.isPresent()) {
+                    return fetch.get();
+                }
+            }
+        } catch (IOException e) {
+            throw StartException.environment(home + ": " + Reason.of(e));
+        }
+        throw StartException.environment(node(number).name() + " has not fetched the tree; " + log + " says why");
+    }
+
+    /** Files in a second, made by so many clients of the Java service in node 1. */
+    double created(int clients, int sizeBytes, int seconds) throws StartException {
+        return ask(1, "bench:tree " + clients + " " + sizeBytes + " " + seconds + " true")
+                .number("files_s");
     }
 
     private double start(int number) throws StartException, InterruptedException {
@@ -228,8 +264,7 @@ final class QuorateNodes implements Contender {
     public OptionalDouble formed() throws StartException {
         List<FormedRing> all = new ArrayList<>();
         for (int number : nodes) {
-            FormedRing.of(node(number).home().resolve("log/quorate.log"), nodes.size())
-                    .ifPresent(all::add);
+            FormedRing.of(node(number).home().resolve(LOG), nodes.size()).ifPresent(all::add);
         }
         return all.size() == nodes.size() ? OptionalDouble.of(FormedRing.seconds(all)) : OptionalDouble.empty();
     }

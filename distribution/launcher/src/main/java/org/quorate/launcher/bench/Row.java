@@ -39,6 +39,12 @@ record Row(String heading, String id, String text, String unit, int digits, Aim 
         if (FilesPart.isScaled(options)) {
             FilesPart.steps(options).forEach(step -> scaled(rows, step));
         }
+        if (options.has(Part.STORES)) {
+            stores(rows);
+        }
+        if (options.has(Part.RECOVERY)) {
+            recovery(rows, options);
+        }
         String start = "Start";
         rows.add(new Row(
                 start,
@@ -120,7 +126,7 @@ record Row(String heading, String id, String text, String unit, int digits, Aim 
     private static void failover(List<Row> rows, BenchOptions options) {
         String heading = "Link 0 of two fails: longest time to a delivery, at any node";
         for (var fault : FailoverPart.Fault.values()) {
-            Aim aim = fault.isCut() ? new Aim.AtMost(FailoverPart.boundSeconds(options.nodes())) : NONE;
+            Aim aim = fault.isCut() ? new Aim.AtMost(FailoverPart.boundSeconds(options)) : NONE;
             rows.add(new Row(heading, Ids.failover(fault, false), fault.text(), "s", 3, aim));
             rows.add(new Row(heading, Ids.failover(fault, true), fault.text() + ", the way back", "s", 3, NONE));
         }
@@ -141,6 +147,26 @@ record Row(String heading, String id, String text, String unit, int digits, Aim 
         if (step.operation().writes() && !step.onEachNode()) { // the others have none recorded
             rows.add(new Row(heading, Ids.scaled(step.p50()), step.text() + ", p50", "ms", 2, new Aim.AtMostPeer()));
         }
+    }
+
+    private static void stores(List<Row> rows) {
+        String heading =
+                "Files made through the Java service, " + StoresPart.CLIENTS + " clients; the peer waits for no disk";
+        for (var store : Stores.Store.values()) {
+            rows.add(
+                    new Row(heading, Ids.beside(store), "beside " + store.text(), "op/s", 0, new Aim.AtLeastOfPeer(2)));
+        }
+    }
+
+    private static void recovery(List<Row> rows, BenchOptions options) {
+        String heading = "A tree of " + RecoveryPart.FILES + " files, and a writer on node 1";
+        if (options.namespaces()) {
+            String text = "its rate, " + RecoveryPart.LOSS_PERCENT + " % of packets lost";
+            rows.add(new Row(heading, Ids.CREATED_UNDER_LOSS, text, "%", 1, new Aim.AtLeast(100 / 3.0)));
+        }
+        rows.add(new Row(heading, Ids.STALL, "its longest write, kill -9 of a node", "s", 2, new Aim.AtMost(1)));
+        rows.add(new Row(heading, Ids.FETCH, "a new node has it, after its ring", "s", 2, new Aim.AtMost(0.6)));
+        rows.add(new Row(heading, Ids.FETCH_FROM_START, "a new node has it, after its start", "s", 2, NONE));
     }
 
     private static String senders(int senders) {

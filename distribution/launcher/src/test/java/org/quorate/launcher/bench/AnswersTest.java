@@ -16,6 +16,23 @@ import org.quorate.launcher.StartException;
 
 class AnswersTest {
     @Test
+    void filesAreMadeAmongTheMountsOfTheirNode() {
+        var program = Path.of("/run/fsbench");
+        assertThat(FileProgram.in(Path.of("/proc/42/root/n1/pve/a"), program))
+                .containsExactly("nsenter", "--mount", "--target=42", "/run/fsbench", "/n1/pve/a");
+        assertThat(FileProgram.in(Path.of("/n1/pve/a"), program)).containsExactly("/run/fsbench", "/n1/pve/a");
+    }
+
+    @Test
+    void whatTheHostTookIsToldAsAShare() {
+        var began = ProcessorTime.of("cpu  100 0 50 800 0 0 0 50 7 7");
+        assertThat(ProcessorTime.of("cpu  200 0 100 825 0 0 0 75 9 9").stolenSince(began))
+                .isEqualTo("; its host took 12.5 % of their time");
+        assertThat(ProcessorTime.of("cpu  200 0 100 825 0 0 0 50 9 9").stolenSince(began))
+                .isEmpty();
+    }
+
+    @Test
     void theLastLineOfPairsCounts() throws StartException {
         var answer = KeyValues.parse("note: a=1\nnode=2 msgs_s=1500 mb_s=1.5 gc_ms=1,2\n\ndone\n");
         assertThat(answer.number("msgs_s")).isEqualTo(1500);
@@ -94,10 +111,10 @@ class AnswersTest {
     void ourConfigurationIsAnOrdinaryOneWithTheTokenTimeoutOfThePeer() throws Exception {
         var network = Network.Loopback.free(4);
         var config = ClusterConfig.parse(
-                BenchConfig.text(network, Wire.USUAL, List.of(1, 2, 3, 4), Optional.empty()), "corosync.conf");
+                BenchConfig.text(network, Wire.USUAL, 1500, List.of(1, 2, 3, 4), Optional.empty()), "corosync.conf");
         assertThat(config.warnings()).isEmpty();
         assertThat(config.nodes()).hasSize(4);
-        assertThat(config.totem().tokenMillis()).isEqualTo(BenchConfig.TOKEN_MILLIS + 2 * 650);
+        assertThat(config.totem().tokenMillis()).isEqualTo(1500 + 2 * 650);
         assertThat(config.totem().options()).containsEntry("interface.0.mcastport", Integer.toString(network.port()));
         assertThat(config.totem().encrypted()).isFalse();
     }
@@ -110,7 +127,8 @@ class AnswersTest {
         var key = ClusterKey.make(folder);
         key.copyBeside(other);
         var config = ClusterConfig.parse(
-                BenchConfig.text(Network.Loopback.free(3), wire, List.of(1, 2, 3), Optional.empty()), "corosync.conf");
+                BenchConfig.text(Network.Loopback.free(3), wire, 1000, List.of(1, 2, 3), Optional.empty()),
+                "corosync.conf");
         assertThat(config.totem().transport()).isEqualTo("knet");
         assertThat(config.totem().encrypted()).isTrue();
         assertThat(AuthKey.read(config, file).orElseThrow().warning()).isEmpty();

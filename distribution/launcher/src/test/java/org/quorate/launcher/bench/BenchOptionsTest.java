@@ -77,6 +77,11 @@ class BenchOptionsTest {
                     --only failover                      | --only failover needs --transport knet, --peer-scripts DIR
                     --only failover --peer-scripts x     | --only failover needs --transport knet
                     --only failover --transport knet --peer-scripts x --on-loopback | --only failover needs
+                    --only stores --peer-scripts x       | --only stores needs --peer-scripts DIR, --store-jars DIR
+                    --only stores --store-jars y         | --only stores needs
+                    --only stores --peer-scripts x --store-jars y --nodes 5 | --only stores needs
+                    --only recovery --nodes 2            | --only recovery needs three nodes
+                    --token 50                           | --token: found 50
                     --nodes 50                           | --nodes: found 50
                     --transport sctp                     | --transport: found sctp, must be one of udpu, knet, udp
                     --transport knet --crypto aes256     | --crypto: found aes256, must be none or CIPHER/HASH

@@ -2,6 +2,7 @@ package org.quorate.launcher.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.LocalDateTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +23,19 @@ class FormedRingTest {
                 List.of("2026-11-30 04:00:01.650 " + OPEN, "2026-11-30 04:00:01.901 " + RING + "8: members [1, 2]"), 2);
         assertThat(FormedRing.seconds(List.of(one.orElseThrow(), other.orElseThrow())))
                 .isEqualTo(0.251);
+    }
+
+    @Test
+    void aTreeIsFetchedWhenItIsTakenOver() {
+        var started = LocalDateTime.parse("2026-11-30T04:00:00");
+        var replica = "INFO    org.quorate.clusterfs.service.ReplicaHost clusterfs: ";
+        var log = List.of(
+                "2026-11-30 04:00:01.000 " + OPEN,
+                "2026-11-30 04:00:01.100 " + replica + "START -> SYNCED: members node 2",
+                "2026-11-30 04:00:01.900 " + RING + "8: members [1, 2]",
+                "2026-11-30 04:00:02.400 " + replica + "UPDATE -> SYNCED: took over version 7 of node 1");
+        assertThat(Fetch.of(log, 2, started)).contains(new Fetch(0.5, 2.4));
+        assertThat(Fetch.of(log.subList(0, 3), 2, started)).isEmpty();
     }
 
     @Test
