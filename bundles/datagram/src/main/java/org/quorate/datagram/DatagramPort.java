@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * One address of this machine; of the thread of its loop.
  *
  * <p>Datagrams of one length that follow each other to the same destinations leave in one call, which the kernel cuts: for
- * small ones that is several times as fast as a call for each.
+ * small ones that is several times as fast as a call for each. One that follows them to just one of these goes with that one's.
  */
 public final class DatagramPort {
     /** The longest datagram that can come. */
@@ -115,7 +115,7 @@ public final class DatagramPort {
         if (before != null) {
             int left = most(pendingSegment) - before.readableBytes();
             boolean alike = first == pendingSegment || first < pendingSegment && first == rest;
-            if (segments && alike && !pendingComplete && first <= left && (to == pendingTo || to.equals(pendingTo))) {
+            if (segments && alike && !pendingComplete && first <= left && keepsFor(to, before)) {
                 return left;
             }
             sendPending();
@@ -123,6 +123,28 @@ public final class DatagramPort {
         pendingSegment = first;
         pendingTo = to;
         return segments ? most(first) : first;
+    }
+
+    /**
+     * Whether what is pending can wait for more that goes there. If that is one of its destinations, the others get it now: so a token
+     * leaves with the packets before it, and still after all of them.
+     */
+    private boolean keepsFor(List<InetSocketAddress> to, ByteBuf bytes) {
+        if (to == pendingTo || to.equals(pendingTo)) {
+            return true;
+        }
+        int kept = to.size() == 1 ? pendingTo.indexOf(to.getFirst()) : -1;
+        if (kept < 0) {
+            return false;
+        }
+        for (int i = 0; i < pendingTo.size(); i++) {
+            if (i != kept) {
+                write(bytes.retainedSlice(), pendingSegment, pendingTo.get(i), true);
+            }
+        }
+        pendingTo = to;
+        unflushed = true;
+        return true;
     }
 
     private static int most(int segmentBytes) {

@@ -98,6 +98,35 @@ class DatagramPortTest {
         assertThat(second.datagrams).containsExactlyElementsOf(sent);
     }
 
+    /** As a token does behind the packets of its visit; the last of them may make the buffer grow. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 4, 63, 64})
+    void whatFollowsToOneOfSeveralComesThereAloneAndLast(int packets) throws IOException {
+        var random = new SplittableRandom(packets);
+        var one = port(1, PLAIN, new Received());
+        var two = port(2, PLAIN, first);
+        var three = port(3, PLAIN, second);
+        var toTwo = new ArrayList<byte[]>();
+        var toThree = new ArrayList<byte[]>();
+        for (int visit = 0; visit < 4; visit++) {
+            for (int i = 0; i < packets; i++) {
+                var packet = new byte[1020];
+                random.nextBytes(packet);
+                one.send(ByteBuffer.wrap(packet), List.of(two.address(), three.address()));
+                toTwo.add(packet);
+                toThree.add(packet);
+            }
+            var token = new byte[visit < 2 ? 100 : 1020];
+            random.nextBytes(token);
+            one.send(ByteBuffer.wrap(token), List.of((visit % 2 == 0 ? two : three).address()));
+            (visit % 2 == 0 ? toTwo : toThree).add(token);
+        }
+        awaitDatagrams(first, toTwo.size());
+        awaitDatagrams(second, toThree.size());
+        assertThat(first.datagrams).containsExactlyElementsOf(toTwo);
+        assertThat(second.datagrams).containsExactlyElementsOf(toThree);
+    }
+
     @Test
     void moreThanTheKernelCutsAtOnceIsSentInSeveralCalls() throws IOException {
         var one = port(1, PLAIN, first);
