@@ -26,9 +26,15 @@ final class Polling {
 
     private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(10).toNanos();
 
+    /** After so many changes in a row that took longer than it polls, it sleeps through them, until one is quicker. */
+    private static final int MOST_SLOW = 4;
+
     private final long limitNanos;
     private final LongSupplier nanos;
     private long pausedUntilNanos;
+    private boolean awaitsChange;
+    private long sinceNanos;
+    private int slow;
 
     Polling(Duration limit, LongSupplier nanos) {
         this.limitNanos = limit.toNanos();
@@ -43,8 +49,19 @@ final class Polling {
      */
     void await(BooleanSupplier request, boolean changing) {
         long began = nanos.getAsLong();
-        if (began - pausedUntilNanos >= 0) {
+        awaitsChange = changing;
+        sinceNanos = began;
+        if (began - pausedUntilNanos >= 0 && !(changing && slow == MOST_SLOW)) {
             poll(request, began, changing ? ROTATION_FACTOR * limitNanos : limitNanos);
+        }
+    }
+
+    /** The next request is there, whether the reader has slept until then or not. */
+    void requested() {
+        if (awaitsChange) {
+            awaitsChange = false;
+            boolean quick = nanos.getAsLong() - sinceNanos <= ROTATION_FACTOR * limitNanos;
+            slow = quick ? 0 : Math.min(slow + 1, MOST_SLOW);
         }
     }
 

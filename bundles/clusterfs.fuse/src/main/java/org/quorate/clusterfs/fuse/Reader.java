@@ -68,9 +68,12 @@ final class Reader implements Runnable {
             var buffer = new NativeBuffer(arena, Negotiation.BUFFER_BYTES);
             while (awaitTurn()) {
                 int length = device.read(buffer);
-                if (length >= 0) {
+                if (length >= 0 && standsBy) {
                     serve(buffer, length);
-                    if (!standsBy && !crowd.isThere()) {
+                } else if (length >= 0) {
+                    polling.requested();
+                    serve(buffer, length);
+                    if (!crowd.isThere()) {
                         polling.await(() -> stopped || device.isReadable(buffer), replies.areAwaited());
                     }
                 } else if (!isPassing(-length)) {

@@ -41,6 +41,18 @@ class PollingTest {
     }
 
     @Test
+    void itSleepsThroughChangesThatTakeLongerThanThatUntilOneIsQuick() {
+        for (int i = 0; i < 4; i++) {
+            assertThat(looksDuringAChange(501)).isEqualTo(50);
+        }
+        assertThat(looksDuringAChange(501)).isZero();
+        assertThat(looksInVain(polling, 10)).as("between changes").isEqualTo(10);
+        polling.requested();
+        assertThat(looksDuringAChange(500)).isZero();
+        assertThat(looksDuringAChange(501)).isEqualTo(50);
+    }
+
+    @Test
     void aQuietTimeBeforeExcusesSomeMillisecondsButNoMore() {
         micros.addAndGet(60_000_000);
         looksInVain(polling, 15_000);
@@ -58,6 +70,14 @@ class PollingTest {
 
     private Polling polling(long limitMicros) {
         return new Polling(Duration.ofNanos(1000 * limitMicros), () -> 1000 * micros.get());
+    }
+
+    private int looksDuringAChange(long tookMicros) {
+        long end = micros.get() + tookMicros;
+        int looks = looksInVain(polling, 10, true);
+        micros.set(end);
+        polling.requested();
+        return looks;
     }
 
     private int looksInVain(Polling by, long microsEach) {
