@@ -277,10 +277,10 @@ final class TokenWatch {
 
     /** If the token is at hand, what waits here goes with it; else it is expected now, and calls do not put that off. */
     private void letGo(long now) {
-        boolean rested = !rest.lingers();
+        boolean first = !rest.lingers() || !rest.says(); // to have waited for a message shortens nothing
         var token = path.letGo();
         if (token != null) {
-            lingerUntilNanos = rested ? now + LINGER_NANOS : lingerUntilNanos;
+            lingerUntilNanos = first ? now + LINGER_NANOS : lingerUntilNanos;
             var next = path.prolong(token);
             path.deliver(); // nobody waits for the token, but somebody here for the message that woke the ring
             forward(next, path.successor(), now);

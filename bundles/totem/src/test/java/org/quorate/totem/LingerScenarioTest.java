@@ -2,11 +2,13 @@ package org.quorate.totem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.totem.frame.Multicast;
 
 /** A node that alone speaks, one message at a time, finds the token where it left it. */
 class LingerScenarioTest {
@@ -218,6 +220,60 @@ class LingerScenarioTest {
                 .allSatisfy(program -> assertThat(program.waited / program.said)
                         .as("µs from a message to its delivery")
                         .isLessThan(ROTATION_MICROS / 6));
+    }
+
+    /** The time that it has waited for the first message of a file is not taken from that for the second. */
+    @Test
+    void aFileThatTheTokenHasWaitedForGoesInOnePacket() {
+        var cluster = idle();
+        var writers = IntStream.rangeClosed(1, NODES)
+                .mapToObj(id -> new Writer(cluster.node(id)))
+                .toList();
+        var packets = new HashSet<Integer>();
+        cluster.lossRule = (from, to, packet) -> {
+            if (SimulatedRing.decoded(packet) instanceof Multicast multicast) {
+                packets.add(multicast.seq());
+                writers.get(from - 1).lastSeq = multicast.seq();
+            }
+            return false;
+        };
+        for (int micros = 0; micros < 600_000; micros++) {
+            for (var writer : writers) {
+                writer.goOn(micros);
+            }
+            cluster.advanceMicros(1);
+        }
+        int files = writers.stream().mapToInt(writer -> writer.files).sum();
+        assertThat(files).isGreaterThan(300);
+        assertThat(packets).hasSizeLessThan(files * 11 / 10);
+    }
+
+    /** Makes a file, fills it, waits until all have it, thinks, and makes the next one. Thought and gap together are more than the token lingers. */
+    private static final class Writer {
+        private static final int THOUGHT = 250;
+        private static final int GAP = 800;
+
+        private final SimulatedRing.Node node;
+        private int beginsAt;
+        private int lastSeq;
+        private int files;
+
+        Writer(SimulatedRing.Node node) {
+            this.node = node;
+        }
+
+        void goOn(int micros) {
+            if (micros == beginsAt) {
+                node.send("make", Sequel.MESSAGE);
+            } else if (micros == beginsAt + GAP) {
+                lastSeq = Integer.MAX_VALUE;
+                node.send("fill", Sequel.ANSWER);
+                node.on(new RingEvent.Awaited(1));
+            } else if (micros > beginsAt + GAP && node.executive.ring().heldByAll() >= lastSeq) {
+                files++;
+                beginsAt = micros + THOUGHT;
+            }
+        }
     }
 
     /** Sends a message, waits for it, thinks, and sends the next one. */

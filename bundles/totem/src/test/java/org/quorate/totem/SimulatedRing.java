@@ -163,7 +163,7 @@ final class SimulatedRing {
         return copy;
     }
 
-    private static Frame decoded(byte[] bytes) {
+    static Frame decoded(byte[] bytes) {
         try {
             return FrameCodec.decode(ByteBuffer.wrap(bytes));
         } catch (MalformedFrameException e) {
