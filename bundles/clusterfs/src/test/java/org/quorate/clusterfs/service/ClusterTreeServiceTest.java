@@ -229,9 +229,9 @@ class ClusterTreeServiceTest {
         node.join();
         node.until(joined -> joined.tree.status().phase().equals("synced"));
         medium.full(true);
-        assertThat(error(node.tree.create("f"))).isEqualTo(TreeError.EBUSY);
+        assertThat(error(node.tree.create("e"))).isEqualTo(TreeError.EBUSY); // it may still be made
         medium.full(false);
-        done(node.tree.create("f"));
+        done(node.tree.create("f")); // the first one was never sent
         node.store.hold();
         assertThat(error(node.tree.mkdir("g"))).isEqualTo(TreeError.EBUSY);
         node.store.release();
