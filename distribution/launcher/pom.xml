@@ -12,6 +12,11 @@
   <name>Quorate :: launcher</name>
   <description>Starts a node, talks to its shell, runs the demo. A plain jar on the class path, not a bundle.</description>
 
+  <properties>
+    <!-- CompilersTest needs both compilers. -->
+    <tests.compiler.level>4</tests.compiler.level>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>
