@@ -228,10 +228,11 @@ class ClusterTreeServiceTest {
         assertThat(error(node.tree.create("f"))).isEqualTo(TreeError.EBUSY);
         node.join();
         node.until(joined -> joined.tree.status().phase().equals("synced"));
+        done(node.tree.mkdir("d")); // nothing is held any more, so that this thread sends the next one itself
         medium.full(true);
-        assertThat(error(node.tree.create("e"))).isEqualTo(TreeError.EBUSY); // it may still be made
+        assertThat(error(node.tree.create("f"))).isEqualTo(TreeError.EBUSY);
         medium.full(false);
-        done(node.tree.create("f")); // the first one was never sent
+        done(node.tree.create("f"));
         node.store.hold();
         assertThat(error(node.tree.mkdir("g"))).isEqualTo(TreeError.EBUSY);
         node.store.release();
