@@ -325,8 +325,8 @@ final class RingHost implements Executive.Host {
         return started;
     }
 
-    /** Whether an idle ring rests here. */
-    boolean holdsToken() {
+    /** Here or elsewhere: then it does not come by for a message that waits. */
+    private boolean tokenMayRest() {
         return executive.ring().held();
     }
 
@@ -398,7 +398,7 @@ final class RingHost implements Executive.Host {
 
     private void flush() {
         departures.keptBack(executive.ring().keepsBack());
-        if (holdsToken()) {
+        if (tokenMayRest()) {
             hearers.signal(); // before the others take the processors: an idle ring has time
         }
         wire.flush();
@@ -408,7 +408,7 @@ final class RingHost implements Executive.Host {
 
     private void sleep() {
         // Published before the queues are looked at: who adds after the look sees it, and wakes this thread.
-        wakeForMessages = holdsToken() || !executive.isSynchronised();
+        wakeForMessages = tokenMayRest() || !executive.isSynchronised();
         asleep = true;
         boolean busy = !running || !tasks.isEmpty() || !toSelf.isEmpty() || (wakeForMessages && intake.isDue());
         long now = System.nanoTime();

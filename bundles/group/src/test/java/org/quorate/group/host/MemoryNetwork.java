@@ -3,6 +3,7 @@ package org.quorate.group.host;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.quorate.ring.LinkQuality;
 import org.quorate.ring.LinkStatus;
 import org.quorate.spi.transport.FrameReceiver;
@@ -42,6 +44,28 @@ final class MemoryNetwork implements Transport {
 
     /** Nodes from whom nothing comes. */
     final Set<Integer> silent = ConcurrentHashMap.newKeySet();
+
+    private @Nullable String lastWords;
+
+    /**
+     * Nothing comes from a node any more, beginning with the frame in which it says this. Silence that begins sooner could swallow the token
+     * first, and then the message is never put in order.
+     */
+    synchronized void silencesWhoSays(String words) {
+        lastWords = words;
+    }
+
+    synchronized void endSilence() {
+        lastWords = null;
+        silent.clear();
+    }
+
+    private synchronized boolean carries(int sender, byte[] frame) {
+        if (lastWords != null && new String(frame, StandardCharsets.ISO_8859_1).contains(lastWords)) {
+            silent.add(sender);
+        }
+        return !silent.contains(sender);
+    }
 
     /** How many sessions are open. */
     int sessions() {
@@ -86,7 +110,7 @@ final class MemoryNetwork implements Transport {
         public void send(int to, ByteBuffer frame) {
             var bytes = new byte[frame.remaining()];
             frame.get(bytes);
-            if (!silent.contains(node)) {
+            if (carries(node, bytes)) {
                 for (var target : settings.nodes()) {
                     sessions.stream()
                             .filter(session -> session.node == to && session.isAt(target))

@@ -244,24 +244,13 @@ class RingHostTest {
         recorders.get(0).ask(processes.get(0));
         send(processes.get(0), 500);
         recorders.get(0).awaitHeldByAll(500);
-        silenceTheFirst();
+        network.silencesWhoSays("into the void");
         processes.get(0).send(DEADLINE, text("into the void"));
         recorders.get(0).awaitMessages(501);
         assertThat(recorders.get(0).heldByAll()).isEqualTo(500);
-        network.silent.remove(1);
+        network.endSilence();
         recorders.get(0).awaitHeldByAll(501);
         recorders.get(2).awaitMessages(501);
-    }
-
-    /** While the token rests there: else it may be lost before the next message goes with it. */
-    private void silenceTheFirst() {
-        while (network.silent.isEmpty()) {
-            hosts.get(0).await(() -> {
-                if (hosts.get(0).holdsToken()) {
-                    network.silent.add(1);
-                }
-            });
-        }
     }
 
     @Test
@@ -269,12 +258,12 @@ class RingHostTest {
         startCluster(3);
         recorders.get(0).ask(processes.get(0));
         var ring = hosts.get(0).status().ring();
-        silenceTheFirst();
+        network.silencesWhoSays("last words");
         processes.get(0).send(DEADLINE, text("last words"));
         recorders.get(0).awaitMessages(1);
         hosts.get(0).await(() -> hosts.get(0).event(new RingEvent.Reform()));
         assertThat(recorders.get(0).heldByAll()).isZero();
-        network.silent.remove(1);
+        network.endSilence();
         recorders.get(0).awaitHeldByAll(1);
         assertThat(hosts.get(0).status().ring()).isNotEqualTo(ring);
         recorders.get(1).awaitMessages(1);
