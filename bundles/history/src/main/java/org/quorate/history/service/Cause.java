@@ -1,5 +1,7 @@
 package org.quorate.history.service;
 
+import java.sql.SQLException;
+
 /** Why there was a step. The order is that of the numbers in the file. */
 enum Cause {
     /** One change of the tree. */
@@ -17,6 +19,13 @@ enum Cause {
 
     Cause(String reason) {
         this.reason = reason;
+    }
+
+    static Cause of(int number) throws SQLException {
+        if (number < 0 || number >= values().length) {
+            throw Sql.damaged("a step has cause " + number);
+        }
+        return values()[number];
     }
 
     /** In words; empty if there is nothing to say. */

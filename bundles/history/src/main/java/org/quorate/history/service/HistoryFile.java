@@ -15,48 +15,49 @@ import org.sqlite.SQLiteErrorCode;
 /**
  * The file and its tables.
  *
- * <p>{@code step} is what happened, by a number of its own, as two steps can have one version: that of a tree that lost, and
- * that of the winner. {@code entry} is what a path was from a step on; kind 0 says that nothing was there any more. {@code
- * content} is there once, whoever had it. A {@code snapshot} is a step whose tree is kept although others replaced it.
+ * <p>A step is what happened, by a number of its own, as two steps can have one version: that of a tree that lost, and that of the winner.
+ * What a row costs hardly depends on what is in it, so rows hold several things:
+ *
+ * <ul>
+ *   <li>{@code span}: steps, see {@link Span}.
+ *   <li>{@code state}: what a path was from steps of one span on, see {@link State}; {@code seq} is the first of these steps.
+ *   <li>{@code path}: the paths of states of one span, from the one with that id on.
+ *   <li>{@code content}: bytes of a file, once for all the states that use them.
+ *   <li>{@code snapshot}: a step whose tree is kept although others replaced it; {@code state} is the id of the first one after it.
+ * </ul>
  */
 record HistoryFile(Path path) {
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
     private static final int BUSY_TIMEOUT_MILLIS = 10_000;
     private static final int MAX_LOG_BYTES = 16 << 20;
 
     private static final String[] CREATE = {
         """
-        CREATE TABLE step (
+        CREATE TABLE span (
           seq     INTEGER PRIMARY KEY NOT NULL,
           version INTEGER NOT NULL,
-          writer  INTEGER NOT NULL,
-          time    INTEGER NOT NULL,
+          state   INTEGER NOT NULL,
           cause   INTEGER NOT NULL,
           alone   INTEGER NOT NULL,
           user    TEXT,
-          reason  TEXT)""",
-        "CREATE INDEX step_version ON step (version)",
-        "CREATE INDEX step_alone ON step (seq) WHERE alone",
+          reason  TEXT,
+          steps   BLOB NOT NULL)""",
+        "CREATE INDEX span_version ON span (version)",
+        "CREATE INDEX span_alone ON span (seq) WHERE alone",
         """
-        CREATE TABLE entry (
-          id      INTEGER PRIMARY KEY NOT NULL,
-          seq     INTEGER NOT NULL,
-          folder  TEXT NOT NULL,
-          name    TEXT NOT NULL,
-          kind    INTEGER NOT NULL,
-          inode   INTEGER NOT NULL,
-          version INTEGER NOT NULL,
-          writer  INTEGER NOT NULL,
-          mtime   INTEGER NOT NULL,
-          size    INTEGER NOT NULL,
-          content BLOB)""",
-        "CREATE UNIQUE INDEX entry_place ON entry (folder, name, seq)",
-        "CREATE INDEX entry_seq ON entry (seq)",
-        "CREATE TABLE content (hash BLOB PRIMARY KEY NOT NULL, data BLOB NOT NULL)",
+        CREATE TABLE state (
+          folder TEXT NOT NULL,
+          name   TEXT NOT NULL,
+          seq    INTEGER NOT NULL,
+          states BLOB NOT NULL,
+          PRIMARY KEY (folder, name, seq)) WITHOUT ROWID""",
+        "CREATE TABLE path (id INTEGER PRIMARY KEY NOT NULL, paths BLOB NOT NULL)",
+        "CREATE TABLE content (hash BLOB PRIMARY KEY NOT NULL, uses INTEGER NOT NULL, data BLOB NOT NULL)",
         """
         CREATE TABLE snapshot (
           id       INTEGER PRIMARY KEY AUTOINCREMENT,
           seq      INTEGER NOT NULL,
+          state    INTEGER NOT NULL,
           version  INTEGER NOT NULL,
           time     INTEGER NOT NULL,
           replaced INTEGER NOT NULL,
@@ -110,6 +111,7 @@ record HistoryFile(Path path) {
             case SQLITE_NOTADB, SQLITE_CORRUPT -> "it is damaged; move it away, and the history begins anew";
             case SQLITE_FULL -> "the disk is full; make room";
             case SQLITE_READONLY, SQLITE_PERM, SQLITE_CANTOPEN -> "check the rights of the file and of its folder";
+            case SQLITE_OK -> e.getMessage(); // not SQLite's
             default -> "check the disk";
         };
         return new HistoryException(path + ": " + what + " (" + code.name() + "): " + next);

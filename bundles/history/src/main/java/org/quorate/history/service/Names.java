@@ -10,7 +10,7 @@ final class Names {
     private Names() {}
 
     static String toText(String path) {
-        if (path.chars().noneMatch(c -> Character.isSurrogate((char) c))) {
+        if (!hasSurrogates(path)) {
             return path;
         }
         return path.codePoints()
@@ -21,7 +21,7 @@ final class Names {
     }
 
     static String fromText(String text) {
-        if (text.chars().noneMatch(c -> Character.isSurrogate((char) c))) {
+        if (!hasSurrogates(text)) {
             return text;
         }
         return text.codePoints()
@@ -30,6 +30,20 @@ final class Names {
                         : point)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
+    }
+
+    private static boolean hasSurrogates(String text) {
+        for (int i = 0; i < text.length(); i++) { // no stream: it is asked for each change
+            if (Character.isSurrogate(text.charAt(i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    static boolean isAtOrBelow(String path, String folder) {
+        return folder.isEmpty()
+                || path.startsWith(folder) && (path.length() == folder.length() || path.charAt(folder.length()) == '/');
     }
 
     static String folder(String path) {

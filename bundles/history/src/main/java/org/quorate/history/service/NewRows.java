@@ -6,7 +6,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Rows on their way into a table, within a transaction. Several in one statement cost SQLite two fifths less, if it need not be able to take
@@ -15,12 +14,15 @@ import org.jspecify.annotations.Nullable;
 final class NewRows {
     private static final int ROWS_AT_ONCE = 16;
 
+    private final Runnable between;
     private final int columns;
     private final PreparedStatement one;
     private final PreparedStatement several;
-    private final List<@Nullable Object> values = new ArrayList<>();
+    private final List<Object> values = new ArrayList<>();
 
-    NewRows(Connection connection, String table, String... names) throws SQLException {
+    /** With what is run after each statement. */
+    NewRows(Connection connection, Runnable between, String table, String... names) throws SQLException {
+        this.between = between;
         columns = names.length;
         var head = "INSERT OR ROLLBACK INTO " + table + " (" + String.join(", ", names) + ") VALUES ";
         var row = "(" + String.join(", ", Collections.nCopies(columns, "?")) + ")";
@@ -29,7 +31,7 @@ final class NewRows {
     }
 
     /** A query finds it after {@link #flush}. */
-    void add(@Nullable Object... row) throws SQLException {
+    void add(Object... row) throws SQLException {
         assert row.length == columns : "a value for each column";
         Collections.addAll(values, row);
         if (values.size() == ROWS_AT_ONCE * columns) {
@@ -47,6 +49,7 @@ final class NewRows {
                 statement.setObject(i + 1, values.get(from + i));
             }
             statement.executeUpdate();
+            between.run();
         }
         values.clear();
     }

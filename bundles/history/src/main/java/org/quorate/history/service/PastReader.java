@@ -5,174 +5,164 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.history.TreeHistory;
+import org.quorate.history.service.Span.Step;
 import org.quorate.spi.history.PastEntry;
-import org.quorate.spi.store.StoredEntry;
 
 /**
- * Trees of the past, entry by entry. An inode is the number of the step and, behind it, that of the entry's row: both fit
+ * Trees of the past, entry by entry. An inode is the number of the step and, behind it, that of the entry's state: both fit
  * for two thousand million steps, ten a second for seven years. Thread safe: one question at a time.
  */
 final class PastReader implements AutoCloseable {
-    private static final int ROW_BITS = 31;
-    private static final long ROW_MASK = (1L << ROW_BITS) - 1;
+    private static final int STATE_BITS = 31;
+    private static final long STATE_MASK = (1L << STATE_BITS) - 1;
 
     /** More would be slow to list, and of no use to a reader; the others are there by their numbers. */
     private static final int LISTED = 100;
 
-    private static final String COLUMNS = "id, folder, name, kind, size, version, mtime, seq, max(seq)";
+    private static final String SNAPSHOTS = "SELECT seq, id, version, time FROM snapshot";
 
     private final Connection connection;
-    private final PreparedStatement step;
-    private final PreparedStatement row;
-    private final PreparedStatement child;
-    private final PreparedStatement children;
-    private final PreparedStatement content;
+    private final Steps steps;
+    private final States states;
+    private final Points points;
+    private final PreparedStatement snapshot;
+    private final PreparedStatement snapshots;
 
     /** A tree: its step, its name, and when it was made. */
-    private record Past(long seq, String name, long version, int time) {}
+    private record Past(long seq, String name, long version, int time) {
+        static Past of(Step step) {
+            return new Past(step.seq(), Long.toString(step.version()), step.version(), step.timeSeconds());
+        }
+
+        static Past of(ResultSet snapshot) throws SQLException {
+            var name = Points.SNAPSHOT + snapshot.getLong(2);
+            return new Past(snapshot.getLong(1), name, snapshot.getLong(3), (int) snapshot.getLong(4));
+        }
+
+        boolean hasInodes() {
+            return seq < STATE_MASK;
+        }
+
+        /** Of the root for 0. */
+        long inode(long stateId) {
+            return seq << STATE_BITS | stateId;
+        }
+
+        PastEntry root() {
+            return new PastEntry(inode(0), 0, name, "", true, 0, version, time);
+        }
+    }
 
     PastReader(Connection connection) throws SQLException {
         this.connection = connection;
-        step = connection.prepareStatement("SELECT version, version, time FROM step WHERE seq = ?1 UNION ALL SELECT '"
-                + Points.SNAPSHOT + "' || id, version, time FROM snapshot WHERE seq = ?1");
-        row = connection.prepareStatement("SELECT " + COLUMNS + " FROM entry WHERE id = ?");
-        child = connection.prepareStatement(
-                "SELECT " + COLUMNS + " FROM entry WHERE folder = ? AND name = ? AND seq <= ?");
-        children = connection.prepareStatement(
-                "SELECT " + COLUMNS + " FROM entry WHERE folder = ? AND seq <= ? GROUP BY name");
-        content = connection.prepareStatement("SELECT coalesce(data, x'') FROM entry LEFT JOIN content"
-                + " ON content.hash = entry.content WHERE entry.id = ? AND kind = " + StoredEntry.FILE);
+        steps = new Steps(connection);
+        states = new States(connection);
+        points = new Points(connection, steps);
+        snapshot = connection.prepareStatement(SNAPSHOTS + " WHERE seq = ?");
+        snapshots = connection.prepareStatement(SNAPSHOTS);
     }
 
     synchronized Optional<PastEntry> entry(long inode) throws SQLException {
-        var tree = tree(inode >> ROW_BITS);
-        long id = inode & ROW_MASK;
-        if (tree.isEmpty() || id == 0) {
-            return tree.map(PastReader::root);
+        var tree = tree(inode >> STATE_BITS);
+        if (tree.isEmpty() || (inode & STATE_MASK) == 0) {
+            return tree.map(Past::root);
         }
-        row.setLong(1, id);
-        return first(row, tree.get());
+        var path = states.path(inode & STATE_MASK);
+        if (path.isEmpty()) {
+            return Optional.empty();
+        }
+        var folder = states.at(Names.folder(path.get()), tree.get().seq());
+        long parent = tree.get().inode(folder.map(State::id).orElse(0L));
+        return entry(tree.get(), parent, path.get()).filter(entry -> entry.inode() == inode);
     }
 
     /** A tree by its name, if it is kept. */
     synchronized Optional<PastEntry> tree(String name) throws SQLException {
-        long seq = name.equals(TreeHistory.NOW) ? 0 : Points.find(connection, name);
-        return tree(seq).filter(found -> found.name().equals(name)).map(PastReader::root);
+        long seq = name.equals(TreeHistory.NOW) ? 0 : points.find(name);
+        return tree(seq).filter(found -> found.name().equals(name)).map(Past::root);
     }
 
     /** The newest, and those that lost. */
     synchronized List<PastEntry> trees() throws SQLException {
-        var trees = new ArrayList<PastEntry>();
-        var names = new HashSet<String>();
-        try (var statement = connection.createStatement();
-                var seqs = statement.executeQuery("SELECT seq FROM (SELECT seq FROM step ORDER BY seq DESC LIMIT "
-                        + LISTED + ") UNION SELECT seq FROM snapshot ORDER BY seq DESC")) {
-            while (seqs.next()) {
-                tree(seqs.getLong(1)).filter(tree -> names.add(tree.name())).ifPresent(tree -> trees.add(root(tree)));
+        var trees = new ArrayList<Past>();
+        steps.newest(LISTED, _ -> true).forEach(step -> trees.add(Past.of(step)));
+        try (var rows = snapshots.executeQuery()) {
+            while (rows.next()) {
+                trees.add(Past.of(rows));
             }
         }
-        return trees;
+        var names = new HashSet<String>();
+        return trees.stream()
+                .sorted(Comparator.comparingLong(Past::seq).reversed())
+                .filter(tree -> tree.hasInodes() && names.add(tree.name()))
+                .map(Past::root)
+                .toList();
     }
 
     private Optional<Past> tree(long seq) throws SQLException {
-        step.setLong(1, seq);
-        try (var found = step.executeQuery()) {
-            return found.next() && seq < ROW_MASK
-                    ? Optional.of(new Past(seq, found.getString(1), found.getLong(2), (int) found.getLong(3)))
-                    : Optional.empty();
+        var tree = steps.step(seq).map(Past::of);
+        if (tree.isEmpty()) {
+            snapshot.setLong(1, seq);
+            try (var row = snapshot.executeQuery()) {
+                tree = row.next() ? Optional.of(Past.of(row)) : tree;
+            }
         }
-    }
-
-    private static PastEntry root(Past tree) {
-        return new PastEntry(tree.seq() << ROW_BITS, 0, tree.name(), "", true, 0, tree.version(), tree.time());
+        return tree.filter(Past::hasInodes);
     }
 
     synchronized Optional<PastEntry> child(PastEntry folder, String name) throws SQLException {
-        var tree = tree(folder.inode() >> ROW_BITS);
+        var tree = tree(folder.inode() >> STATE_BITS);
         if (tree.isEmpty()) {
             return Optional.empty();
         }
-        child.setString(1, Names.toText(folder.path()));
-        child.setString(2, Names.toText(name));
-        child.setLong(3, tree.get().seq());
-        return first(child, tree.get());
+        return entry(tree.get(), folder.inode(), Names.toText(Names.path(folder.path(), name)));
     }
 
     synchronized List<PastEntry> children(PastEntry folder) throws SQLException {
         var entries = new ArrayList<PastEntry>();
-        var tree = tree(folder.inode() >> ROW_BITS);
+        var tree = tree(folder.inode() >> STATE_BITS);
         if (tree.isPresent()) {
-            children.setString(1, Names.toText(folder.path()));
-            children.setLong(2, tree.get().seq());
-            try (var found = children.executeQuery()) {
-                while (found.next()) {
-                    entry(found, tree.get(), folder.inode()).ifPresent(entries::add);
-                }
-            }
+            states.children(
+                    Names.toText(folder.path()),
+                    tree.get().seq(),
+                    (path, state) ->
+                            entry(tree.get(), folder.inode(), path, state).ifPresent(entries::add));
         }
         return entries;
     }
 
-    private Optional<PastEntry> first(PreparedStatement query, Past tree) throws SQLException {
-        String folder;
-        Optional<PastEntry> entry;
-        try (var found = query.executeQuery()) {
-            if (!found.next() || found.getLong(1) == 0) {
-                return Optional.empty();
-            }
-            folder = found.getString(2);
-            entry = entry(found, tree, tree.seq() << ROW_BITS);
-        }
-        if (entry.isEmpty() || folder.isEmpty()) {
-            return entry;
-        }
-        child.setString(1, Names.folder(folder));
-        child.setString(2, Names.name(folder));
-        child.setLong(3, tree.seq());
-        try (var parent = child.executeQuery()) {
-            long inode = parent.next() ? tree.seq() << ROW_BITS | parent.getLong(1) : 0;
-            return entry.map(found -> in(found, inode));
-        }
+    private Optional<PastEntry> entry(Past tree, long parent, String path) throws SQLException {
+        return states.at(path, tree.seq()).flatMap(state -> entry(tree, parent, path, state));
     }
 
-    private static PastEntry in(PastEntry entry, long parent) {
-        return new PastEntry(
-                entry.inode(),
-                parent,
-                entry.tree(),
-                entry.path(),
-                entry.directory(),
-                entry.size(),
-                entry.version(),
-                entry.mtimeSeconds());
-    }
-
-    private static Optional<PastEntry> entry(ResultSet found, Past tree, long parent) throws SQLException {
-        int kind = found.getInt(4);
-        long id = found.getLong(1);
-        if (kind == StepWriter.GONE || id > ROW_MASK) {
+    private static Optional<PastEntry> entry(Past tree, long parent, String path, State state) {
+        if (state.id() > STATE_MASK) {
             return Optional.empty();
         }
         return Optional.of(new PastEntry(
-                tree.seq() << ROW_BITS | id,
+                tree.inode(state.id()),
                 parent,
                 tree.name(),
-                Names.fromText(Names.path(found.getString(2), found.getString(3))),
-                kind == StoredEntry.DIRECTORY,
-                found.getInt(5),
-                found.getLong(6),
-                (int) found.getLong(7)));
+                Names.fromText(path),
+                state.isDirectory(),
+                state.size(),
+                state.version(),
+                state.mtimeSeconds()));
     }
 
     synchronized Optional<byte[]> content(long inode) throws SQLException {
-        content.setLong(1, inode & ROW_MASK);
-        try (var found = content.executeQuery()) {
-            return found.next() ? Optional.of(found.getBytes(1)) : Optional.empty();
+        long id = inode & STATE_MASK;
+        var path = states.path(id);
+        if (path.isEmpty()) {
+            return Optional.empty();
         }
+        var file = states.at(path.get(), inode >> STATE_BITS).filter(state -> state.id() == id && !state.isDirectory());
+        return file.isPresent() ? states.content(file.get()) : Optional.empty();
     }
 
     @Override

@@ -6,10 +6,12 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.Optional;
 import org.quorate.history.HistoryException;
 import org.quorate.history.TreeHistory;
+import org.quorate.history.service.Span.Step;
 
-/** Finds the step that a version names, or says why there is none. */
+/** Finds the step that a version names, or says why there is none. Used by one thread at a time. */
 final class Points {
     /** With a number behind it, the name of a tree that lost. */
     static final String SNAPSHOT = "lost";
@@ -17,15 +19,21 @@ final class Points {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneId.systemDefault());
 
-    private Points() {}
+    private final Connection connection;
+    private final Steps steps;
+
+    Points(Connection connection, Steps steps) {
+        this.connection = connection;
+        this.steps = steps;
+    }
 
     /** The step with that version, the newest if there are several; 0 if none is kept. */
-    static long find(Connection connection, String name) throws SQLException {
+    long find(String name) throws SQLException {
         if (name.equals(TreeHistory.NOW)) {
-            return Sql.number(connection, "SELECT max(seq) FROM step");
+            return steps.newest().map(Step::seq).orElse(0L);
         }
         if (name.matches("\\d{1,18}")) {
-            return Sql.number(connection, "SELECT max(seq) FROM step WHERE version = " + name);
+            return steps.withVersion(Long.parseLong(name)).map(Step::seq).orElse(0L);
         }
         if (name.matches(SNAPSHOT + "\\d{1,18}")) {
             return Sql.number(connection, "SELECT seq FROM snapshot WHERE id = " + name.substring(SNAPSHOT.length()));
@@ -33,15 +41,21 @@ final class Points {
         return 0;
     }
 
-    static long existing(Connection connection, String name) throws SQLException, HistoryException {
-        long seq = find(connection, name);
+    long existing(String name) throws SQLException, HistoryException {
+        long seq = find(name);
         if (seq == 0) {
-            throw new HistoryException(missing(connection, name));
+            throw new HistoryException(missing(name));
         }
         return seq;
     }
 
-    private static String missing(Connection connection, String name) throws SQLException {
+    /** The id after that of the last state that came up to a step or a snapshot, if that is kept. */
+    Optional<Long> endState(long seq) throws SQLException {
+        long ofSnapshot = Sql.number(connection, "SELECT state FROM snapshot WHERE seq = " + seq);
+        return ofSnapshot > 0 ? Optional.of(ofSnapshot) : steps.step(seq).map(Step::endState);
+    }
+
+    private String missing(String name) throws SQLException {
         if (name.matches(SNAPSHOT + "\\d{1,18}")) {
             return "snapshot " + name + " is not kept; tree:snapshots lists those that are";
         }
@@ -49,19 +63,20 @@ final class Points {
             return "version " + name + ": must be a number, " + TreeHistory.NOW + ", or the name of a snapshot";
         }
         long version = Long.parseLong(name);
-        long newest = Sql.number(connection, "SELECT max(version) FROM step");
+        long newest = steps.versionUpTo(Long.MAX_VALUE);
         if (version > newest) {
             return "version " + name + " is yet to come: the newest is " + newest;
         }
-        long oldest = Sql.number(connection, "SELECT version FROM step ORDER BY seq LIMIT 1");
-        if (version < oldest) {
+        var oldest = steps.oldest().filter(step -> version < step.version());
+        if (oldest.isPresent()) {
             var time = TIME.format(
-                    Instant.ofEpochSecond(Sql.number(connection, "SELECT time FROM step ORDER BY seq LIMIT 1")));
-            return "version " + name + " is not kept: the oldest kept is " + oldest + " of " + time
-                    + "; raise max.bytes or max.days of " + HistoryRecorder.PID + " to keep more from now on";
+                    Instant.ofEpochSecond(Integer.toUnsignedLong(oldest.get().timeSeconds())));
+            return "version " + name + " is not kept: the oldest kept is "
+                    + oldest.get().version() + " of " + time + "; raise max.bytes or max.days of " + HistoryRecorder.PID
+                    + " to keep more from now on";
         }
-        long before = Sql.number(connection, "SELECT max(version) FROM step WHERE version < " + version);
-        long after = Sql.number(connection, "SELECT min(version) FROM step WHERE version > " + version);
+        long before = steps.versionUpTo(version);
+        long after = Sql.number(connection, "SELECT min(version) FROM span WHERE version > " + version);
         return "version " + name + " was never on this node, which went from " + before + " to " + after
                 + " in one step; ask another node, or name one of these";
     }

@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.quorate.history.HistoryException;
 import org.quorate.history.Restored;
-import org.quorate.history.service.Delta.State;
 import org.quorate.tree.ClusterTree;
 
 /**

@@ -2,6 +2,8 @@ package org.quorate.history.service;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
 
 /** What all who use the file need. Connections commit by themselves, so that none keeps the file's log from being reused. */
 final class Sql {
@@ -27,8 +29,22 @@ final class Sql {
         }
     }
 
+    /** What was read cannot have been written; to be told as SQLite tells such things. */
+    static SQLException damaged(String what) {
+        return new SQLiteException(what, SQLiteErrorCode.SQLITE_CORRUPT);
+    }
+
     static void atomically(Connection connection, Task task) throws SQLException {
-        update(connection, "BEGIN IMMEDIATE");
+        transaction(connection, "BEGIN IMMEDIATE", task);
+    }
+
+    /** For who only reads: nothing changes meanwhile, and the writer does not wait. */
+    static void consistently(Connection connection, Task task) throws SQLException {
+        transaction(connection, "BEGIN", task);
+    }
+
+    private static void transaction(Connection connection, String begin, Task task) throws SQLException {
+        update(connection, begin);
         try {
             task.run();
             update(connection, "COMMIT");

@@ -18,7 +18,6 @@ import org.quorate.history.Restored;
 import org.quorate.history.Snapshot;
 import org.quorate.history.TreeChange;
 import org.quorate.history.TreeHistory;
-import org.quorate.history.service.Delta.State;
 import org.quorate.history.service.StepWriter.Lost;
 import org.quorate.status.ClusterLog;
 import org.quorate.tree.Author;

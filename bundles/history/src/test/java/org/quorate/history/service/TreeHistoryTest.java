@@ -12,6 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.history.Difference;
 import org.quorate.history.EntryChange;
 import org.quorate.history.EntryChange.Kind;
@@ -158,6 +160,26 @@ class TreeHistoryTest {
         assertThatThrownBy(() -> history.diff("a", "-1", "now")).hasMessageContaining("must be a number, now, or");
         assertThatThrownBy(() -> history.diff("a", "lost1", "now"))
                 .hasMessage("snapshot lost1 is not kept; tree:snapshots lists those that are");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE span SET steps = x'80'",
+                "UPDATE span SET cause = 99",
+                "UPDATE state SET states = x''",
+                "UPDATE state SET states = substr(states, 1, 20)",
+                "UPDATE path SET paths = x'ffffffff0f'",
+                "DELETE FROM state"
+            })
+    void rowsThatCannotHaveBeenWrittenAreToldAsDamage(String damage) throws Exception {
+        tree.put("a", "1");
+        assertThat(history.changes("", 10)).hasSize(1);
+        try (var connection = new HistoryFile(kept.file).connect()) {
+            Sql.update(connection, damage);
+        }
+        assertThatThrownBy(() -> history.changes("", 10))
+                .hasMessageContaining(kept.file + ": cannot be read (SQLITE_CORRUPT): it is damaged; move it away");
     }
 
     @Test
