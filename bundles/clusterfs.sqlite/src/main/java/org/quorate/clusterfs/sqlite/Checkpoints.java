@@ -23,6 +23,14 @@ final class Checkpoints implements AutoCloseable {
     /** What the writer is left with at most, if the disk is not slower than the writer. */
     private static final int REST_PAGES = 64;
 
+    private static final int PAGE_BYTES = 4096;
+
+    /** Of a row, but for its content. */
+    private static final int ROW_BYTES = 64;
+
+    /** Inodes that are no further apart are taken to be on one page. */
+    private static final int NEIGHBOURS = 16;
+
     private static final int MAX_PASSES = 4;
     private static final String PASS = "PRAGMA wal_checkpoint(PASSIVE)";
 
@@ -35,6 +43,7 @@ final class Checkpoints implements AutoCloseable {
     // ---- of the writer
 
     private long loggedBytes;
+    private long lastInode = -1;
     private boolean underWay;
 
     /** For the file of that source; nothing is opened before it is needed. */
@@ -46,9 +55,16 @@ final class Checkpoints implements AutoCloseable {
                 .factory());
     }
 
-    /** To be called by the writer after each transaction, with about so many bytes in the log. */
-    void committed(long bytes, Connection writer) {
-        loggedBytes += bytes;
+    /** To be called by the writer for each row. It adds a page to the log, unless it shares that with the row before, as new files do. */
+    void written(long inode, int contentBytes) {
+        boolean shares = lastInode >= 0 && Math.abs(inode - lastInode) <= NEIGHBOURS;
+        loggedBytes += contentBytes + (shares ? ROW_BYTES : PAGE_BYTES);
+        lastInode = inode;
+    }
+
+    /** To be called by the writer after each transaction. */
+    void committed(Connection writer) {
+        lastInode = -1;
         if (nearlyDone) {
             nearlyDone = false;
             underWay = false;

@@ -43,9 +43,6 @@ final class SqliteFile implements AutoCloseable {
 
     private static final byte[] NOTHING = {};
 
-    /** What a row adds to the log at least. */
-    private static final int PAGE_BYTES = 4096;
-
     private final Path path;
     private final @Nullable FileLock lock;
     private final Connection connection;
@@ -253,22 +250,21 @@ final class SqliteFile implements AutoCloseable {
             }
             // The driver's own transactions would hold the write lock from one batch to the next.
             begin.execute();
-            long bytes = 0;
             for (var change : batch) {
-                bytes += PAGE_BYTES;
                 switch (change) {
                     case StoreChange.Put(var entry) -> {
                         put(entry);
-                        bytes += entry.data().length;
+                        checkpoints.written(entry.inode(), entry.data().length);
                     }
                     case StoreChange.Delete(long inode) -> {
                         delete.setLong(1, inode);
                         delete.executeUpdate();
+                        checkpoints.written(inode, 0);
                     }
                 }
             }
             commit.execute();
-            checkpoints.committed(bytes, connection);
+            checkpoints.committed(connection);
         } catch (SQLException e) {
             rollBack(e);
             throw failure(path, "cannot be written", e);
