@@ -151,8 +151,8 @@ final class QuorateNodes implements Contender {
             int known = Files.readAllLines(log).size();
             var started = LocalDateTime.now(ZoneId.systemDefault());
             long beganNanos = System.nanoTime();
-            start(number);
-            while (System.nanoTime() - beganNanos < START_BOUND.toNanos()) {
+            Process process = launch(number);
+            while (process.isAlive() && System.nanoTime() - beganNanos < START_BOUND.toNanos()) {
                 Thread.sleep(Duration.ofSeconds(1)); // the times are those of the log: looking is not to disturb
                 var fetch =
                         Fetch.of(Files.readAllLines(log).stream().skip(known).toList(), nodes.size(), started);
@@ -172,12 +172,16 @@ final class QuorateNodes implements Contender {
                 .number("files_s");
     }
 
+    private Process launch(int number) throws StartException {
+        Process process = children.start(node(number).builder(network.inside(number), program, mounts, false));
+        running.put(number, process);
+        return process;
+    }
+
     private double start(int number) throws StartException, InterruptedException {
         DemoNode node = node(number);
-        var builder = node.builder(network.inside(number), program, mounts, false);
         long beganNanos = System.nanoTime();
-        Process process = children.start(builder);
-        running.put(number, process);
+        Process process = launch(number);
         while (true) {
             Optional<DemoState> state = DemoState.of(node);
             double seconds = (System.nanoTime() - beganNanos) / 1e9;
