@@ -58,7 +58,7 @@ public final class HistoryRecorder implements TreeRecorder {
                 name = "Most days",
                 min = "1",
                 max = "36500",
-                description = "Versions that are older are forgotten, a day later at the latest.")
+                description = "Versions that are older are forgotten when the next change is written.")
         int max_days() default 90;
     }
 
