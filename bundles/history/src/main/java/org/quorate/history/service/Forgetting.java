@@ -1,7 +1,6 @@
 package org.quorate.history.service;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,25 +21,25 @@ final class Forgetting {
     private final Steps steps;
     private final States states;
     private final Courtesy courtesy;
-    private final PreparedStatement deleteStates;
-    private final PreparedStatement insertState;
-    private final PreparedStatement deletePaths;
-    private final PreparedStatement insertPath;
-    private final PreparedStatement deleteContent;
-    private final PreparedStatement releaseContent;
+    private final Prepared deleteStates;
+    private final Prepared insertState;
+    private final Prepared deletePaths;
+    private final Prepared insertPath;
+    private final Prepared deleteContent;
+    private final Prepared releaseContent;
     private final Packer packer = new Packer();
 
-    Forgetting(Connection connection, Steps steps, States states, Courtesy courtesy) throws SQLException {
+    Forgetting(Connection connection, Steps steps, States states, Courtesy courtesy) {
         this.connection = connection;
         this.steps = steps;
         this.states = states;
         this.courtesy = courtesy;
-        deleteStates = connection.prepareStatement("DELETE FROM state WHERE folder = ? AND name = ? AND seq <= ?");
-        insertState = connection.prepareStatement("INSERT INTO state (folder, name, seq, states) VALUES (?, ?, ?, ?)");
-        deletePaths = connection.prepareStatement("DELETE FROM path WHERE id = ?");
-        insertPath = connection.prepareStatement("INSERT INTO path (id, paths) VALUES (?, ?)");
-        deleteContent = connection.prepareStatement("DELETE FROM content WHERE hash = ? AND uses = 1");
-        releaseContent = connection.prepareStatement("UPDATE content SET uses = uses - 1 WHERE hash = ?");
+        deleteStates = new Prepared(connection, "DELETE FROM state WHERE folder = ? AND name = ? AND seq <= ?");
+        insertState = new Prepared(connection, "INSERT INTO state (folder, name, seq, states) VALUES (?, ?, ?, ?)");
+        deletePaths = new Prepared(connection, "DELETE FROM path WHERE id = ?");
+        insertPath = new Prepared(connection, "INSERT INTO path (id, paths) VALUES (?, ?)");
+        deleteContent = new Prepared(connection, "DELETE FROM content WHERE hash = ? AND uses = 1");
+        releaseContent = new Prepared(connection, "UPDATE content SET uses = uses - 1 WHERE hash = ?");
     }
 
     void keepWithin(Budget budget, long nowSeconds) throws SQLException {
@@ -101,7 +100,7 @@ final class Forgetting {
                 return;
             }
             var row = found.get();
-            deletePaths(row.firstId());
+            deletePaths.update(row.firstId());
             for (var path : new TreeSet<>(row.paths())) {
                 thinOut(path, row, lastSeq, snapshots);
                 courtesy.giveWay();
@@ -132,9 +131,7 @@ final class Forgetting {
             if (!kept.contains(state)) {
                 drop(state, hasPath);
             } else if (!hasPath) {
-                insertPath.setLong(1, state.id());
-                insertPath.setBytes(2, packer.text(path).take());
-                insertPath.executeUpdate();
+                insertPath.update(state.id(), packer.text(path).take());
             }
         }
         if (kept.size() < old.size()) {
@@ -158,36 +155,24 @@ final class Forgetting {
 
     private void drop(State state, boolean hasPath) throws SQLException {
         if (hasPath) {
-            deletePaths(state.id());
+            deletePaths.update(state.id());
         }
         if (state.hash().isPresent()) {
             byte[] hash = state.hash().get().hash();
-            deleteContent.setBytes(1, hash);
-            if (deleteContent.executeUpdate() == 0) {
-                releaseContent.setBytes(1, hash);
-                releaseContent.executeUpdate();
+            if (deleteContent.update(hash) == 0) {
+                releaseContent.update(hash);
             }
         }
     }
 
-    private void deletePaths(long firstId) throws SQLException {
-        deletePaths.setLong(1, firstId);
-        deletePaths.executeUpdate();
-    }
-
     private void replace(String path, long upTo, List<State> kept) throws SQLException {
-        place(deleteStates, path, upTo);
-        deleteStates.executeUpdate();
+        deleteStates.update(Names.folder(path), Names.name(path), upTo);
         for (var state : kept) {
-            place(insertState, path, state.seq());
-            insertState.setBytes(4, state.pack(packer).take());
-            insertState.executeUpdate();
+            insertState.update(
+                    Names.folder(path),
+                    Names.name(path),
+                    state.seq(),
+                    state.pack(packer).take());
         }
-    }
-
-    private static void place(PreparedStatement statement, String path, long seq) throws SQLException {
-        statement.setString(1, Names.folder(path));
-        statement.setString(2, Names.name(path));
-        statement.setLong(3, seq);
     }
 }

@@ -1,7 +1,6 @@
 package org.quorate.history.service;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,18 +15,18 @@ final class NewRows {
 
     private final Runnable between;
     private final int columns;
-    private final PreparedStatement one;
-    private final PreparedStatement several;
+    private final Prepared one;
+    private final Prepared several;
     private final List<Object> values = new ArrayList<>();
 
     /** With what is run after each statement. */
-    NewRows(Connection connection, Runnable between, String table, String... names) throws SQLException {
+    NewRows(Connection connection, Runnable between, String table, String... names) {
         this.between = between;
         columns = names.length;
         var head = "INSERT OR ROLLBACK INTO " + table + " (" + String.join(", ", names) + ") VALUES ";
         var row = "(" + String.join(", ", Collections.nCopies(columns, "?")) + ")";
-        one = connection.prepareStatement(head + row);
-        several = connection.prepareStatement(head + String.join(", ", Collections.nCopies(ROWS_AT_ONCE, row)));
+        one = new Prepared(connection, head + row);
+        several = new Prepared(connection, head + String.join(", ", Collections.nCopies(ROWS_AT_ONCE, row)));
     }
 
     /** A query finds it after {@link #flush}. */
@@ -43,12 +42,9 @@ final class NewRows {
         flush(one, columns);
     }
 
-    private void flush(PreparedStatement statement, int parameters) throws SQLException {
+    private void flush(Prepared statement, int parameters) throws SQLException {
         for (int from = 0; from < values.size(); from += parameters) {
-            for (int i = 0; i < parameters; i++) {
-                statement.setObject(i + 1, values.get(from + i));
-            }
-            statement.executeUpdate();
+            statement.update(values.subList(from, from + parameters).toArray());
             between.run();
         }
         values.clear();

@@ -3,7 +3,6 @@ package org.quorate.history.service;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,8 +24,8 @@ final class NewStates {
 
     private final MessageDigest sha256 = sha256();
     private final NewRows rows;
-    private final PreparedStatement pathsRow;
-    private final PreparedStatement contentRow;
+    private final Prepared pathsRow;
+    private final Prepared contentRow;
     private final Map<String, Row> open = new LinkedHashMap<>();
     private final Map<Content, Uses> contents = new HashMap<>();
     private final Packer paths = new Packer();
@@ -49,11 +48,13 @@ final class NewStates {
     }
 
     /** With what is run between two statements. */
-    NewStates(Connection connection, Runnable between) throws SQLException {
+    NewStates(Connection connection, Runnable between) {
         rows = new NewRows(connection, between, "state", "folder", "name", "seq", "states");
-        pathsRow = connection.prepareStatement("INSERT INTO path (id, paths) VALUES (?, ?)");
-        contentRow = connection.prepareStatement("INSERT INTO content (hash, uses, data) VALUES (?, ?, ?)"
-                + " ON CONFLICT (hash) DO UPDATE SET uses = uses + excluded.uses");
+        pathsRow = new Prepared(connection, "INSERT INTO path (id, paths) VALUES (?, ?)");
+        contentRow = new Prepared(
+                connection,
+                "INSERT INTO content (hash, uses, data) VALUES (?, ?, ?)"
+                        + " ON CONFLICT (hash) DO UPDATE SET uses = uses + excluded.uses");
     }
 
     private static MessageDigest sha256() {
@@ -142,15 +143,10 @@ final class NewStates {
         }
         open.clear();
         for (var content : contents.entrySet()) {
-            contentRow.setBytes(1, content.getKey().hash());
-            contentRow.setInt(2, content.getValue().count);
-            contentRow.setBytes(3, content.getValue().data);
-            contentRow.executeUpdate();
+            contentRow.update(content.getKey().hash(), content.getValue().count, content.getValue().data);
         }
         contents.clear();
-        pathsRow.setLong(1, firstId);
-        pathsRow.setBytes(2, paths.take());
-        pathsRow.executeUpdate();
+        pathsRow.update(firstId, paths.take());
         firstId = nextId;
     }
 

@@ -1,7 +1,6 @@
 package org.quorate.history.service;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -30,8 +29,8 @@ final class PastReader implements AutoCloseable {
     private final Steps steps;
     private final States states;
     private final Points points;
-    private final PreparedStatement snapshot;
-    private final PreparedStatement snapshots;
+    private final Prepared snapshot;
+    private final Prepared snapshots;
 
     /** A tree: its step, its name, and when it was made. */
     private record Past(long seq, String name, long version, int time) {
@@ -58,13 +57,13 @@ final class PastReader implements AutoCloseable {
         }
     }
 
-    PastReader(Connection connection) throws SQLException {
+    PastReader(Connection connection) {
         this.connection = connection;
         steps = new Steps(connection);
         states = new States(connection);
         points = new Points(connection, steps);
-        snapshot = connection.prepareStatement(SNAPSHOTS + " WHERE seq = ?");
-        snapshots = connection.prepareStatement(SNAPSHOTS);
+        snapshot = new Prepared(connection, SNAPSHOTS + " WHERE seq = ?");
+        snapshots = new Prepared(connection, SNAPSHOTS);
     }
 
     synchronized Optional<PastEntry> entry(long inode) throws SQLException {
@@ -91,7 +90,7 @@ final class PastReader implements AutoCloseable {
     synchronized List<PastEntry> trees() throws SQLException {
         var trees = new ArrayList<Past>();
         steps.newest(LISTED, _ -> true).forEach(step -> trees.add(Past.of(step)));
-        try (var rows = snapshots.executeQuery()) {
+        try (var rows = snapshots.query()) {
             while (rows.next()) {
                 trees.add(Past.of(rows));
             }
@@ -107,8 +106,7 @@ final class PastReader implements AutoCloseable {
     private Optional<Past> tree(long seq) throws SQLException {
         var tree = steps.step(seq).map(Past::of);
         if (tree.isEmpty()) {
-            snapshot.setLong(1, seq);
-            try (var row = snapshot.executeQuery()) {
+            try (var row = snapshot.query(seq)) {
                 tree = row.next() ? Optional.of(Past.of(row)) : tree;
             }
         }

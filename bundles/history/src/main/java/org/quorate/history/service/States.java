@@ -1,7 +1,7 @@
 package org.quorate.history.service;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,12 +17,12 @@ final class States {
     private static final String ROW = "SELECT folder, name, states";
     private static final String LAST_ROWS = ROW + ", max(seq) FROM state ";
 
-    private final PreparedStatement backwards;
-    private final PreparedStatement children;
-    private final PreparedStatement below;
-    private final PreparedStatement present;
-    private final PreparedStatement paths;
-    private final PreparedStatement content;
+    private final Prepared backwards;
+    private final Prepared children;
+    private final Prepared below;
+    private final Prepared present;
+    private final Prepared paths;
+    private final Prepared content;
 
     /** Is given one after the other, as they may be more than fit into memory. */
     interface Visitor {
@@ -36,16 +36,18 @@ final class States {
         }
     }
 
-    States(Connection connection) throws SQLException {
-        backwards = connection.prepareStatement(
-                "SELECT states FROM state WHERE folder = ? AND name = ? AND seq <= ? ORDER BY seq DESC");
-        children = connection.prepareStatement(LAST_ROWS + "WHERE folder = ? AND seq <= ? GROUP BY name");
-        below = connection.prepareStatement(
+    States(Connection connection) {
+        backwards = new Prepared(
+                connection, "SELECT states FROM state WHERE folder = ? AND name = ? AND seq <= ? ORDER BY seq DESC");
+        children = new Prepared(connection, LAST_ROWS + "WHERE folder = ? AND seq <= ? GROUP BY name");
+        below = new Prepared(
+                connection,
                 ROW + " FROM state WHERE " + BELOW + " AND seq > ?2 - " + Span.MAX_STEPS + " AND seq <= ?3");
-        present = connection.prepareStatement(LAST_ROWS + "GROUP BY folder, name");
-        paths = connection.prepareStatement(
+        present = new Prepared(connection, LAST_ROWS + "GROUP BY folder, name");
+        paths = new Prepared(
+                connection,
                 "SELECT id, paths FROM path WHERE id >= ifnull((SELECT max(id) FROM path WHERE id <= ?), 0) ORDER BY id");
-        content = connection.prepareStatement("SELECT data FROM content WHERE hash = ?");
+        content = new Prepared(connection, "SELECT data FROM content WHERE hash = ?");
     }
 
     /** What is there after a step. */
@@ -55,11 +57,8 @@ final class States {
 
     /** So many at most of the states of a path up to a step, the newest first. */
     List<State> newest(String path, long upTo, int limit) throws SQLException {
-        backwards.setString(1, Names.folder(path));
-        backwards.setString(2, Names.name(path));
-        backwards.setLong(3, upTo);
         var found = new ArrayList<State>();
-        try (var rows = backwards.executeQuery()) {
+        try (var rows = backwards.query(Names.folder(path), Names.name(path), upTo)) {
             while (found.size() < limit && rows.next()) {
                 for (var state : State.unpack(rows.getBytes(1)).reversed()) {
                     if (state.seq() <= upTo && found.size() < limit) {
@@ -73,18 +72,16 @@ final class States {
 
     /** What is in a folder after a step, by name. */
     void children(String folder, long seq, Visitor visitor) throws SQLException {
-        children.setString(1, folder);
-        children.setLong(2, seq);
-        visitLast(children, seq, visitor);
+        visitLast(children.query(folder, seq), seq, visitor);
     }
 
     /** All that is there after the newest step. */
     void present(Visitor visitor) throws SQLException {
-        visitLast(present, Long.MAX_VALUE, visitor);
+        visitLast(present.query(), Long.MAX_VALUE, visitor);
     }
 
-    private static void visitLast(PreparedStatement query, long upTo, Visitor visitor) throws SQLException {
-        try (var rows = query.executeQuery()) {
+    private static void visitLast(ResultSet rows, long upTo, Visitor visitor) throws SQLException {
+        try (rows) {
             while (rows.next()) {
                 var last = State.unpack(rows.getBytes(3)).reversed().stream()
                         .filter(state -> state.seq() <= upTo)
@@ -99,10 +96,7 @@ final class States {
 
     /** All states below a folder, which is not the root, that came after one step and up to another. */
     void below(String folder, long after, long upTo, Visitor visitor) throws SQLException {
-        below.setString(1, folder);
-        below.setLong(2, after);
-        below.setLong(3, upTo);
-        try (var rows = below.executeQuery()) {
+        try (var rows = below.query(folder, after, upTo)) {
             while (rows.next()) {
                 var path = Names.path(rows.getString(1), rows.getString(2));
                 for (var state : State.unpack(rows.getBytes(3))) {
@@ -116,8 +110,7 @@ final class States {
 
     /** The row with the path of a state, or if that is forgotten, the next one. */
     Optional<Paths> pathsFrom(long id) throws SQLException {
-        paths.setLong(1, id);
-        try (var rows = paths.executeQuery()) {
+        try (var rows = paths.query(id)) {
             while (rows.next()) {
                 var row = new Paths(rows.getLong(1), new ArrayList<>());
                 for (var from = new Unpacker(rows.getBytes(2)); from.hasMore(); ) {
@@ -143,8 +136,7 @@ final class States {
         if (file.hash().isEmpty()) {
             return Optional.of(NOTHING);
         }
-        content.setBytes(1, file.hash().get().hash());
-        try (var row = content.executeQuery()) {
+        try (var row = content.query(file.hash().get().hash())) {
             return row.next() ? Optional.of(row.getBytes(1)) : Optional.empty();
         }
     }

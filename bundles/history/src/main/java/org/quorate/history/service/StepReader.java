@@ -37,7 +37,7 @@ final class StepReader implements AutoCloseable {
     /** The row that was read last, in this question: the next step is likely to have its paths there, too. */
     private Paths paths = NO_PATHS;
 
-    StepReader(Connection connection) throws SQLException {
+    StepReader(Connection connection) {
         this.connection = connection;
         steps = new Steps(connection);
         states = new States(connection);

@@ -1,7 +1,6 @@
 package org.quorate.history.service;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,9 +27,9 @@ final class StepWriter implements AutoCloseable {
     private final States states;
     private final NewStates newStates;
     private final Forgetting forgetting;
-    private final PreparedStatement spanRow;
-    private final PreparedStatement shared;
-    private final PreparedStatement snapshot;
+    private final Prepared spanRow;
+    private final Prepared shared;
+    private final Prepared snapshot;
     private long seq;
 
     // ---- the span that is not written yet
@@ -42,16 +41,17 @@ final class StepWriter implements AutoCloseable {
     /** A tree that others replaced, kept under that name. */
     record Lost(String name, long version, long replacedBy) {}
 
-    StepWriter(Connection connection) throws SQLException {
+    StepWriter(Connection connection) {
         this.connection = connection;
         steps = new Steps(connection);
         states = new States(connection);
         newStates = new NewStates(connection, courtesy::giveWay);
         forgetting = new Forgetting(connection, steps, states, courtesy);
-        spanRow = connection.prepareStatement(
-                "INSERT INTO span (" + Span.COLUMNS + ", alone) VALUES (?, ?, ?, ?, ?, ?, ?, ?)");
-        shared = connection.prepareStatement("UPDATE span SET alone = 0 WHERE alone");
-        snapshot = connection.prepareStatement(
+        spanRow = new Prepared(
+                connection, "INSERT INTO span (" + Span.COLUMNS + ", alone) VALUES (?, ?, ?, ?, ?, ?, ?, ?)");
+        shared = new Prepared(connection, "UPDATE span SET alone = 0 WHERE alone");
+        snapshot = new Prepared(
+                connection,
                 "INSERT INTO snapshot (seq, state, version, time, replaced, entries) VALUES (?, ?, ?, ?, ?, ?)");
     }
 
@@ -87,11 +87,11 @@ final class StepWriter implements AutoCloseable {
             case TreeStep.TakenOver taken -> {
                 boolean alone = Sql.number(connection, "SELECT count(*) FROM span WHERE alone") > 0;
                 var lost = taken.diverged() || alone ? Optional.of(keep(taken)) : Optional.<Lost>empty();
-                shared.executeUpdate();
+                shared.update();
                 add(after, Cause.TAKEN_OVER, false, Optional.empty(), () -> change(taken.put(), taken.removed()));
                 return lost;
             }
-            case TreeStep.Shared _ -> shared.executeUpdate();
+            case TreeStep.Shared _ -> shared.update();
         }
         return Optional.empty();
     }
@@ -113,13 +113,13 @@ final class StepWriter implements AutoCloseable {
     /** The tree before gets a number of its own, as its version can be that of another one soon. */
     private Lost keep(TreeStep.TakenOver taken) throws SQLException {
         long version = steps.newest().map(Step::version).orElse(0L);
-        snapshot.setLong(1, ++seq);
-        snapshot.setLong(2, newStates.nextId());
-        snapshot.setLong(3, version);
-        snapshot.setLong(4, Instant.now().getEpochSecond());
-        snapshot.setLong(5, taken.after().version());
-        snapshot.setInt(6, taken.put().size() + taken.removed().size());
-        snapshot.executeUpdate();
+        snapshot.update(
+                ++seq,
+                newStates.nextId(),
+                version,
+                Instant.now().getEpochSecond(),
+                taken.after().version(),
+                taken.put().size() + taken.removed().size());
         var name = Points.SNAPSHOT + Sql.number(connection, "SELECT max(id) FROM snapshot");
         return new Lost(name, version, taken.after().version());
     }
@@ -183,15 +183,15 @@ final class StepWriter implements AutoCloseable {
         }
         newStates.endRows();
         var first = span.getFirst();
-        spanRow.setLong(1, first.seq());
-        spanRow.setLong(2, first.version());
-        spanRow.setLong(3, first.firstState());
-        spanRow.setInt(4, first.cause().ordinal());
-        spanRow.setString(5, first.author().map(Author::user).orElse(null));
-        spanRow.setString(6, first.author().map(Author::reason).orElse(null));
-        spanRow.setBytes(7, new Span(span).packed());
-        spanRow.setBoolean(8, spanAlone);
-        spanRow.executeUpdate();
+        spanRow.update(
+                first.seq(),
+                first.version(),
+                first.firstState(),
+                first.cause().ordinal(),
+                first.author().map(Author::user).orElse(null),
+                first.author().map(Author::reason).orElse(null),
+                new Span(span).packed(),
+                spanAlone ? 1 : 0);
         span.clear();
     }
 

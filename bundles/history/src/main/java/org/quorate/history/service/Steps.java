@@ -1,7 +1,6 @@
 package org.quorate.history.service;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,19 +12,22 @@ import org.quorate.history.service.Span.Step;
 final class Steps {
     private static final String SELECT = "SELECT " + Span.COLUMNS + " FROM span ";
 
-    private final PreparedStatement upTo;
-    private final PreparedStatement after;
-    private final PreparedStatement backwards;
-    private final PreparedStatement nearVersion;
-    private final PreparedStatement belowVersion;
+    private final Prepared upTo;
+    private final Prepared after;
+    private final Prepared backwards;
+    private final Prepared nearVersion;
+    private final Prepared belowVersion;
 
-    Steps(Connection connection) throws SQLException {
-        upTo = connection.prepareStatement(SELECT + "WHERE seq <= ? ORDER BY seq DESC LIMIT 1");
-        after = connection.prepareStatement(SELECT + "WHERE seq > ? ORDER BY seq LIMIT 1");
-        backwards = connection.prepareStatement(SELECT + "ORDER BY seq DESC");
-        nearVersion = connection.prepareStatement(SELECT + "INDEXED BY span_version WHERE version > ?1 - "
-                + Span.MAX_STEPS + " AND version <= ?1 ORDER BY seq DESC");
-        belowVersion = connection.prepareStatement(
+    Steps(Connection connection) {
+        upTo = new Prepared(connection, SELECT + "WHERE seq <= ? ORDER BY seq DESC LIMIT 1");
+        after = new Prepared(connection, SELECT + "WHERE seq > ? ORDER BY seq LIMIT 1");
+        backwards = new Prepared(connection, SELECT + "ORDER BY seq DESC");
+        nearVersion = new Prepared(
+                connection,
+                SELECT + "INDEXED BY span_version WHERE version > ?1 - " + Span.MAX_STEPS
+                        + " AND version <= ?1 ORDER BY seq DESC");
+        belowVersion = new Prepared(
+                connection,
                 SELECT + "WHERE version > (SELECT max(version) FROM span WHERE version <= ?1) - " + Span.MAX_STEPS
                         + " AND version <= ?1");
     }
@@ -55,7 +57,7 @@ final class Steps {
     /** So many at most, the newest first. */
     List<Step> newest(int limit, Predicate<Step> wanted) throws SQLException {
         var steps = new ArrayList<Step>();
-        try (var rows = backwards.executeQuery()) {
+        try (var rows = backwards.query()) {
             while (steps.size() < limit && rows.next()) {
                 Span.of(rows).steps().reversed().stream()
                         .filter(wanted)
@@ -81,10 +83,9 @@ final class Steps {
                 .orElse(0);
     }
 
-    private static List<Span> spans(PreparedStatement query, long value) throws SQLException {
+    private static List<Span> spans(Prepared query, long value) throws SQLException {
         var spans = new ArrayList<Span>();
-        query.setLong(1, value);
-        try (var rows = query.executeQuery()) {
+        try (var rows = query.query(value)) {
             while (rows.next()) {
                 spans.add(Span.of(rows));
             }
