@@ -175,9 +175,7 @@ public final class HistoryRecorder implements TreeRecorder {
 
     private void write(List<Waiting> batch) throws InterruptedException {
         try {
-            var lost = writer.write(batch);
-            backlog.written();
-            lost.forEach(listener);
+            writer.write(batch).forEach(listener);
         } catch (SQLException e) {
             failed(e);
             backlog.putBack(batch);
@@ -190,6 +188,7 @@ public final class HistoryRecorder implements TreeRecorder {
         } catch (SQLException e) {
             failed(e);
         }
+        backlog.written(); // who waits for this batch is not shown versions that it has put beyond the budget
     }
 
     /** Told once, until it goes well again. */

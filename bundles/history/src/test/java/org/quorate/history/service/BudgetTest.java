@@ -68,8 +68,6 @@ class BudgetTest {
             kept.recorder.reader();
             tree.put("a", "3");
             kept.recorder.reader();
-            tree.put("a", "4"); // is written when the steps before the last are forgotten
-            kept.recorder.reader();
             assertThatThrownBy(() -> kept.history.diff("a", "2", "now"))
                     .hasMessageStartingWith("version 2 is not kept: the oldest kept is ")
                     .hasMessageEndingWith(
