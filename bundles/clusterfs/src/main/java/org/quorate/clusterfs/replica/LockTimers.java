@@ -3,6 +3,7 @@ package org.quorate.clusterfs.replica;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.quorate.clusterfs.tree.Applied;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Paths;
 import org.quorate.clusterfs.tree.Tree;
@@ -24,21 +25,34 @@ final class LockTimers {
     }
 
     void rebuild(Tree tree, long nowNanos) {
-        var locks = tree.find("priv/lock");
-        var entries = locks == null ? List.<Entry>of() : tree.children(locks.inode());
+        var entries = entries(tree);
         byInode.keySet().retainAll(entries.stream().map(Entry::inode).toList());
         entries.forEach(entry -> changed(entry, nowNanos));
     }
 
-    void changed(Entry entry, long nowNanos) {
+    private static List<Entry> entries(Tree tree) {
+        var folder = tree.find("priv/lock");
+        return folder == null ? List.of() : tree.children(folder.inode());
+    }
+
+    /** The locks of the tree, each with its age. */
+    List<LockAge> ages(Tree tree, long nowNanos) {
+        return entries(tree).stream()
+                .filter(Entry::isDirectory)
+                .map(lock -> new LockAge(lock, ageNanos(lock, nowNanos)))
+                .toList();
+    }
+
+    void follow(Applied applied, long nowNanos) {
+        applied.removed().forEach(entry -> byInode.remove(entry.inode()));
+        applied.put().forEach(entry -> changed(entry, nowNanos));
+    }
+
+    private void changed(Entry entry, long nowNanos) {
         var known = byInode.get(entry.inode());
         if (Paths.isLock(entry.path()) && (known == null || known.version() != entry.version())) {
             byInode.put(entry.inode(), new Since(entry.version(), nowNanos));
         }
-    }
-
-    void removed(Entry entry) {
-        byInode.remove(entry.inode());
     }
 
     boolean isExpired(Entry lock, long nowNanos) {
@@ -50,7 +64,7 @@ final class LockTimers {
     }
 
     /** 0 for what is no lock. */
-    long ageNanos(Entry lock, long nowNanos) {
+    private long ageNanos(Entry lock, long nowNanos) {
         var since = byInode.get(lock.inode());
         return since == null ? 0 : nowNanos - since.nanos();
     }

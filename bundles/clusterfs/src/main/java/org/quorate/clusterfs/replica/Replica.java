@@ -4,11 +4,10 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.quorate.clusterfs.tree.Applied;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.DamagedTreeException;
 import org.quorate.clusterfs.tree.Entry;
@@ -25,7 +24,7 @@ import org.quorate.clusterfs.wire.OperationCodec;
 /**
  * One node's replica of the tree.
  *
- * <p>After each change of the membership the lowest node begins a round: all members send the index of their tree, all
+ * <p>After each change of the membership the lowest node begins a round: all members tell what tree they have, all
  * find the same leader, and the leader sends what the others lack. Changes that are delivered meanwhile wait; each
  * member makes them in the same order. Two gaps of the original are closed in ways that it understands. A member that
  * has the leader's tree waits with all changes until the others have it, too, where the original goes on: there a change
@@ -108,13 +107,7 @@ public final class Replica {
 
     /** The locks of the tree, each with its age. */
     public List<LockAge> locks(Moment now) {
-        var folder = tree.find("priv/lock");
-        return folder == null
-                ? List.of()
-                : tree.children(folder.inode()).stream()
-                        .filter(Entry::isDirectory)
-                        .map(lock -> new LockAge(lock, locks.ageNanos(lock, now.nanos())))
-                        .toList();
+        return locks.ages(tree, now.nanos());
     }
 
     /** Whether a message is a change that is made as soon as it comes, with nothing else to be done. */
@@ -283,8 +276,9 @@ public final class Replica {
             case Frame.Foreign(int protocol) -> foreign(sender, protocol, effects);
             case Frame.Confirm confirm -> confirmed(sender, confirm, effects);
             case Frame.SyncStart start -> syncStart(sender, start, effects);
-            case Frame.State state -> state(sender, state, effects);
-            case Frame.ReadsBundles _ -> readsBundles(sender);
+            case Frame.Summary summary -> told(summary, round -> round.add(sender, summary.tree()), effects);
+            case Frame.State state -> told(state, round -> round.add(sender, state.index()), effects);
+            case Frame.Inodes inodes -> inodes(sender, inodes);
             case Frame.Update update -> update(sender, update.epoch(), List.of(update.entry()), effects);
             case Frame.Bundle bundle -> update(sender, bundle.epoch(), bundle.entries(), effects);
             case Frame.UpdateComplete complete -> updateComplete(sender, complete, effects);
@@ -339,7 +333,7 @@ public final class Replica {
             case Operation.Make(var change) -> {
                 var applied = tree.apply(change, sender.nodeId(), frame.timeSeconds());
                 tree = applied.after();
-                timeLocks(applied, effects.now());
+                locks.follow(applied, effects.now().nanos());
                 effects.add(new ReplicaEffect.Made(sender.equals(self), frame.count(), applied));
             }
             case Operation.RequestUnlock(var checksum, var path) -> unlockRequested(checksum, path, effects);
@@ -350,11 +344,6 @@ public final class Replica {
         if (sender.equals(self)) {
             effects.add(new ReplicaEffect.Dropped(frame.count(), error));
         }
-    }
-
-    private void timeLocks(Applied applied, Moment now) {
-        applied.removed().forEach(locks::removed);
-        applied.put().forEach(entry -> locks.changed(entry, now.nanos()));
     }
 
     private void unlockRequested(byte[] checksum, String path, Effects effects) {
@@ -381,37 +370,38 @@ public final class Replica {
             effects.add(new ReplicaEffect.Report(
                     "synchronisation goes on without " + round.silent() + ", which sent no state; look there"));
         }
-        int seconds = effects.now().seconds();
-        effects.add(new ReplicaEffect.Send(new Frame.ReadsBundles(seconds)));
-        effects.add(new ReplicaEffect.Send(
-                new Frame.State(seconds, epoch, tree.index().bytes())));
+        var summary = tree.index().summary();
+        effects.add(new ReplicaEffect.Send(new Frame.Summary(effects.now().seconds(), epoch, summary)));
+        offerState(round, effects);
         armSync(effects);
     }
 
-    private void readsBundles(Member sender) {
-        if (phase instanceof Phase.StartSync(var round)) {
-            round.addReader(sender);
+    private void offerState(StateRound round, Effects effects) {
+        if (round.isStateDue(self)) {
+            var index = tree.index().bytes();
+            effects.add(new ReplicaEffect.Send(new Frame.State(effects.now().seconds(), epoch, index)));
         }
     }
 
-    private void state(Member sender, Frame.State state, Effects effects) {
-        if (!(phase instanceof Phase.StartSync(var round)) || !state.epoch().equals(round.epoch())) {
+    private void told(Frame.Sync frame, Consumer<StateRound> note, Effects effects) {
+        if (!(phase instanceof Phase.StartSync(var round)) || !frame.epoch().equals(round.epoch())) {
             return; // of another round
         }
-        round.add(sender, state.index());
+        note.accept(round);
+        offerState(round, effects);
         if (round.isComplete()) {
             decide(round, effects);
         }
     }
 
     private void decide(StateRound round, Effects effects) {
-        if (!round.states().containsKey(self)) {
+        if (!round.present().contains(self)) {
             leave("the others went on without waiting for this node's state", effects);
             return;
         }
         Verdict verdict;
         try {
-            verdict = Verdict.of(round.states());
+            verdict = round.verdict();
         } catch (MalformedException e) {
             leave("no member sent a readable state", effects);
             return;
@@ -420,25 +410,28 @@ public final class Replica {
             effects.add(new ReplicaEffect.Report("state of " + member + " cannot be read"));
         }
         synced.addAll(verdict.synced());
-        if (synced.containsAll(round.states().keySet())) {
+        if (synced.containsAll(round.present())) {
             becomeSynced("all have version " + tree.version(), effects);
             return;
         }
         for (var change : waiting.take()) {
             (synced.contains(change.sender()) ? afterUpdate : waiting).add(change);
         }
-        var why = verdict.leader() + " has version " + verdict.index().version() + ", this node " + tree.version();
-        move(new Phase.Updating(new UpdateRound(verdict.leader(), verdict.index())), why, effects);
+        var why = verdict.leader() + " has version " + verdict.summary().version() + ", this node " + tree.version();
+        move(new Phase.Updating(new UpdateRound(verdict)), why, effects);
         armSync(effects);
         if (verdict.leader().equals(self)) {
-            var lacking = verdict.lacking().stream().map(this::own).toList();
-            Updates.of(lacking, round.allReadBundles(synced), effects.now().seconds(), epoch)
+            Updates.after(round, verdict, tree, effects.now().seconds(), epoch)
                     .forEach(frame -> effects.add(new ReplicaEffect.Send(frame)));
         }
     }
 
-    private Entry own(long inode) {
-        return Objects.requireNonNull(tree.entry(inode), "the leader has what its own index names");
+    private void inodes(Member sender, Frame.Inodes frame) {
+        if (phase instanceof Phase.Updating(var round)
+                && frame.epoch().equals(epoch)
+                && sender.equals(round.leader())) {
+            round.expect(frame.inodes());
+        }
     }
 
     private void update(Member sender, Epoch of, List<Entry> entries, Effects effects) {

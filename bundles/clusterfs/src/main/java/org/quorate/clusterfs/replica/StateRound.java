@@ -8,15 +8,21 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.tree.MalformedException;
+import org.quorate.clusterfs.tree.TreeSummary;
 import org.quorate.clusterfs.wire.Epoch;
 
 /**
- * Collects the states of all members.
+ * Collects what all members have.
  *
- * <p>Who does not send one must not keep the others waiting for ever. A timer cannot decide that, since it runs out at
+ * <p>Originals send their state, an index of 40 bytes for each entry, and wait for those of all. Others begin with a summary. If all
+ * have sent one, the leader is known, and states are needed only of the trees that are not the leader's, once each. As soon as a state
+ * comes without a summary, the round is <em>full</em>: everybody sends its state.
+ *
+ * <p>Who does not answer must not keep the others waiting for ever. A timer cannot decide that, since it runs out at
  * another place in the order on each member; so the decision is a message: the process that began the round begins it
- * again, {@link #PATIENCE_SECONDS} later by its own clock. From then on the round is complete without those that were
- * silent in the first one. Originals answer the second beginning like any other.
+ * again, {@link #PATIENCE_SECONDS} later by its own clock. From then on the round is full, and complete without those that had
+ * all that time to answer. Originals answer the second beginning like any other.
  */
 final class StateRound {
     /**
@@ -25,10 +31,12 @@ final class StateRound {
     static final int PATIENCE_SECONDS = 30;
 
     private final List<Member> members;
+    private final SortedMap<Member, TreeSummary> summaries = new TreeMap<>();
     private final SortedMap<Member, byte[]> states = new TreeMap<>();
     private final SortedSet<Member> silent = new TreeSet<>();
-    private final Set<Member> readers = new HashSet<>();
     private @Nullable Epoch epoch;
+    private boolean repeated;
+    private boolean stateSent;
 
     StateRound(List<Member> members) {
         this.members = members;
@@ -38,12 +46,18 @@ final class StateRound {
         boolean again = epoch != null
                 && epoch.isOfSameProcess(next)
                 && next.timeSeconds() - epoch.timeSeconds() >= PATIENCE_SECONDS
-                && !states.isEmpty();
+                && !(summaries.isEmpty() && states.isEmpty());
         if (again) {
-            silent.addAll(missing());
+            // In the first round the state of who has sent a summary may have been asked for a moment ago.
+            missing().stream()
+                    .filter(member -> repeated || !summaries.containsKey(member))
+                    .forEach(silent::add);
+            repeated = true;
         }
         epoch = next;
+        summaries.clear();
         states.clear();
+        stateSent = false;
     }
 
     @Nullable
@@ -51,14 +65,9 @@ final class StateRound {
         return epoch;
     }
 
-    /** This member reads bundles of updates. */
-    void addReader(Member member) {
-        readers.add(member);
-    }
-
-    /** Whether all whose state is here read bundles, but for these. */
-    boolean allReadBundles(Set<Member> but) {
-        return states.keySet().stream().allMatch(member -> readers.contains(member) || but.contains(member));
+    /** The first summary of a member counts. */
+    void add(Member member, TreeSummary summary) {
+        summaries.putIfAbsent(member, summary);
     }
 
     /** The first state of a member counts. */
@@ -66,12 +75,45 @@ final class StateRound {
         states.putIfAbsent(member, index);
     }
 
-    boolean isComplete() {
-        return silent.containsAll(missing());
+    /** Whether this node is to send its state now. From now on it has. */
+    boolean isStateDue(Member self) {
+        boolean due = !stateSent && asked().contains(self);
+        stateSent |= due;
+        return due;
     }
 
+    /** Whether all send their states, so that all have the index of the leader. */
+    boolean isFull() {
+        return repeated || !summaries.keySet().containsAll(states.keySet());
+    }
+
+    /** Whose states are known to be needed. */
+    private List<Member> asked() {
+        if (isFull()) {
+            return members;
+        }
+        if (summaries.size() < members.size()) {
+            return List.of();
+        }
+        var known = new HashSet<>(List.of(summaries.get(Verdict.leader(summaries))));
+        return members.stream()
+                .filter(member -> known.add(summaries.get(member)))
+                .toList();
+    }
+
+    /** Who is waited for. */
     List<Member> missing() {
-        return members.stream().filter(member -> !states.containsKey(member)).toList();
+        return isFull() || summaries.size() == members.size()
+                ? without(asked(), states.keySet())
+                : without(members, summaries.keySet());
+    }
+
+    private static List<Member> without(List<Member> all, Set<Member> these) {
+        return all.stream().filter(member -> !these.contains(member)).toList();
+    }
+
+    boolean isComplete() {
+        return silent.containsAll(missing());
     }
 
     /** Those that the round does not wait for any more. */
@@ -79,7 +121,18 @@ final class StateRound {
         return silent;
     }
 
-    SortedMap<Member, byte[]> states() {
-        return states;
+    /** Who takes part in what follows, once the round is complete. */
+    Set<Member> present() {
+        return isFull() ? states.keySet() : summaries.keySet();
+    }
+
+    /** Whether all who take part read bundles of updates, but for these. */
+    boolean allReadBundles(Set<Member> but) {
+        return present().stream().allMatch(member -> summaries.containsKey(member) || but.contains(member));
+    }
+
+    /** Of a round that is complete. */
+    Verdict verdict() throws MalformedException {
+        return Verdict.of(isFull() ? new TreeMap<>() : summaries, states);
     }
 }

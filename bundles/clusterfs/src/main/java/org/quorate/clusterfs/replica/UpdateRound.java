@@ -1,30 +1,43 @@
 package org.quorate.clusterfs.replica;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.tree.DamagedTreeException;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Tree;
-import org.quorate.clusterfs.tree.TreeIndex;
 import org.quorate.clusterfs.tree.TreeLoader;
+import org.quorate.clusterfs.tree.TreeSummary;
 
 /** Collects entries of the leader's tree until this node's own tree can become the same. */
 final class UpdateRound {
     private final Member leader;
-    private final TreeIndex index;
+    private final TreeSummary summary;
 
-    /** By their position in the index. */
-    private final @Nullable Entry[] received;
+    /** Of the leader's tree, ascending; none until they are known. */
+    private long[] inodes = {};
 
-    UpdateRound(Member leader, TreeIndex index) {
-        this.leader = leader;
-        this.index = index;
-        this.received = new Entry[index.size()];
+    /** By the position of their inode. */
+    private @Nullable Entry[] received = {};
+
+    UpdateRound(Verdict verdict) {
+        this.leader = verdict.leader();
+        this.summary = verdict.summary();
+        var index = verdict.indexes().get(summary);
+        if (index != null) {
+            expect(index.inodes());
+        }
     }
 
     Member leader() {
         return leader;
+    }
+
+    /** The leader's tree has these inodes. Entries follow. */
+    void expect(long[] ascending) {
+        inodes = ascending;
+        received = new Entry[ascending.length];
     }
 
     /**
@@ -35,8 +48,8 @@ final class UpdateRound {
     boolean addAll(List<Entry> entries) {
         boolean all = true;
         for (var entry : entries) {
-            int at = index.find(entry.inode());
-            if (at >= 0 && index.matches(at, entry)) {
+            int at = Arrays.binarySearch(inodes, entry.inode());
+            if (at >= 0) {
                 received[at] = entry;
             } else {
                 all = false;
@@ -47,13 +60,14 @@ final class UpdateRound {
 
     /** The leader's tree, or why it cannot be had; nothing is done then. */
     ReplicaEffect.Replaced finish(Tree own) throws DamagedTreeException {
-        var rows = new ArrayList<Entry>(index.size());
-        for (int i = 0; i < index.size(); i++) {
+        var rows = new ArrayList<Entry>(inodes.length);
+        for (int i = 0; i < inodes.length; i++) {
             var entry = received[i];
-            rows.add(entry != null ? entry : kept(own, i));
+            rows.add(entry != null ? entry : kept(own, inodes[i]));
         }
         var tree = TreeLoader.load(rows, own.guests());
-        if (!tree.index().equals(index)) {
+        var index = tree.index();
+        if (!index.summary().equals(summary)) {
             throw new DamagedTreeException("the entries do not give the leader's index");
         }
         var put = new ArrayList<Entry>();
@@ -73,10 +87,10 @@ final class UpdateRound {
     }
 
     /** What was not sent is as this node has it. */
-    private Entry kept(Tree own, int at) throws DamagedTreeException {
-        var entry = own.entry(index.inode(at));
-        if (entry == null || !index.matches(at, entry)) {
-            throw new DamagedTreeException("the leader did not send inode " + index.inode(at));
+    private static Entry kept(Tree own, long inode) throws DamagedTreeException {
+        var entry = own.entry(inode);
+        if (entry == null) {
+            throw new DamagedTreeException("the leader did not send inode " + inode);
         }
         return entry;
     }

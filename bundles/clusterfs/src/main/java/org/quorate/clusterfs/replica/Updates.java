@@ -3,6 +3,7 @@ package org.quorate.clusterfs.replica;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.clusterfs.tree.Entry;
+import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.wire.Epoch;
 import org.quorate.clusterfs.wire.Frame;
 
@@ -19,8 +20,18 @@ final class Updates {
 
     private Updates() {}
 
+    /** All frames of the leader, in order, after a round that is complete. */
+    static List<Frame> after(StateRound round, Verdict verdict, Tree tree, int timeSeconds, Epoch epoch) {
+        var frames = new ArrayList<Frame>();
+        if (!round.isFull()) {
+            frames.add(new Frame.Inodes(timeSeconds, epoch, tree.index().inodes()));
+        }
+        frames.addAll(of(verdict.lacking(tree), round.allReadBundles(verdict.synced()), timeSeconds, epoch));
+        return frames;
+    }
+
     /**
-     * The frames, in order.
+     * The frames for these entries, in order.
      *
      * @param bundled whether all who lack something read bundles
      */

@@ -1,77 +1,95 @@
 package org.quorate.clusterfs.replica;
 
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.MalformedException;
+import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreeIndex;
+import org.quorate.clusterfs.tree.TreeSummary;
 
 /**
  * Whose tree counts: the one with the highest version, then with the youngest root, then of the first member. The
  * others take it over as a whole; nothing is merged.
  *
  * @param leader who has it
- * @param index of the leader's tree
+ * @param summary of the leader's tree
  * @param synced members that have the same tree, the leader included
- * @param others indexes of the other members
+ * @param indexes those that were sent, each once
  * @param unreadable members whose state is damaged; for the others they have nothing
  */
-record Verdict(Member leader, TreeIndex index, Set<Member> synced, List<TreeIndex> others, List<Member> unreadable) {
+record Verdict(
+        Member leader,
+        TreeSummary summary,
+        Set<Member> synced,
+        Map<TreeSummary, TreeIndex> indexes,
+        List<Member> unreadable) {
 
-    /** Of the states of members, at least one of which must be readable. */
-    static Verdict of(SortedMap<Member, byte[]> states) throws MalformedException {
-        var synced = new HashSet<Member>();
-        var others = new ArrayList<TreeIndex>();
+    /** Of what members have sent: at least one summary, or one state that is readable. */
+    static Verdict of(SortedMap<Member, TreeSummary> summaries, SortedMap<Member, byte[]> states)
+            throws MalformedException {
+        var known = new TreeMap<>(summaries);
+        var indexes = new HashMap<TreeSummary, TreeIndex>();
         var unreadable = new ArrayList<Member>();
-        Member leader = null;
-        TreeIndex best = null;
         for (var state : states.entrySet()) {
-            TreeIndex index;
             try {
-                index = TreeIndex.parse(state.getValue());
+                var index = TreeIndex.parse(state.getValue());
+                indexes.put(known.computeIfAbsent(state.getKey(), _ -> index.summary()), index);
             } catch (MalformedException e) {
                 unreadable.add(state.getKey());
-                continue;
-            }
-            if (index.equals(best)) {
-                synced.add(state.getKey());
-            } else if (best == null || isAhead(index, best)) {
-                if (best != null) {
-                    others.add(best);
-                }
-                leader = state.getKey();
-                best = index;
-                synced.clear();
-                synced.add(leader);
-            } else {
-                others.add(index);
             }
         }
-        if (leader == null || best == null) {
+        if (known.isEmpty()) {
             throw new MalformedException("no member has a readable state");
         }
-        return new Verdict(leader, best, synced, others, unreadable);
+        var leader = leader(known);
+        var best = Objects.requireNonNull(known.get(leader));
+        var synced = known.keySet().stream()
+                .filter(member -> best.equals(known.get(member)))
+                .collect(Collectors.toSet());
+        return new Verdict(leader, best, synced, indexes, unreadable);
     }
 
-    private static boolean isAhead(TreeIndex index, TreeIndex best) {
-        return index.version() != best.version()
-                ? index.version() > best.version()
-                : Integer.compareUnsigned(index.rootMtimeSeconds(), best.rootMtimeSeconds()) > 0;
+    /** Among one member or more. */
+    static Member leader(SortedMap<Member, TreeSummary> summaries) {
+        var best = summaries.firstEntry();
+        for (var other : summaries.entrySet()) {
+            if (other.getValue().isAhead(best.getValue())) {
+                best = other;
+            }
+        }
+        return best.getKey();
     }
 
-    /** Inodes of the leader's tree that some member lacks or has otherwise, ascending. */
-    List<Long> lacking() {
-        var distinct = new LinkedHashSet<>(others);
-        var lacking = new ArrayList<Long>();
-        for (int i = 0; i < index.size(); i++) {
-            int at = i;
-            if (!unreadable.isEmpty() || distinct.stream().anyMatch(other -> !index.isKnownTo(other, at))) {
-                lacking.add(index.inode(at));
+    /** Entries of the leader's tree that some member lacks or has otherwise, by ascending inode. */
+    List<Entry> lacking(Tree leaders) {
+        var others = new HashMap<>(indexes);
+        others.remove(summary);
+        var index = leaders.index();
+        var lacking = new ArrayList<Entry>();
+        var entries = leaders.inodes().iterator();
+        for (int at = 0; at < index.size(); at++) {
+            var entry = at == 0 ? leaders.root() : entries.next();
+            if (!unreadable.isEmpty() || !isKnownToAll(index, at, others.values())) {
+                lacking.add(entry);
             }
         }
         return lacking;
+    }
+
+    private static boolean isKnownToAll(TreeIndex index, int at, Iterable<TreeIndex> others) {
+        for (var other : others) {
+            if (!index.isKnownTo(other, at)) {
+                return false;
+            }
+        }
+        return true;
     }
 }

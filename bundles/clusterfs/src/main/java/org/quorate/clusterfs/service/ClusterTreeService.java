@@ -3,7 +3,6 @@ package org.quorate.clusterfs.service;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -423,7 +422,7 @@ public final class ClusterTreeService implements ClusterTree {
                 quorate(),
                 host.text(),
                 memberIds(),
-                HexFormat.of().formatHex(tree.index().digest()));
+                tree.index().summary().digest());
     }
 
     // ---- changes

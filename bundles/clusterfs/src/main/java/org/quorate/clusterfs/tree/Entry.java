@@ -182,8 +182,14 @@ public final class Entry {
     /** SHA-256 over everything but the inode. Not to be changed. */
     public byte[] digest() {
         var known = digest;
+        return known != null ? known : digest(sha256());
+    }
+
+    /** @param unused for who asks many entries; it is unused afterwards, too */
+    byte[] digest(MessageDigest unused) {
+        var known = digest;
         if (known == null) {
-            known = sum(sha256(), false).digest();
+            known = sum(unused, false).digest();
             digest = known;
         }
         return known;

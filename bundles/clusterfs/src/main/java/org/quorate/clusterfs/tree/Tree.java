@@ -16,7 +16,7 @@ public final class Tree {
     private static final long VERSIONS_OF_A_RING = 1_000_000_000L;
 
     /** What is above has gone astray: it would leave no room for the changes that follow. */
-    static final long MAX_VERSION = 1L << 62;
+    public static final long MAX_VERSION = 1L << 62;
 
     private final Entry root;
     private final PersistentMap<Long, Entry> byInode;

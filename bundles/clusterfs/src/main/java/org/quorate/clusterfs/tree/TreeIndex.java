@@ -3,6 +3,7 @@ package org.quorate.clusterfs.tree;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ public final class TreeIndex {
 
     private final byte[] bytes;
     private final ByteBuffer fields;
+    private volatile @Nullable TreeSummary summary;
 
     private TreeIndex(byte[] bytes) {
         this.bytes = bytes;
@@ -34,8 +36,9 @@ public final class TreeIndex {
                 .putInt(tree.entries())
                 .putInt(bytes.length);
         out.putLong(0).put(root.digest());
+        var sha256 = Entry.sha256();
         for (var entry : tree.inodes()) {
-            out.putLong(entry.inode()).put(entry.digest());
+            out.putLong(entry.inode()).put(entry.digest(sha256));
         }
         return new TreeIndex(bytes);
     }
@@ -94,9 +97,22 @@ public final class TreeIndex {
         return bytes;
     }
 
-    /** SHA-256 of this index: equal on members whose trees are equal. */
-    public byte[] digest() {
-        return Entry.sha256().digest(bytes);
+    /** Inodes of all entries, ascending. */
+    public long[] inodes() {
+        var inodes = new long[size()];
+        Arrays.setAll(inodes, this::inode);
+        return inodes;
+    }
+
+    /** This index in short, computed once. */
+    public TreeSummary summary() {
+        var known = summary;
+        if (known == null) {
+            var digest = HexFormat.of().formatHex(Entry.sha256().digest(bytes));
+            known = new TreeSummary(version(), rootMtimeSeconds(), digest);
+            summary = known;
+        }
+        return known;
     }
 
     /** Whether the entry at a position is this one. */

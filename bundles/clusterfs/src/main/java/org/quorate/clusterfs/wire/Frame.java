@@ -3,6 +3,7 @@ package org.quorate.clusterfs.wire;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.quorate.clusterfs.tree.Entry;
+import org.quorate.clusterfs.tree.TreeSummary;
 
 /** One message of the group. */
 public sealed interface Frame {
@@ -43,11 +44,14 @@ public sealed interface Frame {
     /** Begins a round: everybody is to send its state. */
     record SyncStart(int timeSeconds, Epoch epoch) implements Sync {}
 
-    /** The sender, whose state follows, reads {@link Bundle}s. Originals neither send nor heed it. */
-    record ReadsBundles(int timeSeconds) implements Frame {}
+    /** What a member has, in short. It reads {@link Inodes} and {@link Bundle}s. Originals neither send nor heed it. */
+    record Summary(int timeSeconds, Epoch epoch, TreeSummary tree) implements Sync {}
 
     /** What a member has: an encoded index. */
     record State(int timeSeconds, Epoch epoch, byte[] index) implements Sync {}
+
+    /** Those of the leader's tree, ascending from the root's 0, before its updates: for members that were not sent its index. */
+    record Inodes(int timeSeconds, Epoch epoch, long[] inodes) implements Sync {}
 
     /** An entry of the leader's tree. Its path is not known. */
     record Update(int timeSeconds, Epoch epoch, Entry entry) implements Sync {}

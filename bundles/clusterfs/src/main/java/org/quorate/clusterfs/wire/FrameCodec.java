@@ -2,8 +2,11 @@ package org.quorate.clusterfs.wire;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.HexFormat;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.MalformedException;
+import org.quorate.clusterfs.tree.Tree;
+import org.quorate.clusterfs.tree.TreeSummary;
 
 /**
  * Frames on the wire.
@@ -17,8 +20,9 @@ import org.quorate.clusterfs.tree.MalformedException;
  * epochs. The pid says what it is:
  * <pre>
  * 0: {@link Frame.Confirm}: ring u64, members u64
- * 1: {@link Frame.ReadsBundles}
  * 2: {@link Frame.Bundle}: epoch of the round, entries as {@link BundleCodec} packs them
+ * 3: {@link Frame.Summary}: epoch of the round, version u64, mtime of the root u32, digest of 32 bytes
+ * 4: {@link Frame.Inodes}: epoch of the round, inodes as {@link InodesCodec} packs them
  * </pre>
  */
 public final class FrameCodec {
@@ -36,8 +40,10 @@ public final class FrameCodec {
     private static final int VERIFY_REQUEST = 5;
     private static final int VERIFY = 6;
     private static final Epoch CONFIRM = new Epoch(0, 0, 0, 0);
-    private static final Epoch READS_BUNDLES = new Epoch(0, 0, 0, 1);
     private static final Epoch BUNDLE = new Epoch(0, 0, 0, 2);
+    private static final Epoch SUMMARY = new Epoch(0, 0, 0, 3);
+    private static final Epoch INODES = new Epoch(0, 0, 0, 4);
+    private static final int SUMMARY_BYTES = Long.BYTES + Integer.BYTES + Entry.DIGEST_BYTES;
 
     private FrameCodec() {}
 
@@ -48,7 +54,10 @@ public final class FrameCodec {
                 parts(normalHeader(normal), normal.body().duplicate());
             case Frame.Confirm(int time, long ring, int members) ->
                 parts(syncHeader(STATE, time, CONFIRM), number(ring), number(members));
-            case Frame.ReadsBundles(int time) -> parts(syncHeader(STATE, time, READS_BUNDLES));
+            case Frame.Summary(int time, var epoch, var tree) ->
+                parts(syncHeader(STATE, time, SUMMARY), epoch(epoch), summary(tree));
+            case Frame.Inodes(int time, var epoch, var inodes) ->
+                parts(syncHeader(STATE, time, INODES), epoch(epoch), InodesCodec.encode(inodes));
             case Frame.Bundle(int time, var epoch, var entries) ->
                 parts(syncHeader(STATE, time, BUNDLE), epoch(epoch), BundleCodec.encode(entries));
             case Frame.SyncStart start -> parts(syncHeader(SYNC_START, start));
@@ -96,6 +105,15 @@ public final class FrameCodec {
                 .putInt(Frame.PROTOCOL)
                 .putInt(timeSeconds)
                 .putInt(0);
+    }
+
+    private static ByteBuffer summary(TreeSummary tree) {
+        return ByteBuffer.allocate(SUMMARY_BYTES)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putLong(tree.version())
+                .putInt(tree.rootMtimeSeconds())
+                .put(HexFormat.of().parseHex(tree.digest()))
+                .flip();
     }
 
     private static ByteBuffer number(long number) {
@@ -159,10 +177,7 @@ public final class FrameCodec {
             }
             case VERIFY -> {
                 need(in, Long.BYTES + Entry.DIGEST_BYTES, "checksum");
-                long id = in.getLong();
-                var checksum = new byte[Entry.DIGEST_BYTES];
-                in.get(checksum);
-                yield new Frame.Verify(time, epoch, id, checksum);
+                yield new Frame.Verify(time, epoch, in.getLong(), readDigest(in));
             }
             default -> throw new MalformedException("message of unknown type " + type);
         };
@@ -178,12 +193,30 @@ public final class FrameCodec {
             need(in, 2 * Long.BYTES, "ring");
             return new Frame.Confirm(time, in.getLong(), (int) in.getLong());
         }
-        if (kind.equals(READS_BUNDLES)) {
-            return new Frame.ReadsBundles(time);
+        if (kind.equals(SUMMARY)) {
+            return new Frame.Summary(time, readEpoch(in), readSummary(in));
+        }
+        if (kind.equals(INODES)) {
+            return new Frame.Inodes(time, readEpoch(in), InodesCodec.decode(in));
         }
         return kind.equals(BUNDLE)
                 ? new Frame.Bundle(time, readEpoch(in), BundleCodec.decode(in))
                 : new Frame.State(time, kind, rest(in));
+    }
+
+    private static TreeSummary readSummary(ByteBuffer in) throws MalformedException {
+        need(in, SUMMARY_BYTES, "summary");
+        long version = in.getLong();
+        if (version < 0 || version > Tree.MAX_VERSION) {
+            throw new MalformedException("summary of version " + version);
+        }
+        return new TreeSummary(version, in.getInt(), HexFormat.of().formatHex(readDigest(in)));
+    }
+
+    private static byte[] readDigest(ByteBuffer in) {
+        var digest = new byte[Entry.DIGEST_BYTES];
+        in.get(digest);
+        return digest;
     }
 
     private static void need(ByteBuffer in, int bytes, String what) throws MalformedException {

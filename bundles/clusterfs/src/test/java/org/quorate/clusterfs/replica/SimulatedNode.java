@@ -37,8 +37,11 @@ final class SimulatedNode {
     /** Whether it behaves as pmxcfs. */
     boolean original;
 
-    /** How often it sent its state. */
+    /** How often it told what it has. */
     int rounds;
+
+    /** How often it sent its whole index. */
+    int states;
 
     /** Messages with entries that it sent, with one and with many. */
     int updates;
@@ -192,15 +195,18 @@ final class SimulatedNode {
 
     void process() {
         var event = deaf ? null : inbox.poll();
-        if (event != null && !(original && isBundle(event))) {
+        if (event != null && !(original && isUnknownToOriginals(event))) {
             replica.on(event, group.now()).forEach(this::perform);
         }
     }
 
-    private static boolean isBundle(ReplicaEvent event) {
+    private static boolean isUnknownToOriginals(ReplicaEvent event) {
         try {
             return event instanceof ReplicaEvent.Delivered(var _, var message)
-                    && FrameCodec.decode(message) instanceof Frame.Bundle;
+                    && switch (FrameCodec.decode(message)) {
+                        case Frame.Summary _, Frame.Inodes _, Frame.Bundle _ -> true;
+                        default -> false;
+                    };
         } catch (MalformedException e) {
             return false;
         }
@@ -223,16 +229,12 @@ final class SimulatedNode {
     private void perform(ReplicaEffect effect) {
         switch (effect) {
             case ReplicaEffect.Send(Frame.Confirm _) when original -> {} // it does not know how
-            case ReplicaEffect.Send(Frame.ReadsBundles _) when original -> {}
+            case ReplicaEffect.Send(Frame.Summary(int time, var epoch, var _))
+            when original -> send(new Frame.State(time, epoch, tree().index().bytes()));
+            case ReplicaEffect.Send(Frame.State _) when original -> {} // it has sent it at once
             case ReplicaEffect.Send(Frame.Bundle(int time, var epoch, var entries))
-            when original ->
-                entries.forEach(entry -> perform(new ReplicaEffect.Send(new Frame.Update(time, epoch, entry))));
-            case ReplicaEffect.Send(var frame) -> {
-                rounds += frame instanceof Frame.State ? 1 : 0;
-                updates += frame instanceof Frame.Update ? 1 : 0;
-                bundles += frame instanceof Frame.Bundle ? 1 : 0;
-                outbox.add(Bytes.join(FrameCodec.encode(frame)));
-            }
+            when original -> entries.forEach(entry -> send(new Frame.Update(time, epoch, entry)));
+            case ReplicaEffect.Send(var frame) -> send(frame);
             case ReplicaEffect.Submit(var operation) ->
                 outbox.add(
                         Bytes.join(OperationCodec.encode(operation, group.now().seconds(), ++count)));
@@ -265,6 +267,14 @@ final class SimulatedNode {
                 group.log.add(this + " " + text);
             }
         }
+    }
+
+    private void send(Frame frame) {
+        rounds += frame instanceof Frame.Summary || original && frame instanceof Frame.State ? 1 : 0;
+        states += frame instanceof Frame.State ? 1 : 0;
+        updates += frame instanceof Frame.Update ? 1 : 0;
+        bundles += frame instanceof Frame.Bundle ? 1 : 0;
+        outbox.add(Bytes.join(FrameCodec.encode(frame)));
     }
 
     private void flushHeld() {

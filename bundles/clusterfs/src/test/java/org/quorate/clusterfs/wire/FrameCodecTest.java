@@ -8,10 +8,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.MalformedException;
+import org.quorate.clusterfs.tree.TreeSummary;
 
 class FrameCodecTest {
     private static final Epoch EPOCH = new Epoch(7, 0x65000000, 2, 4711);
     private static final String EPOCH_HEX = "07000000 00000065 02000000 67120000";
+    private static final String INODES_HEX =
+            "0200 0000 01000000 01000065 00000000" + "00000000 00000000 00000000 04000000" + EPOCH_HEX;
 
     @Test
     void aSyncStartIsThirtyTwoBytes() throws MalformedException {
@@ -77,10 +80,35 @@ class FrameCodecTest {
     }
 
     @Test
-    void aMemberSaysThatItReadsBundles() throws MalformedException {
+    void aSummaryCarriesVersionTimeAndDigest() throws MalformedException {
+        var summary = "0200 0000 01000000 01000065 00000000" + "00000000 00000000 00000000 03000000" + EPOCH_HEX;
         golden(
-                new Frame.ReadsBundles(0x65000001),
-                "0200 0000 01000000 01000065 00000000" + "00000000 00000000 00000000 01000000");
+                new Frame.Summary(0x65000001, EPOCH, new TreeSummary(0x1a8, 0x65000002, "5a".repeat(32))),
+                summary + "a801000000000000 02000065" + "5a".repeat(32));
+        refused(summary + "a801000000000000 02000065" + "5a".repeat(31));
+        refused(summary + "ffffffffffffffff 02000065" + "5a".repeat(32));
+        refused(summary + "0100000000000040 02000065" + "5a".repeat(32));
+    }
+
+    @Test
+    void inodesAreSentAsTheStepsBetweenThem() throws MalformedException {
+        var inodes = new long[] {0, 2, 129, 257, Long.MAX_VALUE};
+        var bytes = Bytes.of(INODES_HEX + "05000000 02 7f 8001 fefdffffffffffff7f");
+        assertThat(hex(FrameCodec.encode(new Frame.Inodes(0x65000001, EPOCH, inodes))))
+                .isEqualTo(hex(bytes));
+        assertThat(((Frame.Inodes) FrameCodec.decode(bytes)).inodes()).isEqualTo(inodes);
+    }
+
+    /** No count, no root, fewer than it says, one twice, a number that does not end, one too long, a sum too large. */
+    @Test
+    void damagedInodesAreRefused() {
+        refused(INODES_HEX);
+        refused(INODES_HEX + "00000000");
+        refused(INODES_HEX + "ffffff7f 01");
+        refused(INODES_HEX + "03000000 01 00");
+        refused(INODES_HEX + "02000000 81");
+        refused(INODES_HEX + "02000000 ffffffffffffffffff01");
+        refused(INODES_HEX + "03000000 01 ffffffffffffffff7f");
     }
 
     @Test

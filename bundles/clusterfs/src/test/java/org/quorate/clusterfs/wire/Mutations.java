@@ -83,7 +83,7 @@ public final class Mutations {
         }
         count++;
         return copy(Bytes.join(
-                switch (random.nextInt(KINDS + 5)) {
+                switch (random.nextInt(KINDS + 6)) {
                     case 0 -> FrameCodec.encode(new Frame.SyncStart(time, epoch));
                     case 1 ->
                         FrameCodec.encode(
@@ -96,8 +96,13 @@ public final class Mutations {
                     case 7 ->
                         OperationCodec.encode(
                                 new Operation.RequestUnlock(anyEntry().checksum(), "priv/lock/x"), time, count);
-                    case 8 -> FrameCodec.encode(new Frame.ReadsBundles(time));
+                    case 8 ->
+                        FrameCodec.encode(
+                                new Frame.Summary(time, epoch, tree.index().summary()));
                     case 9 -> FrameCodec.encode(new Frame.Bundle(time, epoch, List.of(anyEntry(), anyEntry())));
+                    case 10 ->
+                        FrameCodec.encode(
+                                new Frame.Inodes(time, epoch, tree.index().inodes()));
                     default -> OperationCodec.encode(new Operation.Make(change), time, count);
                 }));
     }

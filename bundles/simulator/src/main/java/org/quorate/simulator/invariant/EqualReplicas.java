@@ -1,8 +1,8 @@
 package org.quorate.simulator.invariant;
 
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.quorate.clusterfs.tree.Applied;
@@ -26,7 +26,8 @@ final class EqualReplicas {
     void synced(SimulatedNode node) {
         var replica = node.tree().replica();
         if (replica != null) {
-            var digest = ByteBuffer.wrap(replica.tree().index().digest()).getLong();
+            long digest = HexFormat.fromHexDigitsToLong(
+                    replica.tree().index().summary().digest(), 0, 16);
             compare(node, replica.tree().version(), 1, digest, "is synced with another tree");
         }
     }

@@ -24,7 +24,7 @@ enum Mutant {
             "poll",
             (code, call) -> code.invokeinterface(call.owner().asSymbol(), "peek", call.typeSymbol()))),
     REPEATED_TOKENS_ARE_NEW(Edit.answer("totem.Ring", "token", "isNew", 1)),
-    THE_OLDER_TREE_WINS(Edit.answer("clusterfs.replica.Verdict", "of", "isAhead", 0)),
+    THE_OLDER_TREE_WINS(Edit.answer("clusterfs.replica.Verdict", "leader", "isAhead", 0)),
     CHANGES_NEED_NO_QUORUM(Edit.answer("clusterfs.replica.Replica", "make", "quorate", 1)),
     NOBODY_NEEDS_TO_AGREE(
             Edit.body("totem.Candidates", "agreed", code -> code.iconst_1().ireturn())),
