@@ -3,6 +3,7 @@ package org.quorate.status.exchange;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,6 +29,8 @@ import org.quorate.status.wire.TellingCodec;
  * <p>After each change of the membership the lowest node begins an exchange: all members send their logs, each merges
  * them, and then tells its own values once more. Nothing is agreed upon, so a member that sends no log holds up nobody:
  * {@link #PATIENCE_NANOS} after an exchange began, each goes on with the logs it has.
+ *
+ * <p>A log is sent deflated. Only when one comes that is not, from an original, each sends its own once more as that can read it.
  */
 public final class Exchange {
     /** How long the logs of the others may take. */
@@ -44,12 +47,17 @@ public final class Exchange {
     private final Map<Integer, String> addresses = new HashMap<>();
     private final TreeSet<Member> members = new TreeSet<>();
     private final Map<Member, List<LogEntry>> states = new TreeMap<>();
+
+    /** Who has sent a packed state in this exchange. */
+    private final Set<Member> packing = new HashSet<>();
+
     private final WaitingTellings waiting = new WaitingTellings();
     private final List<StatusEffect> effects = new ArrayList<>();
     private Member self;
     private Phase phase = Phase.OUT;
     private @Nullable Set<Integer> configured;
     private @Nullable Epoch epoch;
+    private boolean plainSent;
     private int epochs;
     private int uid;
     private long count;
@@ -200,7 +208,9 @@ public final class Exchange {
             switch (FrameCodec.decode(message)) {
                 case Frame.Normal normal -> told(sender, normal, now);
                 case Frame.SyncStart(int _, var begun) -> syncStart(sender, begun, now);
-                case Frame.State(int _, var of, var ring) -> state(sender, of, ring, now);
+                case Frame.State(int _, var of, var ring) when of.equals(epoch) -> plain(sender, of, ring, now);
+                case Frame.PackedState(int _, var of, var ring) when of.equals(epoch) -> packed(sender, ring, now);
+                case Frame.State _, Frame.PackedState _ -> {} // of another exchange
                 case Frame.Meaningless _ -> {} // no such thing as an update in this group
                 case Frame.Foreign(int protocol) -> foreign(sender, protocol);
             }
@@ -227,13 +237,28 @@ public final class Exchange {
         }
         // One that lost patience answers, too: the others may still wait for it.
         epoch = begun;
-        effects.add(new StatusEffect.Send(new Frame.State(now.seconds(), begun, log.ring())));
+        packing.clear();
+        plainSent = false;
+        effects.add(new StatusEffect.Send(new Frame.PackedState(now.seconds(), begun, log.ring())));
     }
 
-    private void state(Member sender, Epoch of, ByteBuffer ring, Moment now) {
-        if (!of.equals(epoch)) {
-            return; // of another exchange
+    private void packed(Member sender, ByteBuffer ring, Moment now) {
+        packing.add(sender);
+        state(sender, ring, now);
+    }
+
+    private void plain(Member sender, Epoch of, ByteBuffer ring, Moment now) {
+        if (packing.contains(sender)) {
+            return; // for an original; this node has that log
         }
+        if (!plainSent) {
+            plainSent = true;
+            effects.add(new StatusEffect.Send(new Frame.State(now.seconds(), of, log.ring())));
+        }
+        state(sender, ring, now);
+    }
+
+    private void state(Member sender, ByteBuffer ring, Moment now) {
         List<LogEntry> entries;
         try {
             entries = LogRing.decode(ring);

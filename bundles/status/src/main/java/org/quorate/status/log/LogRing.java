@@ -17,7 +17,7 @@ import java.util.List;
  */
 public final class LogRing {
     /** Size of a ring. */
-    static final int BYTES = 131_072;
+    public static final int BYTES = 131_072;
 
     private static final int HEADER_BYTES = 8;
     private static final int ALIGNMENT = 8;

@@ -23,6 +23,9 @@ public sealed interface Frame {
     /** What a member has: its cluster log as a ring. */
     record State(int timeSeconds, Epoch epoch, ByteBuffer ring) implements Frame {}
 
+    /** The same, deflated on the wire. Originals neither send nor heed it. */
+    record PackedState(int timeSeconds, Epoch epoch, ByteBuffer ring) implements Frame {}
+
     /** Of a kind that has no meaning in this group. */
     record Meaningless(int type) implements Frame {}
 

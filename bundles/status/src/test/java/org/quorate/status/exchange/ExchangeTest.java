@@ -57,8 +57,37 @@ class ExchangeTest {
     }
 
     @Test
-    void theLowestBeginsAndAllSendARingOf128KiB() {
+    void withoutAnOriginalAllSendTheirLogsPacked() {
         three();
+        assertThat(group.traffic)
+                .filteredOn(Frame.PackedState.class::isInstance)
+                .hasSize(3);
+        assertThat(group.traffic).noneMatch(Frame.State.class::isInstance);
+    }
+
+    @Test
+    void originalsGetTheLogsOfAllAndAllGetTheirs() {
+        for (int id = 1; id <= 4; id++) {
+            group.start(id).original = id % 2 == 0;
+            group.together(id);
+            group.write(id, "of " + id);
+        }
+        group.together(1, 2, 3, 4);
+        group.deliverAll();
+        assertThat(group.traffic).filteredOn(Frame.State.class::isInstance).hasSize(4);
+        assertThat(group.nodes.values()).allSatisfy(node -> {
+            assertThat(node.exchange.phase()).isEqualTo(Phase.SYNCED);
+            assertThat(node.log()).containsExactlyInAnyOrder("of 1", "of 2", "of 3", "of 4");
+        });
+    }
+
+    @Test
+    void theLowestBeginsAndBesideAnOriginalAllSendARingOf128KiB() {
+        group.start(1);
+        group.start(2);
+        group.start(3).original = true;
+        group.together(1, 2, 3);
+        group.deliverAll();
         assertThat(group.traffic.getFirst()).isInstanceOf(Frame.SyncStart.class);
         var states =
                 group.traffic.stream().filter(Frame.State.class::isInstance).toList();
@@ -170,7 +199,7 @@ class ExchangeTest {
         int before = group.traffic.size();
         group.inject(1, HexFormat.of().parseHex("0100000000000000000000000000000001000000020000000100000003000000"));
         assertThat(group.traffic.subList(before, group.traffic.size()))
-                .filteredOn(Frame.State.class::isInstance)
+                .filteredOn(Frame.PackedState.class::isInstance)
                 .hasSize(2);
     }
 

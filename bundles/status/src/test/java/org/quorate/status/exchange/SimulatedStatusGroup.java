@@ -17,12 +17,13 @@ import org.quorate.status.wire.FrameCodec;
 
 /** Exchanges in one group, or in the parts of a cut one: one order of messages in each part, simulated time. */
 final class SimulatedStatusGroup {
-    /** One node; {@code mute} ones send nothing. */
+    /** One node; {@code mute} ones send nothing, and an {@code original} knows no packed states. */
     static final class Node {
         final Member member;
         final Exchange exchange;
         final List<String> reports = new ArrayList<>();
         boolean mute;
+        boolean original;
         boolean left;
         private long token;
         private long deadlineNanos = Long.MAX_VALUE;
@@ -119,7 +120,8 @@ final class SimulatedStatusGroup {
     void deliverOne() {
         var sent = inFlight.remove();
         for (var member : sent.to()) {
-            if (partOf.get(member) == sent.to()) {
+            boolean heeded = !(node(member.nodeId()).original && sent.frame() instanceof Frame.PackedState);
+            if (partOf.get(member) == sent.to() && heeded) {
                 on(node(member.nodeId()), new StatusEvent.Delivered(sent.sender(), message(sent.frame())));
             }
         }
@@ -136,12 +138,10 @@ final class SimulatedStatusGroup {
     private void perform(Node node, List<StatusEffect> effects) {
         for (var effect : effects) {
             switch (effect) {
-                case StatusEffect.Send(var frame) -> {
-                    if (!node.mute) {
-                        traffic.add(frame);
-                        inFlight.add(new Sent(node.member, frame, part(node.member)));
-                    }
-                }
+                case StatusEffect.Send(Frame.PackedState(int time, var epoch, var ring))
+                when node.original -> send(node, new Frame.State(time, epoch, ring));
+                case StatusEffect.Send(Frame.State _) when node.original -> {} // it has sent it at once
+                case StatusEffect.Send(var frame) -> send(node, frame);
                 case StatusEffect.Arm(long token, long delayNanos) -> {
                     node.token = token;
                     node.deadlineNanos = nanos + delayNanos;
@@ -150,6 +150,13 @@ final class SimulatedStatusGroup {
                 case StatusEffect.Leave _ -> node.left = true;
                 case StatusEffect.Report(var text) -> node.reports.add(text);
             }
+        }
+    }
+
+    private void send(Node node, Frame frame) {
+        if (!node.mute) {
+            traffic.add(frame);
+            inFlight.add(new Sent(node.member, frame, part(node.member)));
         }
     }
 

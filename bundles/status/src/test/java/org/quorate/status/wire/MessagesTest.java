@@ -10,6 +10,7 @@ import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.quorate.status.log.LogEntry;
+import org.quorate.status.log.LogRing;
 
 /** Messages as other members of the group send them. */
 class MessagesTest {
@@ -65,6 +66,28 @@ class MessagesTest {
         assertThat(hex(state, 0, 2) + " " + hex(state, 32, 33)).isEqualTo("02 00 05");
         assertThat(FrameCodec.decode(ByteBuffer.wrap(state)))
                 .isEqualTo(new Frame.State(9, epoch, ByteBuffer.wrap(new byte[] {5})));
+    }
+
+    @Test
+    void aPackedStateIsAStateOfNoExchange() throws MalformedException {
+        var packed = new Frame.PackedState(
+                9, new Epoch(1, 2, 3, 4), ByteBuffer.allocate(LogRing.BYTES).put(7, (byte) 5));
+        var bytes = message(packed);
+        assertThat(hex(bytes, 0, 2)).isEqualTo("02 00");
+        assertThat(hex(bytes, 16, 48)).isEqualTo("00 ".repeat(16) + "01 00 00 00 02 00 00 00 03 00 00 00 04 00 00 00");
+        assertThat(bytes).hasSizeLessThan(1000);
+        assertThat(FrameCodec.decode(ByteBuffer.wrap(bytes))).isEqualTo(packed);
+    }
+
+    @Test
+    void noMoreThanARingIsUnpackedAndDamageIsRefused() throws MalformedException {
+        var bytes = message(new Frame.PackedState(9, new Epoch(1, 2, 3, 4), ByteBuffer.allocate(10 * LogRing.BYTES)));
+        var unpacked = (Frame.PackedState) FrameCodec.decode(ByteBuffer.wrap(bytes));
+        assertThat(unpacked.ring().remaining()).isEqualTo(LogRing.BYTES);
+        assertThatExceptionOfType(MalformedException.class)
+                .isThrownBy(() -> FrameCodec.decode(ByteBuffer.wrap(bytes, 0, 47)));
+        bytes[48] = 7; // a kind of block that there is not
+        assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> FrameCodec.decode(ByteBuffer.wrap(bytes)));
     }
 
     @Test
