@@ -57,6 +57,12 @@ final class Company {
         thinking = Math.max(0, thinking - programs);
     }
 
+    /** The same, if the token has gone on with it already: they are answered with those who spoke before it left. */
+    void spoke(int programs) {
+        waiting += programs;
+        thinking = Math.max(0, thinking - programs);
+    }
+
     /**
      * Somebody begins what he will wait for. If others wait already he is one more than they: programs that take turns at a lock would else be
      * taken for a single one.

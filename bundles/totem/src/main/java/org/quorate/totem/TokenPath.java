@@ -103,7 +103,12 @@ final class TokenPath {
 
     /** Somebody waits until all have what was submitted last. */
     void awaited() {
-        rest.awaited(queue().isEmpty());
+        rest.awaited(hasSentAll());
+    }
+
+    /** Whether nothing that was submitted waits for the token. */
+    boolean hasSentAll() {
+        return queue().isEmpty();
     }
 
     /** Somebody waits until all have the packets up to this number. Answers whether that is news. */

@@ -23,7 +23,7 @@ final class TokenRest {
     /** Messages that a node alone says before the token waits for its next one: others who speak in turn with it would wait, too. */
     private static final int LINGER_AFTER = 3;
 
-    /** After it has waited in vain for the rest of what was begun, it does not wait for that of so many others. */
+    /** After it has waited in vain for the rest of what was begun, twice in a row, it does not wait for that of so many others. */
     private static final int DOUBTS = 16;
 
     /** Visits that the representative leaves to who spoke last, to let the token rest there. */
@@ -81,6 +81,10 @@ final class TokenRest {
     private boolean unfinished;
 
     private boolean waitsForRest;
+
+    /** The last such wait was in vain. Once is mostly a program that has lost its processor. */
+    private boolean waitedInVain;
+
     private int doubts;
     private boolean atHand;
     private boolean lingers;
@@ -146,6 +150,7 @@ final class TokenRest {
      */
     void submitted(boolean followed) {
         submitted++;
+        waitedInVain &= followed || !waitsForRest();
         unfinished = followed && doubts == 0;
         doubts -= followed && doubts > 0 ? 1 : 0;
     }
@@ -169,7 +174,10 @@ final class TokenRest {
 
     /** It has waited in vain. */
     void missed() {
-        doubts = waitsForRest ? DOUBTS : doubts;
+        if (waitsForRest) {
+            doubts = waitedInVain ? DOUBTS : 0;
+            waitedInVain = true;
+        }
     }
 
     /** Answers whether that is news. */

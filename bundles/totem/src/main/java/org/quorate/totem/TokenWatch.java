@@ -224,7 +224,11 @@ final class TokenWatch {
 
     /** So many wait until all have what was submitted last. */
     void awaited(int programs) {
-        company.speaks(programs);
+        if (path.hasSentAll() && !rest.atHand()) {
+            company.spoke(programs);
+        } else {
+            company.speaks(programs);
+        }
         path.awaited();
         if (path.awaits()) {
             turnaround.awaited();

@@ -45,6 +45,9 @@ final class SimulatedRing {
     private long order;
     double loss;
 
+    /** Whether all packets take the longest time that one can take, so that none overtakes another. */
+    boolean steady;
+
     /** How much of what waits for a node that stood still is read before its timers. */
     int readAtOnce = Integer.MAX_VALUE;
 
@@ -146,7 +149,7 @@ final class SimulatedRing {
                 || !nodes.containsKey(to)) {
             return;
         }
-        long delay = from == to ? 1_000 : 20_000 + random.nextInt(60_000);
+        long delay = from == to ? 1_000 : 20_000 + (steady ? 60_000 : random.nextInt(60_000));
         var target = node(to);
         int life = target.life;
         var packet = leaveNoMark.contains(from) || seeNoMark.contains(to) ? withoutMark(bytes) : bytes;
