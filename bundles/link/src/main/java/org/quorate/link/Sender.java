@@ -100,8 +100,10 @@ final class Sender {
         }
     }
 
-    private void cut(ByteBuffer body, int at, int length, int size, int model, int target) {
-        int fragments = (length + size - 1) / size;
+    /** Into pieces that are as equal as can be: after a last one that is shorter, nothing more goes in the same call of the system. */
+    private void cut(ByteBuffer body, int at, int length, int most, int model, int target) {
+        int fragments = Math.ceilDiv(length, most);
+        int size = Math.ceilDiv(length, fragments);
         int end = 0;
         int segment = 0;
         for (int i = 0; i < fragments; i++) {

@@ -191,6 +191,18 @@ class LinkLayerTest {
     }
 
     @Test
+    void theFragmentsOfAFrameAreAsFewAsCanBeAndOfOneLength() {
+        net.start(AS_IS, 1, 2);
+        net.path(1, 2, 0).systemMtuBytes = 1500;
+        net.path(1, 2, 1).systemMtuBytes = 1500;
+        net.advanceMillis(1000);
+        net.node(1).broadcast(MULTICAST, 3000, 0);
+        assertThat(of(Packets.DATA))
+                .hasSize(3)
+                .allMatch(sent -> sent.bytes().length == Packets.DATA_HEADER_BYTES + 1000);
+    }
+
+    @Test
     void fragmentsMayComeInAnyOrderAndTwice() {
         net.start(AS_IS, 1, 2);
         net.advanceMillis(300);
