@@ -166,7 +166,7 @@ final class FilesPart {
             for (Step step : steps(options)) {
                 if (step.operation().writes() || round == 1) { // reading is done so often that it is compiled at once
                     var folders = folders(trees, "w", step);
-                    double rate = load.run(folders, step.operation(), step.writers(), WARM_WINDOW)
+                    double rate = load.run(folders, step.operation(), step.writers(), warmWindow(step))
                             .perSecond();
                     sum += step.operation().writes() ? rate : 0;
                     used.addAll(folders);
@@ -175,6 +175,11 @@ final class FilesPart {
             progress.printf("files: warm-up: %.0f op/s, all ways to write added up%n", sum);
             remove(used);
         }
+    }
+
+    /** Nodes that share a window share its files, and for all but the first these are the only ones that come through their mounts. */
+    private static Duration warmWindow(Step step) {
+        return step.onEachNode() ? WARM_WINDOW.multipliedBy(BenchOptions.USUAL_NODES) : WARM_WINDOW;
     }
 
     /** Removes what this run has made in a tree. */
