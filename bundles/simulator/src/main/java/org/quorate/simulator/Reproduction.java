@@ -23,7 +23,19 @@ public record Reproduction(Plan plan, Outcome outcome) {
         var invariant = outcome.failure().get().invariant();
         var shortest = plan.withFaults(faults(outcome.drawn()));
         shortest = shorter(shortest, invariant);
-        for (var fault : outcome.drawn()) {
+        int before;
+        do { // without one class, another may be of no use any more
+            before = shortest.faults().size();
+            shortest = withFewerFaults(shortest, invariant);
+        } while (shortest.faults().size() < before);
+        shortest = shorter(shortest, invariant);
+        return Optional.of(new Reproduction(shortest, Simulator.run(shortest, true)));
+    }
+
+    /** Each class is left out in turn, and stays out if it is not needed. */
+    private static Plan withFewerFaults(Plan plan, Invariant invariant) {
+        var shortest = plan;
+        for (var fault : faults(List.copyOf(plan.faults()))) {
             var fewer = faults(List.copyOf(shortest.faults()));
             fewer.remove(fault);
             var candidate = shortest.withFaults(fewer);
@@ -31,8 +43,7 @@ public record Reproduction(Plan plan, Outcome outcome) {
                 shortest = candidate;
             }
         }
-        shortest = shorter(shortest, invariant);
-        return Optional.of(new Reproduction(shortest, Simulator.run(shortest, true)));
+        return shortest;
     }
 
     private static EnumSet<FaultClass> faults(List<FaultClass> some) {
