@@ -231,7 +231,9 @@ final class ReplicaHost {
         writer.close();
     }
 
+    /** On the store thread. What this node has received, others may have acknowledged: its next life is to know that it lacks that. */
     private void storeFailed(String message) {
+        mark.stored(tree.version());
         LOG.log(Level.ERROR, "clusterfs: {0}; this node makes no changes until it is started again", message);
         outbox.refuseAll(Errno.EIO);
         chores.execute(() -> {

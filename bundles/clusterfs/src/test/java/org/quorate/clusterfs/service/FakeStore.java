@@ -45,6 +45,11 @@ final class FakeStore implements TreeStore {
         failing = true;
     }
 
+    /** From now on they are made again. */
+    void mend() {
+        failing = false;
+    }
+
     @Override
     public synchronized List<StoredEntry> load() throws StoreException {
         checkDamage();

@@ -52,6 +52,31 @@ class VotesAndTreesTest {
         assertThat(again.text("b")).isEqualTo("2");
     }
 
+    /** The change was acknowledged because it had received it. With the third node it would be a majority that has never seen it. */
+    @Test
+    void aNodeThatCouldNotStoreAChangeDoesNotVoteUntilItHasIt() throws Exception {
+        var two = twoOfThree();
+        done(two.other.tree.mkdir("stored"));
+        two.other.store.fail();
+        var _ = two.writer.tree.mkdir("received"); // answered, unless the other has left before
+        two.other.until(node -> node.tree.status().phase().startsWith("stopped"));
+        two.writer.until(node -> node.store.has("received"));
+        two.other.close();
+        two.writer.close();
+        two.other.store.mend();
+
+        var again = nodes.load(2, two.other.store).configured(3).ring(2, 3).join();
+        nodes.load(3, new FakeStore()).configured(3).ring(2, 3).join();
+        again.until(node -> node.tree.status().members().size() == 2
+                && node.tree.status().phase().equals("synced"));
+        assertThat(again.has("received")).isFalse();
+        assertThat(again.abstentions).hasSize(1);
+
+        nodes.load(1, two.writer.store).join();
+        again.until(node -> node.abstentions.isEmpty());
+        assertThat(again.has("received")).isTrue();
+    }
+
     /** The node that knows more votes, and is not in the group. */
     @Test
     void anOldCopyMakesNoMajorityWhoseTreeWouldWin() throws Exception {
