@@ -1,6 +1,5 @@
 package org.quorate.clusterfs.service;
 
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -97,10 +96,7 @@ public final class ClusterTreeService implements ClusterTree {
         int deadline_ms() default 10000;
     }
 
-    private static final System.Logger LOG = System.getLogger(ClusterTreeService.class.getName());
-
     private final Admission admission;
-    private final Fullness fullness;
     private final long deadlineNanos;
     private final ScheduledThreadPoolExecutor timer;
     private final Deadlines deadlines;
@@ -137,7 +133,6 @@ public final class ClusterTreeService implements ClusterTree {
                 Math.min(config.max_entries(), Tree.MAX_ENTRIES),
                 config.max_bytes(),
                 Math.min(config.max_file_bytes(), Tree.MAX_FILE_BYTES));
-        fullness = new Fullness(admission);
         deadlineNanos = TimeUnit.MILLISECONDS.toNanos(config.deadline_ms());
         Tree tree;
         StoreException damage = null;
@@ -161,6 +156,7 @@ public final class ClusterTreeService implements ClusterTree {
                 tree,
                 damage,
                 mark,
+                new Fullness(admission),
                 errors,
                 () -> votes,
                 this::hasAllNodes,
@@ -570,7 +566,6 @@ public final class ClusterTreeService implements ClusterTree {
         if (!quorate()) {
             return CompletableFuture.failedFuture(Errors.of(Errno.EACCES, what, Errors.NO_QUORUM));
         }
-        fullness.news(host.tree()).ifPresent(news -> LOG.log(Level.WARNING, "clusterfs: {0}", news));
         var request = new Request(what, steps, temporary, System.nanoTime() + deadlineNanos);
         deadlines.add(request);
         host.submit(request);

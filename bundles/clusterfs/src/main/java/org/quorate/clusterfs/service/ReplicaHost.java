@@ -71,6 +71,7 @@ final class ReplicaHost {
     private final Outbox outbox;
     private final Replica replica;
     private final VersionMark mark;
+    private final Fullness fullness;
     private final Completeness completeness;
     private final ScheduledExecutorService timer;
     private final Chores chores;
@@ -101,6 +102,7 @@ final class ReplicaHost {
             Tree tree,
             @Nullable StoreException damage,
             VersionMark mark,
+            Fullness fullness,
             FatalErrors errors,
             Supplier<RingVotes> votes,
             Predicate<List<Member>> complete,
@@ -110,6 +112,7 @@ final class ReplicaHost {
             ScheduledExecutorService timer) {
         this.damage = new Damage(damage, errors);
         this.mark = mark;
+        this.fullness = fullness;
         this.errors = errors;
         this.votes = votes;
         this.complete = complete;
@@ -129,6 +132,7 @@ final class ReplicaHost {
             mark.incomplete(tree.version());
         }
         writer.start();
+        tellFullness(tree);
         if (damage != null) {
             chores.later(Damage.PATIENCE_SECONDS, this::refuseDamage);
         }
@@ -433,6 +437,11 @@ final class ReplicaHost {
         if (!damage.isThere()) {
             writer.write(after, put, removed);
         }
+        tellFullness(after);
+    }
+
+    private void tellFullness(Tree of) {
+        fullness.news(of).ifPresent(news -> chores.execute(() -> LOG.log(Level.WARNING, "clusterfs: {0}", news)));
     }
 
     private void removeLeftOver(String path) {
