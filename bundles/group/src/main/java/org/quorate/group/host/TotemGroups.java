@@ -131,7 +131,9 @@ public final class TotemGroups implements ProcessGroups, ClusterRing, RingContro
     /** A node without a ring looks as one that waits for others; here the others would wait in vain. */
     private synchronized void sayWhatIsMissing() {
         if (engineExpected && !engineSeen) {
-            LOG.log(Level.WARNING, "ring: nothing counts votes, so that it does not start; see bundle:list");
+            LOG.log(
+                    Level.WARNING,
+                    "ring: waits, as nothing counts votes yet; a large tree is read first, otherwise see bundle:list");
         } else if (inUse == null) {
             LOG.log(
                     Level.WARNING,
