@@ -202,7 +202,9 @@ class PluginExchangeTest {
             var file = node.mount().resolve("open");
             try (var open = Files.newOutputStream(file)) {
                 open.write('a');
-                assertThat(node.shell("bundle:update " + MOUNT + " " + newer)).contains(NewerBundle.VERSION);
+                assertThat(node.shell("bundle:update " + MOUNT + " " + newer))
+                        .contains(NewerBundle.VERSION)
+                        .doesNotContain("DEBUG");
                 open.write('b');
             }
             assertThat(file).hasContent("ab");

@@ -68,6 +68,16 @@ class RunningNodeTest {
     }
 
     @Test
+    void theShellIsBackAfterItWasToldToUpdateItself() throws Exception {
+        try (var node = start()) {
+            var ring = node.shell("node:state").output();
+            node.shell("bundle:update org.quorate.shell");
+            Await.until(
+                    "it answers again", () -> node.shell("node:state").output().equals(ring));
+        }
+    }
+
+    @Test
     void aHomeInUseIsNamedWithTheProcessThatUsesIt() throws Exception {
         try (var node = start()) {
             var result = node.program()

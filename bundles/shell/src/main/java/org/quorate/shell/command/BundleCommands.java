@@ -7,6 +7,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.annotations.GogoCommand;
 import org.osgi.framework.Bundle;
@@ -76,13 +79,30 @@ public final class BundleCommands {
         if (bundle.getBundleId() == 0) {
             throw new CommandFailedException("bundle 0 is the framework itself; node:stop stops the node");
         }
-        try {
+        var task = new FutureTask<>(() -> {
             change.apply(bundle);
-        } catch (BundleException e) {
-            throw new CommandFailedException("bundle:" + verb + " " + bundle.getSymbolicName() + ": "
-                    + firstLine(String.valueOf(e.getMessage())) + "; the log has more");
+            return state(bundle);
+        });
+        // Gogo gives the session what its thread, and each that comes of it, prints. What bundles print is for the log.
+        // And a session ends with the bundle of the shell, whose update has to go on.
+        Thread.ofPlatform()
+                .name("quorate-bundle-" + verb)
+                .inheritInheritableThreadLocals(false)
+                .start(task);
+        var what = "bundle:" + verb + " " + bundle.getSymbolicName() + ": ";
+        try {
+            return task.get();
+        } catch (ExecutionException e) {
+            var cause = Objects.requireNonNullElse(e.getCause(), e);
+            if (cause instanceof RuntimeException unchecked) {
+                throw unchecked;
+            }
+            throw new CommandFailedException(
+                    what + firstLine(String.valueOf(cause.getMessage())) + "; the log has more");
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailedException(what + "goes on, but is not waited for; see bundle:list");
         }
-        return state(bundle);
     }
 
     private Bundle find(String text) throws CommandFailedException {
