@@ -28,7 +28,8 @@ final class Errors {
             case EEXIST -> "the entry, or a guest with this id, exists";
             case ENOTDIR -> "is or is in something that is no directory";
             case EISDIR -> "is a directory";
-            case EINVAL -> "makes no sense";
+            case EINVAL ->
+                "a name is empty, '.', '..' or has a NUL, an offset is negative, or it would be moved into itself";
             case EFBIG -> "the file would be too large";
             case ENOSPC -> "the tree is full";
             case ENAMETOOLONG -> "the name is too long";
