@@ -235,9 +235,12 @@ final class ReplicaHost {
         writer.close();
     }
 
-    /** On the store thread. What this node has received, others may have acknowledged: its next life is to know that it lacks that. */
+    /**
+     * On the store thread. What this node has received, and receives until it has left, others may acknowledge: its next life is to know
+     * that it lacks something, even if all is stored so far.
+     */
     private void storeFailed(String message) {
-        mark.stored(tree.version());
+        mark.stored(tree.version() + 1);
         LOG.log(Level.ERROR, "clusterfs: {0}; this node makes no changes until it is started again", message);
         outbox.refuseAll(Errno.EIO);
         chores.execute(() -> {

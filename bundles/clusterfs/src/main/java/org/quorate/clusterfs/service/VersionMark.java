@@ -26,7 +26,7 @@ import org.quorate.spi.quorum.Abstention;
  * the tree is found {@linkplain #incomplete(long) incomplete}: it voted without one, and a majority may need it.
  *
  * <p>It is written after the store was forced, and not forced itself: it survives the end of the process, and after a
- * loss of power it may be lower, never higher, than what the store has. But when the store fails it is the version in memory; it takes
+ * loss of power it may be lower, never higher, than what the store has. But when the store fails it is the version after that in memory; it takes
  * no new room on a disk that is full.
  */
 @Component(service = VersionMark.class, immediate = true)

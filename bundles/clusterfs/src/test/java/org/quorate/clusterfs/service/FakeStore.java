@@ -3,6 +3,7 @@ package org.quorate.clusterfs.service;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
@@ -22,7 +23,7 @@ final class FakeStore implements TreeStore {
     final List<Integer> batches = new ArrayList<>();
     private Durability last = Durability.POWER;
     private final Semaphore gate = new Semaphore(1);
-    private volatile boolean failing;
+    private volatile Set<Durability> failing = Set.of();
 
     /** Why it cannot be read, until it is replaced. */
     volatile @Nullable StoreException damage;
@@ -42,12 +43,17 @@ final class FakeStore implements TreeStore {
 
     /** From now on commits fail. */
     void fail() {
-        failing = true;
+        failing = Set.of(Durability.values());
+    }
+
+    /** From now on those fail that are to be forced. */
+    void failToForce() {
+        failing = Set.of(Durability.POWER);
     }
 
     /** From now on they are made again. */
     void mend() {
-        failing = false;
+        failing = Set.of();
     }
 
     @Override
@@ -60,7 +66,7 @@ final class FakeStore implements TreeStore {
     public void commit(List<StoreChange> batch, Durability durability) throws StoreException {
         gate.acquireUninterruptibly();
         try {
-            if (failing) {
+            if (failing.contains(durability)) {
                 throw new StoreException("config.db: cannot be written (SQLITE_FULL): the disk is full");
             }
             checkDamage();

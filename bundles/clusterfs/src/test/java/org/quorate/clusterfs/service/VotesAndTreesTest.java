@@ -61,20 +61,43 @@ class VotesAndTreesTest {
         var _ = two.writer.tree.mkdir("received"); // answered, unless the other has left before
         two.other.until(node -> node.tree.status().phase().startsWith("stopped"));
         two.writer.until(node -> node.store.has("received"));
-        two.other.close();
-        two.writer.close();
-        two.other.store.mend();
 
-        var again = nodes.load(2, two.other.store).configured(3).ring(2, 3).join();
-        nodes.load(3, new FakeStore()).configured(3).ring(2, 3).join();
-        again.until(node -> node.tree.status().members().size() == 2
-                && node.tree.status().phase().equals("synced"));
+        var again = startOtherWithThirdNode(two);
         assertThat(again.has("received")).isFalse();
         assertThat(again.abstentions).hasSize(1);
 
         nodes.load(1, two.writer.store).join();
         again.until(node -> node.abstentions.isEmpty());
         assertThat(again.has("received")).isTrue();
+    }
+
+    /** Until its leave was ordered, others could acknowledge further changes because it had received them. */
+    @Test
+    void norDoesOneThatHadStoredAllWhenItsStoreFailed() throws Exception {
+        var two = twoOfThree();
+        done(two.other.tree.mkdir("forced"));
+        two.other.store.failToForce();
+        var _ = two.writer.tree.mkdir("stored"); // answered, unless the other has left before
+        two.other.until(node -> node.tree.status().phase().startsWith("stopped"));
+
+        var again = startOtherWithThirdNode(two);
+        assertThat(again.has("stored")).isTrue();
+        assertThat(again.abstentions).hasSize(1);
+
+        nodes.load(1, two.writer.store).join();
+        again.until(node -> node.abstentions.isEmpty());
+    }
+
+    /** Both end; the other comes back with a store that works, and meets a node that has nothing. */
+    private TestNode startOtherWithThirdNode(Two two) throws InterruptedException {
+        two.other.close();
+        two.writer.close();
+        two.other.store.mend();
+        var again = nodes.load(2, two.other.store).configured(3).ring(2, 3).join();
+        nodes.load(3, new FakeStore()).configured(3).ring(2, 3).join();
+        again.until(node -> node.tree.status().members().size() == 2
+                && node.tree.status().phase().equals("synced"));
+        return again;
     }
 
     /** The node that knows more votes, and is not in the group. */
