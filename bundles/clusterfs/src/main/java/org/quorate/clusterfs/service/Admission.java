@@ -20,8 +20,13 @@ record Admission(int maxEntries, long maxBytes, int maxFileBytes) {
     }
 
     @Nullable
-    Errno newEntry(Tree tree) {
-        return tree.entries() >= maxEntries ? Errno.ENOSPC : null;
+    Errno newEntry(Tree tree, String path) {
+        return tree.entries() >= maxEntries ? Errno.ENOSPC : longerPaths(tree, path.length());
+    }
+
+    /** Of a change that adds so many characters to the paths. A tree with too many could not be read again. */
+    static @Nullable Errno longerPaths(Tree tree, int growth) {
+        return growth > 0 && tree.pathCharacters() + growth > Tree.MAX_PATH_CHARACTERS ? Errno.ENOSPC : null;
     }
 
     /** Of content that ends at a place in a file. */

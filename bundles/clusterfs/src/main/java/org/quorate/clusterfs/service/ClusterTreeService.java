@@ -435,7 +435,7 @@ public final class ClusterTreeService implements ClusterTree {
 
     private CompletableFuture<Long> add(String operation, String path, Change change) {
         var refused = virtual.entry(path, quorate()) != null ? Errno.EEXIST : Admission.path(path, virtual);
-        return change(operation + " " + path, first(refused, admission.newEntry(host.tree())), change);
+        return change(operation + " " + path, first(refused, admission.newEntry(host.tree(), path)), change);
     }
 
     @Override
@@ -483,7 +483,7 @@ public final class ClusterTreeService implements ClusterTree {
         var refused = first(
                 Admission.path(path, virtual),
                 target != null && target.isDirectory() ? Errno.EISDIR : null,
-                admission.newEntry(tree),
+                admission.newEntry(tree, path),
                 admission.content(tree, path, 0, content.length));
         var temporary = temporaryNames.beside(path);
         if (refused == null) {
@@ -500,8 +500,11 @@ public final class ClusterTreeService implements ClusterTree {
     public CompletableFuture<Long> rename(String from, String to) {
         var tree = host.tree();
         var what = "rename " + from + " to " + to;
-        var refused =
-                first(Admission.path(from, virtual), Admission.path(to, virtual), Admission.kinds(tree, from, to));
+        var refused = first(
+                Admission.path(from, virtual),
+                Admission.path(to, virtual),
+                Admission.kinds(tree, from, to),
+                Admission.longerPaths(tree, to.length() - from.length()));
         if (refused == null && from.equals(to) && tree.find(from) != null && quorate()) {
             return CompletableFuture.completedFuture(tree.version());
         }

@@ -12,6 +12,12 @@ public final class Tree {
     /** Most entries: the index of all is one message, of 64 MiB at most. */
     public static final int MAX_ENTRIES = 1_600_000;
 
+    /**
+     * Most characters of all paths together, for who asks for a change. A path holds the names of all directories above, so that few
+     * entries could fill the memory.
+     */
+    public static final long MAX_PATH_CHARACTERS = 128 << 20;
+
     /** So many versions belong to one ring. Decimal, so that a person can read ring and change from a version. */
     private static final long VERSIONS_OF_A_RING = 1_000_000_000L;
 
@@ -23,6 +29,7 @@ public final class Tree {
     private final PersistentMap<Place, Entry> byPlace;
     private final Guests guests;
     private final long bytes;
+    private final long pathCharacters;
     private volatile @Nullable TreeIndex index;
 
     /** Where an entry is. Ordered by directory, then by name, so that a directory is a range. */
@@ -39,12 +46,14 @@ public final class Tree {
             PersistentMap<Long, Entry> byInode,
             PersistentMap<Place, Entry> byPlace,
             Guests guests,
-            long bytes) {
+            long bytes,
+            long pathCharacters) {
         this.root = root;
         this.byInode = byInode;
         this.byPlace = byPlace;
         this.guests = guests;
         this.bytes = bytes;
+        this.pathCharacters = pathCharacters;
     }
 
     /** A tree with nothing but its root, at version 1. */
@@ -64,7 +73,8 @@ public final class Tree {
                 PersistentMap.of(byInode, Entry::inode),
                 PersistentMap.of(byPlace, entry -> new Place(entry.parent(), entry.name())),
                 guests,
-                byInode.stream().mapToLong(Entry::size).sum());
+                byInode.stream().mapToLong(Entry::size).sum(),
+                byInode.stream().mapToLong(entry -> entry.path().length()).sum());
     }
 
     /** Raised by one with each change. */
@@ -85,6 +95,11 @@ public final class Tree {
     /** Sum of all sizes. */
     public long bytes() {
         return bytes;
+    }
+
+    /** Sum of the lengths of all paths. */
+    public long pathCharacters() {
+        return pathCharacters;
     }
 
     /** Which guests there are. */
@@ -209,12 +224,14 @@ public final class Tree {
         var old = byInode.get(entry.inode());
         var places = byPlace;
         long sum = bytes + entry.size();
+        long characters = pathCharacters + entry.path().length();
         if (old != null) {
             sum -= old.size();
+            characters -= old.path().length();
             var oldPlace = new Place(old.parent(), old.name());
             places = oldPlace.equals(place) ? places : places.without(oldPlace);
         }
-        return new Tree(root, byInode.with(entry.inode(), entry), places.with(place, entry), guests, sum);
+        return new Tree(root, byInode.with(entry.inode(), entry), places.with(place, entry), guests, sum, characters);
     }
 
     Tree without(Entry entry) {
@@ -223,14 +240,15 @@ public final class Tree {
                 byInode.without(entry.inode()),
                 byPlace.without(new Place(entry.parent(), entry.name())),
                 guests,
-                bytes - entry.size());
+                bytes - entry.size(),
+                pathCharacters - entry.path().length());
     }
 
     Tree with(Guests newGuests) {
-        return new Tree(root, byInode, byPlace, newGuests, bytes);
+        return new Tree(root, byInode, byPlace, newGuests, bytes, pathCharacters);
     }
 
     Tree withRoot(Entry newRoot) {
-        return new Tree(newRoot, byInode, byPlace, guests, bytes);
+        return new Tree(newRoot, byInode, byPlace, guests, bytes, pathCharacters);
     }
 }

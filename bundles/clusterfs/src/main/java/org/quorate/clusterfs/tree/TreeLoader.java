@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 /** Makes a tree of rows in any order, or says which row does not fit. */
 public final class TreeLoader {
     /**
-     * Characters of all paths. A path holds the names of all directories above; short rows that are each inside the one
-     * before would fill the memory. A tree of a hundred thousand entries has a tenth of that.
+     * Characters of all paths: short rows that are each inside the one before would fill the memory. Above what may be asked for, by
+     * 16,000 of the longest paths, as changes that are under way together do not know of each other.
      */
-    private static final long MAX_PATHS = 64 << 20;
+    private static final long MAX_PATHS = Tree.MAX_PATH_CHARACTERS + (64 << 20);
 
     private final Map<Long, Entry> rows = new HashMap<>();
     private final Map<Long, List<Entry>> byParent = new HashMap<>();

@@ -56,6 +56,9 @@ final class Merge {
         } else if (present != null && present.isDirectory() != item.isDirectory()) {
             problems.add(item.path() + ": is a " + (item.isDirectory() ? "file" : "directory")
                     + " in the tree; remove it there");
+        } else if (present == null && tree.pathCharacters() + item.path().length() > Tree.MAX_PATH_CHARACTERS) {
+            problems.add(item.path() + ": all paths together would have more than " + Tree.MAX_PATH_CHARACTERS
+                    + " characters; import less");
         } else if (present == null) {
             make(item);
         } else if (item.content() != null && !isSame(present, item, item.content())) {
