@@ -277,6 +277,7 @@ public final class Replica {
             case Frame.Confirm confirm -> confirmed(sender, confirm, effects);
             case Frame.SyncStart start -> syncStart(sender, start, effects);
             case Frame.Summary summary -> told(summary, round -> round.add(sender, summary.tree()), effects);
+            case Frame.StateHead head -> told(head, round -> round.addHead(sender, head.bytes()), effects);
             case Frame.State state -> told(state, round -> round.add(sender, state.index()), effects);
             case Frame.Inodes inodes -> inodes(sender, inodes);
             case Frame.Update update -> update(sender, update.epoch(), List.of(update.entry()), effects);
@@ -378,8 +379,8 @@ public final class Replica {
 
     private void offerState(StateRound round, Effects effects) {
         if (round.isStateDue(self)) {
-            var index = tree.index().bytes();
-            effects.add(new ReplicaEffect.Send(new Frame.State(effects.now().seconds(), epoch, index)));
+            StateRound.frames(tree.index().bytes(), effects.now().seconds(), epoch)
+                    .forEach(frame -> effects.add(new ReplicaEffect.Send(frame)));
         }
     }
 

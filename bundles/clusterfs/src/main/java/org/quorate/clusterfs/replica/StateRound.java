@@ -1,5 +1,7 @@
 package org.quorate.clusterfs.replica;
 
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.tree.MalformedException;
 import org.quorate.clusterfs.tree.TreeSummary;
 import org.quorate.clusterfs.wire.Epoch;
+import org.quorate.clusterfs.wire.Frame;
 
 /**
  * Collects what all members have.
@@ -26,13 +29,17 @@ import org.quorate.clusterfs.wire.Epoch;
  */
 final class StateRound {
     /**
-     * How long the states may take. The largest tree has an index of 10 MiB; 32 of them need that long at 10 MiB/s.
+     * How long the states may take. The largest tree that the defaults allow has an index of 10 MiB; 32 of them need that long at 10 MiB/s.
      */
     static final int PATIENCE_SECONDS = 30;
+
+    /** What a message of a group, of 64 MiB at most, has room for. Two are enough for the largest tree. */
+    private static final int MAX_STATE_BYTES = (64 << 20) - 1024;
 
     private final List<Member> members;
     private final SortedMap<Member, TreeSummary> summaries = new TreeMap<>();
     private final SortedMap<Member, byte[]> states = new TreeMap<>();
+    private final SortedMap<Member, byte[]> heads = new TreeMap<>();
     private final SortedSet<Member> silent = new TreeSet<>();
     private @Nullable Epoch epoch;
     private boolean repeated;
@@ -56,6 +63,7 @@ final class StateRound {
         }
         epoch = next;
         summaries.clear();
+        heads.clear();
         states.clear();
         stateSent = false;
     }
@@ -70,9 +78,32 @@ final class StateRound {
         summaries.putIfAbsent(member, summary);
     }
 
+    /** The frames in which an index is sent, in order. */
+    static List<Frame> frames(byte[] index, int timeSeconds, Epoch epoch) {
+        if (index.length <= MAX_STATE_BYTES) {
+            return List.of(new Frame.State(timeSeconds, epoch, index));
+        }
+        return List.of(
+                new Frame.StateHead(timeSeconds, epoch, Arrays.copyOf(index, MAX_STATE_BYTES)),
+                new Frame.State(timeSeconds, epoch, Arrays.copyOfRange(index, MAX_STATE_BYTES, index.length)));
+    }
+
+    /** The next state of that member begins with this. */
+    void addHead(Member member, byte[] head) {
+        heads.put(member, head);
+    }
+
     /** The first state of a member counts. */
-    void add(Member member, byte[] index) {
-        states.putIfAbsent(member, index);
+    void add(Member member, byte[] state) {
+        var head = heads.remove(member);
+        states.computeIfAbsent(member, _ -> head == null ? state : joined(head, state));
+    }
+
+    private static byte[] joined(byte[] head, byte[] rest) {
+        return ByteBuffer.allocate(head.length + rest.length)
+                .put(head)
+                .put(rest)
+                .array();
     }
 
     /** Whether this node is to send its state now. From now on it has. */

@@ -69,10 +69,10 @@ public final class ClusterTreeService implements ClusterTree {
         @AttributeDefinition(
                 name = "Most entries",
                 min = "1",
-                max = "1600000",
+                max = "3200000",
                 description =
                         "Entries of the tree, directories included. Checked on the node where one is made. More than"
-                                + " 1600000 are not possible: members could not tell each other what they have.")
+                                + " 3200000 are not possible: members could not tell each other what they have.")
         int max_entries() default 262144;
 
         @AttributeDefinition(

@@ -9,8 +9,8 @@ public final class Tree {
     /** Largest file, in bytes; part of the rules that all members share. */
     public static final int MAX_FILE_BYTES = 1 << 20;
 
-    /** Most entries: the index of all is one message, of 64 MiB at most. */
-    public static final int MAX_ENTRIES = 1_600_000;
+    /** Most entries: the index of all goes in two messages, of 64 MiB at most. */
+    public static final int MAX_ENTRIES = 3_200_000;
 
     /**
      * Most characters of all paths together, for who asks for a change. A path holds the names of all directories above, so that few

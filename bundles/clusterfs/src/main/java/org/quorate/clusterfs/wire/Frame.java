@@ -50,6 +50,9 @@ public sealed interface Frame {
     /** What a member has: an encoded index. */
     record State(int timeSeconds, Epoch epoch, byte[] index) implements Sync {}
 
+    /** The beginning of an index that one message has no room for; the sender's {@link State} is the rest. Originals have none so large. */
+    record StateHead(int timeSeconds, Epoch epoch, byte[] bytes) implements Sync {}
+
     /** Those of the leader's tree, ascending from the root's 0, before its updates: for members that were not sent its index. */
     record Inodes(int timeSeconds, Epoch epoch, long[] inodes) implements Sync {}
 

@@ -23,6 +23,7 @@ import org.quorate.clusterfs.tree.TreeSummary;
  * 2: {@link Frame.Bundle}: epoch of the round, entries as {@link BundleCodec} packs them
  * 3: {@link Frame.Summary}: epoch of the round, version u64, mtime of the root u32, digest of 32 bytes
  * 4: {@link Frame.Inodes}: epoch of the round, inodes as {@link InodesCodec} packs them
+ * 5: {@link Frame.StateHead}: epoch of the round, bytes
  * </pre>
  */
 public final class FrameCodec {
@@ -43,6 +44,7 @@ public final class FrameCodec {
     private static final Epoch BUNDLE = new Epoch(0, 0, 0, 2);
     private static final Epoch SUMMARY = new Epoch(0, 0, 0, 3);
     private static final Epoch INODES = new Epoch(0, 0, 0, 4);
+    private static final Epoch STATE_HEAD = new Epoch(0, 0, 0, 5);
     private static final int SUMMARY_BYTES = Long.BYTES + Integer.BYTES + Entry.DIGEST_BYTES;
 
     private FrameCodec() {}
@@ -60,6 +62,8 @@ public final class FrameCodec {
                 parts(syncHeader(STATE, time, INODES), epoch(epoch), InodesCodec.encode(inodes));
             case Frame.Bundle(int time, var epoch, var entries) ->
                 parts(syncHeader(STATE, time, BUNDLE), epoch(epoch), BundleCodec.encode(entries));
+            case Frame.StateHead(int time, var epoch, var bytes) ->
+                parts(syncHeader(STATE, time, STATE_HEAD), epoch(epoch), ByteBuffer.wrap(bytes));
             case Frame.SyncStart start -> parts(syncHeader(SYNC_START, start));
             case Frame.State state -> parts(syncHeader(STATE, state), ByteBuffer.wrap(state.index()));
             case Frame.Update update -> parts(syncHeader(UPDATE, update), EntryCodec.encode(update.entry()));
@@ -198,6 +202,9 @@ public final class FrameCodec {
         }
         if (kind.equals(INODES)) {
             return new Frame.Inodes(time, readEpoch(in), InodesCodec.decode(in));
+        }
+        if (kind.equals(STATE_HEAD)) {
+            return new Frame.StateHead(time, readEpoch(in), rest(in));
         }
         return kind.equals(BUNDLE)
                 ? new Frame.Bundle(time, readEpoch(in), BundleCodec.decode(in))

@@ -204,7 +204,7 @@ final class SimulatedNode {
         try {
             return event instanceof ReplicaEvent.Delivered(var _, var message)
                     && switch (FrameCodec.decode(message)) {
-                        case Frame.Summary _, Frame.Inodes _, Frame.Bundle _ -> true;
+                        case Frame.Summary _, Frame.StateHead _, Frame.Inodes _, Frame.Bundle _ -> true;
                         default -> false;
                     };
         } catch (MalformedException e) {

@@ -3,7 +3,9 @@ package org.quorate.clusterfs.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -14,6 +16,7 @@ import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.MalformedException;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.Trees;
+import org.quorate.clusterfs.wire.Epoch;
 import org.quorate.clusterfs.wire.Frame;
 import org.quorate.clusterfs.wire.FrameCodec;
 
@@ -111,6 +114,40 @@ class SummariesTest {
         assertThat(group.node(2).reports).anyMatch(line -> line.contains("do not give the leader's index"));
         assertThat(group.node(2).tree().index()).isEqualTo(OLDER.index());
         assertThat(group.pass(10).agreed().index()).isEqualTo(NEWER.index());
+    }
+
+    @Test
+    void anIndexThatComesInTwoMessagesCountsAsOne() {
+        var group = having(NEWER, OLDER);
+        var message = next(group, 2, Frame.State.class::isInstance);
+        var state = (Frame.State) frame(message);
+        var index = state.index();
+        group.node(2).outbox.remove(message);
+        group.inject(group.node(2), FrameCodec.encode(new Frame.StateHead(1, state.epoch(), Arrays.copyOf(index, 50))));
+        group.inject(
+                group.node(2),
+                FrameCodec.encode(new Frame.State(1, state.epoch(), Arrays.copyOfRange(index, 50, index.length))));
+        var bundle = (Frame.Bundle) frame(next(group, 1, Frame.Bundle.class::isInstance));
+        assertThat(bundle.entries()).map(Entry::name).containsExactly("", "changed", "new");
+        assertThat(group.settle().agreed().index()).isEqualTo(NEWER.index());
+    }
+
+    @Test
+    void theIndexOfTheLargestTreeGoesInMessagesThatAGroupTakes() {
+        var index = new byte[32 + 40 * Tree.MAX_ENTRIES];
+        new Random(1).nextBytes(index);
+        var frames = StateRound.frames(index, 1, new Epoch(1, 2, 3, 4));
+        for (var frame : frames) {
+            assertThat(Arrays.stream(FrameCodec.encode(frame))
+                            .mapToInt(ByteBuffer::remaining)
+                            .sum())
+                    .isLessThanOrEqualTo(64 << 20);
+        }
+        var head = ((Frame.StateHead) frames.getFirst()).bytes();
+        var rest = ((Frame.State) frames.getLast()).index();
+        assertThat(Arrays.mismatch(index, head)).isEqualTo(head.length);
+        assertThat(Arrays.mismatch(index, head.length, index.length, rest, 0, rest.length))
+                .isNegative();
     }
 
     /** Nodes from 1 on, each by itself, so that one round follows for all. */

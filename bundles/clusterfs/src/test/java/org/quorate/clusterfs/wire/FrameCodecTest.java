@@ -99,6 +99,15 @@ class FrameCodecTest {
         assertThat(((Frame.Inodes) FrameCodec.decode(bytes)).inodes()).isEqualTo(inodes);
     }
 
+    @Test
+    void theHeadOfAStateIsOfNoRoundForOriginals() throws MalformedException {
+        var bytes = Bytes.of(
+                "0200 0000 01000000 01000065 00000000" + "00000000 00000000 00000000 05000000" + EPOCH_HEX + "0102");
+        assertThat(hex(FrameCodec.encode(new Frame.StateHead(0x65000001, EPOCH, new byte[] {1, 2}))))
+                .isEqualTo(hex(bytes));
+        assertThat(((Frame.StateHead) FrameCodec.decode(bytes)).bytes()).containsExactly(1, 2);
+    }
+
     /** No count, no root, fewer than it says, one twice, a number that does not end, one too long, a sum too large. */
     @Test
     void damagedInodesAreRefused() {

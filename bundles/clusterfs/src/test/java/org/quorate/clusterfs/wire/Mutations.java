@@ -83,7 +83,7 @@ public final class Mutations {
         }
         count++;
         return copy(Bytes.join(
-                switch (random.nextInt(KINDS + 6)) {
+                switch (random.nextInt(KINDS + 7)) {
                     case 0 -> FrameCodec.encode(new Frame.SyncStart(time, epoch));
                     case 1 ->
                         FrameCodec.encode(
@@ -103,6 +103,9 @@ public final class Mutations {
                     case 10 ->
                         FrameCodec.encode(
                                 new Frame.Inodes(time, epoch, tree.index().inodes()));
+                    case 11 ->
+                        FrameCodec.encode(
+                                new Frame.StateHead(time, epoch, tree.index().bytes()));
                     default -> OperationCodec.encode(new Operation.Make(change), time, count);
                 }));
     }
