@@ -22,7 +22,7 @@ public record Reproduction(Plan plan, Outcome outcome) {
         }
         var invariant = outcome.failure().get().invariant();
         var shortest = plan.withFaults(faults(outcome.drawn()));
-        shortest = shorter(shortest, invariant);
+        shortest = withSlack(shorter(shortest, invariant), plan.seconds(), invariant);
         int before;
         do { // without one class, another may be of no use any more
             before = shortest.faults().size();
@@ -30,6 +30,12 @@ public record Reproduction(Plan plan, Outcome outcome) {
         } while (shortest.faults().size() < before);
         shortest = shorter(shortest, invariant);
         return Optional.of(new Reproduction(shortest, Simulator.run(shortest, true)));
+    }
+
+    /** With fewer classes the same may happen a little later. */
+    private static Plan withSlack(Plan plan, int mostSeconds, Invariant invariant) {
+        var longer = plan.withSeconds((int) Math.min(mostSeconds, 3L * plan.seconds()));
+        return violates(longer, invariant) ? longer : plan;
     }
 
     /** Each class is left out in turn, and stays out if it is not needed. */
