@@ -12,10 +12,14 @@ public enum Invariant {
     I3("what the token says all have received, all members have"),
     /** Durability. */
     I4("an acknowledged write is not lost as long as a majority lives, and keeps its disks"),
+    /** Linearizability. */
+    I5("a change comes after those that were acknowledged before it was asked for, and no reader loses sight of one"),
     /** Agreement of replicas. */
     I6("replicas that are synced together make the same change as the same version"),
     /** Writes need quorum. */
     I7("a node makes no write while it is not quorate"),
+    /** Guests. */
+    I8("no tree has two configurations of one guest"),
     /** Mutual exclusion. */
     I9("a lock has one holder as long as a majority of those who know of it lives, and versions of holders grow"),
     /** Versions. */

@@ -80,6 +80,12 @@ final class AcknowledgedSurvives {
         }
     }
 
+    /** Whether a write was acknowledged, and none of the known gaps may have taken it. */
+    boolean isPromised(int number) {
+        var write = write(number);
+        return write.acknowledged && !forgotten && write.copies.isKept();
+    }
+
     /** What was not on its disk yet is gone. */
     void died(SimulatedNode node) {
         writes.forEach(write -> write.copies.died(node));

@@ -31,7 +31,9 @@ public final class Judge {
     private final StableIsEverywhere stable;
     private final FewRings stability;
     private final AcknowledgedSurvives writes;
+    private final RealTimeOrder time;
     private final EqualReplicas replicas;
+    private final UniqueGuests guests;
     private final OneHolder lock;
     private final VersionsGrow versions;
     private final StrangersChangeNothing strangers;
@@ -53,7 +55,9 @@ public final class Judge {
         this.stable = new StableIsEverywhere(this, world, order);
         this.stability = new FewRings(this, world);
         this.writes = new AcknowledgedSurvives(this, world);
+        this.time = new RealTimeOrder(this, writes);
         this.replicas = new EqualReplicas(this);
+        this.guests = new UniqueGuests(this);
         this.lock = new OneHolder(this, world);
         this.versions = new VersionsGrow(this, world);
         this.strangers = new StrangersChangeNothing(this);
@@ -211,6 +215,7 @@ public final class Judge {
             if (made.applied().error() == null) {
                 quorum.made(node);
                 replicas.made(node, made.applied());
+                guests.made(node, made.applied());
                 versions.made(node, made.applied());
             }
         }
@@ -219,6 +224,8 @@ public final class Judge {
     /** A replica took over the tree of another. */
     public void replaced(SimulatedNode node, ReplicaEffect.Replaced replaced) {
         if (!liars) {
+            time.replaced(node, replaced);
+            guests.has(node, replaced.after());
             versions.replaced(node, replaced);
             writes.replaced(node);
             lock.replaced(node);
@@ -237,6 +244,7 @@ public final class Judge {
     public void loaded(SimulatedNode node, Tree tree) {
         if (!liars) {
             storage.loaded(node);
+            guests.has(node, tree);
             versions.loaded(node, tree);
             copies.loaded(node, tree.version());
             writes.loaded(node);
@@ -265,6 +273,7 @@ public final class Judge {
     /** Somebody was told that his change was made. */
     public void acknowledged(SimulatedNode node, Request request) {
         if (!liars) {
+            time.acknowledged(node, request);
             writes.acknowledged(node, request);
         }
     }

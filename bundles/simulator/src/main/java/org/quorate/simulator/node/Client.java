@@ -2,7 +2,9 @@ package org.quorate.simulator.node;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.simulator.world.Chance;
 import org.quorate.simulator.world.Happening;
@@ -18,6 +20,14 @@ public final class Client {
     /** Less than a lock lives, by any clock: who has not refreshed it for so long has given it up. */
     private static final long HOLDS_NANOS = 100 * World.SECOND;
 
+    /** Where they keep configurations of guests. */
+    public static final List<String> PLACES = List.of("nodes/a/qemu-server", "nodes/a/lxc", "nodes/b/qemu-server");
+
+    /** The names of those: few, so that they meet. */
+    public static final List<String> GUESTS = List.of("100.conf", "101.conf");
+
+    private static final List<String> ABOVE_PLACES = List.of("nodes", "nodes/a", "nodes/b");
+
     private static final int SMALL = 300;
     private static final int LARGE = 200_000;
 
@@ -26,6 +36,7 @@ public final class Client {
     private final Chance messages;
     private final Map<SimulatedNode, Long> holders = new HashMap<>();
     private int created;
+    private int lastAcknowledged = -1;
     private boolean ended;
 
     /** Idle until it begins. */
@@ -63,7 +74,7 @@ public final class Client {
         var chance = what == WRITES ? writes : messages;
         var node = world.nodes().get(chance.below(world.nodes().size()));
         int burst = chance.oneIn(8) ? 1 + chance.below(20) : 1;
-        int kind = chance.below(20);
+        int kind = chance.below(22);
         int size = chance.oneIn(40) ? chance.below(LARGE) : chance.below(SMALL);
         if (!node.runs()) {
             return;
@@ -97,6 +108,7 @@ public final class Client {
             case 4, 5 -> tree.ask(new Change.Create("f" + which), -1);
             case 6, 7, 8 -> tree.ask(new Change.Write("f" + which, writes.below(100), content(size)), -1);
             case 9, 10, 11, 12 -> lock(node);
+            case 13, 14 -> guest(tree);
             default -> {
                 int number = created++;
                 tree.ask(new Change.Mkdir(path(number)), number);
@@ -119,6 +131,36 @@ public final class Client {
             return -1;
         }
         return Integer.parseInt(name, 1, name.length(), 10);
+    }
+
+    /** The number of the checked write that was acknowledged last, anywhere; -1 if none was. */
+    int lastAcknowledged() {
+        return lastAcknowledged;
+    }
+
+    // ---- guests
+
+    /** One is made, moved, given another id or removed, whatever the others are doing with it. */
+    private void guest(TreeProcess process) {
+        var tree = process.tree();
+        if (tree == null) {
+            return;
+        }
+        Stream.concat(ABOVE_PLACES.stream(), PLACES.stream())
+                .filter(folder -> tree.find(folder) == null)
+                .forEach(folder -> process.ask(new Change.Mkdir(folder), -1));
+        var path = anyGuest();
+        process.ask(
+                switch (writes.below(3)) {
+                    case 0 -> new Change.Create(path);
+                    case 1 -> new Change.Rename(path, anyGuest());
+                    default -> new Change.Delete(path);
+                },
+                -1);
+    }
+
+    private String anyGuest() {
+        return PLACES.get(writes.below(PLACES.size())) + "/" + GUESTS.get(writes.below(GUESTS.size()));
     }
 
     // ---- the lock
@@ -159,6 +201,9 @@ public final class Client {
 
     /** A change was made. */
     public void acknowledged(SimulatedNode node, Request request) {
+        if (request.number() >= 0) {
+            lastAcknowledged = request.number();
+        }
         if (request.change() instanceof Change.Mkdir(var path) && path.equals(LOCK)) {
             holders.put(node, request.askedNanos() + HOLDS_NANOS);
             world.judge().acquired(node, request.version());

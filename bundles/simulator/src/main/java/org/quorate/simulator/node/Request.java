@@ -1,6 +1,7 @@
 package org.quorate.simulator.node;
 
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.tree.Applied;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.Errno;
 
@@ -8,22 +9,26 @@ import org.quorate.clusterfs.tree.Errno;
 public final class Request {
     private final Change change;
     private final int number;
+    private final int after;
     private final long askedNanos;
     private final long deadlineNanos;
     private boolean answered;
     private @Nullable Errno error;
     private long version;
+    private boolean inOrder;
     private int unconfirmed = 1;
 
     /**
      * Asked for now.
      *
      * @param number of the write, for those that are checked; else -1
+     * @param after number of the checked write that was acknowledged last, or -1
      * @param askedNanos by the clock of the node, as the deadline
      */
-    Request(Change change, int number, long askedNanos, long deadlineNanos) {
+    Request(Change change, int number, int after, long askedNanos, long deadlineNanos) {
         this.change = change;
         this.number = number;
+        this.after = after;
         this.askedNanos = askedNanos;
         this.deadlineNanos = deadlineNanos;
     }
@@ -38,13 +43,23 @@ public final class Request {
         return number;
     }
 
+    /** Of the checked write that was acknowledged last when this was asked for, or -1. */
+    public int after() {
+        return after;
+    }
+
+    /** Whether the tree in which it was made had that write. */
+    public boolean isInOrder() {
+        return inOrder;
+    }
+
     /** When it was asked for, by the node's clock. */
     public long askedNanos() {
         return askedNanos;
     }
 
     /** Whether its answer says that it survives a loss of power: all but an empty file do. */
-    boolean isForced() {
+    public boolean isForced() {
         return !(change instanceof Change.Create);
     }
 
@@ -58,9 +73,10 @@ public final class Request {
         return version;
     }
 
-    void made(@Nullable Errno errno, long newVersion) {
-        error = errno;
-        version = newVersion;
+    void made(Applied applied) {
+        error = applied.error();
+        version = applied.after().version();
+        inOrder = after < 0 || applied.before().find(Client.path(after)) != null;
     }
 
     /** One more than the disk must say that it has the change. */

@@ -330,7 +330,7 @@ public final class TreeProcess implements CpgListener {
         }
         var request = made.own() ? pending.remove(made.count()) : null;
         if (request != null) {
-            request.made(applied.error(), applied.after().version());
+            request.made(applied);
             if (request.isForced()) {
                 sharing.made(request);
                 request.awaitOneMore();
@@ -436,7 +436,7 @@ public final class TreeProcess implements CpgListener {
     /** Somebody wants a change, checked by its number if that is not negative. */
     public void ask(org.quorate.clusterfs.tree.Change change, int number) {
         long now = node.now();
-        var request = new Request(change, number, now, now + DEADLINE_NANOS);
+        var request = new Request(change, number, node.world().client().lastAcknowledged(), now, now + DEADLINE_NANOS);
         if (!node.count().quorate()) {
             request.answer(Errno.EACCES, now);
         } else if (broken) {

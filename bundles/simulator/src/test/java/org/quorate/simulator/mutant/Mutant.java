@@ -38,6 +38,8 @@ enum Mutant {
             "clusterfs.replica.Completeness",
             "isComplete",
             code -> code.iconst_1().ireturn())),
+    GUESTS_ARE_NEVER_ELSEWHERE(Edit.body(
+            "clusterfs.tree.Guests", "isElsewhere", code -> code.iconst_0().ireturn())),
     SURVIVORS_ALL_COUNT_AS_COMPLETE(Edit.answer("totem.OldRing", "fillIn", "markIncomplete", 1));
 
     private final List<Edit> edits;

@@ -1,0 +1,48 @@
+package org.quorate.simulator.invariant;
+
+import org.quorate.clusterfs.replica.ReplicaEffect;
+import org.quorate.simulator.Invariant;
+import org.quorate.simulator.node.Client;
+import org.quorate.simulator.node.Request;
+import org.quorate.simulator.node.SimulatedNode;
+
+/**
+ * I5. Changes have one order (I6); they are linearizable if it is also that of the callers' time (Herlihy and Wing, TOPLAS 12:3, 1990).
+ * A reader's tree only goes forward with them, so that it could go back only where another one is taken over. Writes that a known gap
+ * of I4 may have taken are told there.
+ */
+final class RealTimeOrder {
+    private final Judge judge;
+    private final AcknowledgedSurvives writes;
+
+    RealTimeOrder(Judge judge, AcknowledgedSurvives writes) {
+        this.judge = judge;
+        this.writes = writes;
+    }
+
+    void acknowledged(SimulatedNode node, Request request) {
+        if (!request.isForced() || request.after() < 0 || !writes.isPromised(request.after())) {
+            return;
+        }
+        if (!request.isInOrder()) {
+            throw judge.violated(
+                    Invariant.I5,
+                    node + " acknowledges version " + request.version() + " of a tree without write " + request.after()
+                            + ", which was acknowledged before that change was asked for");
+        }
+        judge.checked(Invariant.I5);
+    }
+
+    void replaced(SimulatedNode node, ReplicaEffect.Replaced replaced) {
+        for (var entry : replaced.removed()) {
+            int number = Client.number(entry.name());
+            if (number >= 0 && writes.isPromised(number) && replaced.after().find(entry.path()) == null) {
+                throw judge.violated(
+                        Invariant.I5,
+                        node + " has shown write " + number
+                                + ", which was acknowledged, and takes over a tree without it");
+            }
+        }
+        judge.checked(Invariant.I5);
+    }
+}
