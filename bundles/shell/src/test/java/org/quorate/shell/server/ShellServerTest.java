@@ -2,6 +2,7 @@ package org.quorate.shell.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -170,11 +171,18 @@ class ShellServerTest {
     void inputThatNobodyReadsDisturbsNoCommand() throws IOException {
         try (FrameChannel channel = connect()) {
             channel.write(Hello.command("peek; greet you; peek; greet me").frame());
-            for (int i = 0; i < 3; i++) {
+            sendUntilRefused(channel);
+            assertThat(answer(channel)).isEqualTo(new Answer("0\nhello you\n0\nhello me\n", "", 0));
+        }
+    }
+
+    /** As a client with endless input: the node hangs up when the command has ended, and the answer is still to be read. */
+    private static void sendUntilRefused(FrameChannel channel) {
+        assertThatIOException().isThrownBy(() -> {
+            while (true) {
                 channel.write(new Frame(FrameType.STDIN, new byte[100_000]));
             }
-            assertThat(answer(channel).exitCode()).isZero();
-        }
+        });
     }
 
     @Test
