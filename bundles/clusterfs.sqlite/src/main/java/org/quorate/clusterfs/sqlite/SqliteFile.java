@@ -293,7 +293,7 @@ final class SqliteFile implements AutoCloseable {
         put.setLong(5, Integer.toUnsignedLong(entry.mtimeSeconds()));
         put.setInt(6, entry.type());
         put.setBytes(7, Text.encode(entry.name()));
-        put.setBytes(8, entry.inode() == 0 || entry.type() == StoredEntry.DIRECTORY ? null : entry.data());
+        put.setBytes(8, entry.type() == StoredEntry.DIRECTORY ? null : entry.data());
         put.executeUpdate();
     }
 

@@ -17,8 +17,6 @@ import org.quorate.spi.store.TreeStore;
 
 /** The tree as rows of a store. */
 public final class Rows {
-    private static final byte[] NOTHING = {};
-
     private Rows() {}
 
     /** The stored tree. A new store gets the row of its version. */
@@ -26,7 +24,7 @@ public final class Rows {
         var rows = store.load();
         if (rows.isEmpty()) {
             var tree = Tree.empty();
-            store.commit(List.of(new StoreChange.Put(version(tree.root()))), Durability.POWER);
+            store.commit(List.of(new StoreChange.Put(version(tree))), Durability.POWER);
             return tree;
         }
         return tree(rows, store.toString());
@@ -62,12 +60,12 @@ public final class Rows {
     /** Every row of a tree. */
     static List<StoredEntry> all(Tree tree) {
         var rows = new ArrayList<StoredEntry>(tree.entries());
-        rows.add(version(tree.root()));
+        rows.add(version(tree));
         tree.inodes().forEach(entry -> rows.add(of(entry)));
         return rows;
     }
 
-    /** Whether a row says what it should. The type of the version's row may be either. */
+    /** Whether a row says what it should. The version's row may be of either type, and without a checksum. */
     static boolean isSame(StoredEntry row, StoredEntry expected) {
         return row.inode() == expected.inode()
                 && row.parent() == expected.parent()
@@ -76,7 +74,7 @@ public final class Rows {
                 && row.mtimeSeconds() == expected.mtimeSeconds()
                 && (row.type() == expected.type() || row.inode() == 0)
                 && row.name().equals(expected.name())
-                && Arrays.equals(row.data(), expected.data());
+                && (Arrays.equals(row.data(), expected.data()) || row.inode() == 0 && row.data().length == 0);
     }
 
     /** Of any entry but the root. */
@@ -93,8 +91,9 @@ public final class Rows {
                 entry.content());
     }
 
-    /** The root has no row but the one that carries the version of the tree. */
-    public static StoredEntry version(Entry root) {
+    /** The root has no row but the one that carries the version of the tree, and the checksum of all rows. */
+    public static StoredEntry version(Tree tree) {
+        var root = tree.versionRow();
         return new StoredEntry(
                 0,
                 0,
@@ -103,6 +102,6 @@ public final class Rows {
                 root.mtimeSeconds(),
                 StoredEntry.FILE,
                 StoredEntry.VERSION_ROW,
-                NOTHING);
+                root.content());
     }
 }

@@ -51,7 +51,7 @@ final class Scrub {
         }
         int at = 0;
         if (above == BEGIN) {
-            compare(rows, at, Rows.version(tree.root()), changes);
+            compare(rows, at, Rows.version(tree), changes);
         }
         for (var entry : tree.inodesFrom(above + 1)) {
             if (entry.inode() > last) {

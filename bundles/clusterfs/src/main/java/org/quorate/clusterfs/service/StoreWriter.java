@@ -391,7 +391,7 @@ final class StoreWriter {
         var changes = new ArrayList<StoreChange>(batch.rows.size() + 1);
         batch.rows.forEach((inode, entry) -> changes.add(
                 entry.isPresent() ? new StoreChange.Put(Rows.of(entry.get())) : new StoreChange.Delete(inode)));
-        changes.add(new StoreChange.Put(Rows.version(stored.root())));
+        changes.add(new StoreChange.Put(Rows.version(stored)));
         return changes;
     }
 }

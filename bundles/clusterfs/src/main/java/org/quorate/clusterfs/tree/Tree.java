@@ -30,6 +30,10 @@ public final class Tree {
     private final Guests guests;
     private final long bytes;
     private final long pathCharacters;
+
+    /** The {@link RowChecksum} of all but the root. */
+    private final long rowSum;
+
     private volatile @Nullable TreeIndex index;
 
     /** Where an entry is. Ordered by directory, then by name, so that a directory is a range. */
@@ -47,13 +51,15 @@ public final class Tree {
             PersistentMap<Place, Entry> byPlace,
             Guests guests,
             long bytes,
-            long pathCharacters) {
+            long pathCharacters,
+            long rowSum) {
         this.root = root;
         this.byInode = byInode;
         this.byPlace = byPlace;
         this.guests = guests;
         this.bytes = bytes;
         this.pathCharacters = pathCharacters;
+        this.rowSum = rowSum;
     }
 
     /** A tree with nothing but its root, at version 1. */
@@ -74,7 +80,8 @@ public final class Tree {
                 PersistentMap.of(byPlace, entry -> new Place(entry.parent(), entry.name())),
                 guests,
                 byInode.stream().mapToLong(Entry::size).sum(),
-                byInode.stream().mapToLong(entry -> entry.path().length()).sum());
+                byInode.stream().mapToLong(entry -> entry.path().length()).sum(),
+                byInode.stream().mapToLong(RowChecksum::of).sum());
     }
 
     /** Raised by one with each change. */
@@ -85,6 +92,15 @@ public final class Tree {
     /** The root. */
     public Entry root() {
         return root;
+    }
+
+    /**
+     * What a store keeps as row 0, in one transaction with the other rows: the root, with a checksum of all of them as its content.
+     * {@link TreeLoader} compares it.
+     */
+    public Entry versionRow() {
+        var checksum = RowChecksum.bytes(rowSum + RowChecksum.of(root));
+        return Entry.row(0, 0, version(), root.writer(), root.mtimeSeconds(), Entry.Kind.FILE, "", checksum);
     }
 
     /** Number of entries, the root included. */
@@ -225,13 +241,16 @@ public final class Tree {
         var places = byPlace;
         long sum = bytes + entry.size();
         long characters = pathCharacters + entry.path().length();
+        long rows = rowSum + RowChecksum.of(entry);
         if (old != null) {
+            rows -= RowChecksum.of(old);
             sum -= old.size();
             characters -= old.path().length();
             var oldPlace = new Place(old.parent(), old.name());
             places = oldPlace.equals(place) ? places : places.without(oldPlace);
         }
-        return new Tree(root, byInode.with(entry.inode(), entry), places.with(place, entry), guests, sum, characters);
+        return new Tree(
+                root, byInode.with(entry.inode(), entry), places.with(place, entry), guests, sum, characters, rows);
     }
 
     Tree without(Entry entry) {
@@ -241,14 +260,15 @@ public final class Tree {
                 byPlace.without(new Place(entry.parent(), entry.name())),
                 guests,
                 bytes - entry.size(),
-                pathCharacters - entry.path().length());
+                pathCharacters - entry.path().length(),
+                rowSum - RowChecksum.of(entry));
     }
 
     Tree with(Guests newGuests) {
-        return new Tree(root, byInode, byPlace, newGuests, bytes, pathCharacters);
+        return new Tree(root, byInode, byPlace, newGuests, bytes, pathCharacters, rowSum);
     }
 
     Tree withRoot(Entry newRoot) {
-        return new Tree(newRoot, byInode, byPlace, guests, bytes, pathCharacters);
+        return new Tree(newRoot, byInode, byPlace, guests, bytes, pathCharacters, rowSum);
     }
 }

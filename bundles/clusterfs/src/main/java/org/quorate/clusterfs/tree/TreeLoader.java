@@ -2,6 +2,7 @@ package org.quorate.clusterfs.tree;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ public final class TreeLoader {
     private final Map<Long, Entry> rows = new HashMap<>();
     private final Map<Long, List<Entry>> byParent = new HashMap<>();
     private final Entry root;
+    private final byte[] checksum;
     private Guests guests;
     private long paths;
 
@@ -38,6 +40,7 @@ public final class TreeLoader {
             throw damaged(top, "has version " + top.version());
         }
         root = Entry.root(top.version(), top.writer(), top.mtimeSeconds());
+        checksum = top.content();
         for (var row : all) {
             if (row.inode() != 0) {
                 check(row);
@@ -49,11 +52,22 @@ public final class TreeLoader {
     /**
      * A tree of these rows.
      *
-     * @param rows the one with inode 0 is the root, whatever its name
+     * @param rows the one with inode 0 is the root, whatever its name; if it has content, that is the checksum of
+     *     {@link Tree#versionRow}. pmxcfs writes none.
      * @param before whose counters of guests go on
      */
     public static Tree load(Collection<Entry> rows, Guests before) throws DamagedTreeException {
-        return new TreeLoader(rows, before.emptied()).tree();
+        var loader = new TreeLoader(rows, before.emptied());
+        var tree = loader.tree();
+        if (!loader.matchesChecksum(tree)) {
+            throw new DamagedTreeException(
+                    "its rows do not match the checksum in row 0 (if they were edited on purpose, set its data to NULL)");
+        }
+        return tree;
+    }
+
+    private boolean matchesChecksum(Tree tree) {
+        return checksum.length == 0 || Arrays.equals(checksum, tree.versionRow().content());
     }
 
     private void check(Entry row) throws DamagedTreeException {

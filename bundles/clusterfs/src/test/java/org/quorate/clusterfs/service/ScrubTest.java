@@ -26,6 +26,15 @@ class ScrubTest {
     }
 
     @Test
+    void soIsOneOfPmxcfsWhichHasNoChecksum() throws Exception {
+        store.replace(Rows.all(tree));
+        var root = tree.root();
+        store.rows.put(
+                0L, new StoredEntry(0, 0, root.version(), 1, root.mtimeSeconds(), 4, "__version__", new byte[0]));
+        assertThat(pass()).isEmpty();
+    }
+
+    @Test
     void rowsThatWereChangedLostOrAddedAreMadeRight() throws Exception {
         store.replace(Rows.all(tree));
         var file = Trees.find(tree, "d/f");

@@ -131,6 +131,24 @@ class StoredTreeTest {
     }
 
     @Test
+    void aBitThatFlippedWhileANodeWasDownReachesNoOtherNode() throws Exception {
+        var first = nodes.start(1).configured(3);
+        var second = nodes.start(2).configured(3);
+        nodes.start(3).configured(3);
+        done(first.tree.put("a", bytes("1")));
+        first.close();
+        var store = first.store;
+        store.rows.replaceAll((inode, row) -> row.name().equals("a")
+                ? new StoredEntry(inode, 0, row.version(), row.writer(), row.mtimeSeconds(), 8, "a", bytes("3"))
+                : row);
+        var again = nodes.load(1, store).configured(3).quorate(true);
+        assertThat(again.has("a")).isFalse();
+        again.join().until(node -> node.has("a") && store.replaced == 1);
+        assertThat(again.text("a")).isEqualTo("1");
+        assertThat(second.text("a")).isEqualTo("1");
+    }
+
+    @Test
     void aStoreThatIsFoundDamagedIsReplacedByTheTreeInMemory() throws Exception {
         var node = nodes.start(1);
         done(node.tree.create("a"));

@@ -1,5 +1,6 @@
 package org.quorate.clusterfs.tree;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.quorate.clusterfs.tree.Trees.after;
 import static org.quorate.clusterfs.tree.Trees.rows;
@@ -11,6 +12,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.quorate.clusterfs.tree.Change.Create;
 import org.quorate.clusterfs.tree.Change.Mkdir;
+import org.quorate.clusterfs.tree.Change.Write;
 import org.quorate.clusterfs.tree.Entry.Kind;
 
 class TreeLoaderTest {
@@ -28,6 +30,38 @@ class TreeLoaderTest {
             Collections.shuffle(rows, new Random(seed));
             Trees.verify(TreeLoader.load(rows, Guests.NONE));
         }
+    }
+
+    @Test
+    void rowsThatFitTogetherAndAreNotThoseThatWereWrittenAreRefused() {
+        var written = after(tree, new Write("file", 0, Trees.text("content")));
+        var file = Trees.find(written, "file");
+        int time = file.mtimeSeconds();
+        var checksum = written.versionRow().content();
+        for (var other : List.of(
+                Entry.row(6, 0, 7, 1, time, Kind.FILE, "file", Trees.text("cOntent")),
+                Entry.row(6, 0, 7, 1, time, Kind.FILE, "fila", file.content()),
+                Entry.row(6, 0, 7, 1, time + 1, Kind.FILE, "file", file.content()),
+                Entry.row(6, 0, 7, 2, time, Kind.FILE, "file", file.content()),
+                Entry.row(6, 0, 6, 1, time, Kind.FILE, "file", file.content()),
+                Entry.row(6, 2, 7, 1, time, Kind.FILE, "file", file.content()),
+                Entry.row(7, 0, 7, 1, time, Kind.FILE, "one more", file.content()),
+                Entry.row(5, 4, 5, 1, 1003, Kind.DIRECTORY, "1.conf", new byte[0]),
+                Entry.row(0, 0, 8, 1, time, Kind.FILE, "", checksum))) {
+            var rows = new ArrayList<>(rows(written));
+            rows.removeIf(row -> row.inode() == other.inode());
+            rows.add(other);
+            assertThatThrownBy(() -> TreeLoader.load(rows, Guests.NONE), "%s", other)
+                    .hasMessageContaining("do not match the checksum");
+        }
+        assertThatThrownBy(() -> TreeLoader.load(rows(written).subList(0, 5), Guests.NONE))
+                .hasMessageContaining("do not match the checksum");
+    }
+
+    @Test
+    void theChecksumIsTheOneThatStoresHaveOnDisk() {
+        var written = after(new Mkdir("d"), new Create("d/f"), new Write("d/f", 0, Trees.text("hello\n")));
+        assertThat(written.versionRow().content()).asHexString().isEqualTo("5A2BFB75F70D062B");
     }
 
     @Test

@@ -30,7 +30,7 @@ public final class Trees {
     }
 
     public static List<Entry> rows(Tree tree) {
-        var rows = new ArrayList<Entry>(List.of(tree.root()));
+        var rows = new ArrayList<Entry>(List.of(tree.versionRow()));
         tree.inodes().forEach(rows::add);
         return rows;
     }

@@ -65,7 +65,9 @@ final class DiskFaults {
         nemesis.count(FaultClass.TORN_WRITE);
         node.crash();
         node.disk().losePower();
-        node.disk().damage(chance.below(4));
+        var damages = Disk.Damage.values();
+        node.disk()
+                .damage(damages[chance.below(damages.length)], chance.oneIn(4) ? 0 : chance.below(Integer.MAX_VALUE));
         world.judge().diskChanged(node);
         world.judge().damaged(node);
         torn.add(node);

@@ -24,7 +24,7 @@ final class DamageIsRefused {
 
     void loaded(SimulatedNode node) {
         if (damaged[node.index()]) {
-            throw judge.violated(Invariant.I14, node + " serves a store that lacks rows");
+            throw judge.violated(Invariant.I14, node + " serves a store that is damaged");
         }
     }
 

@@ -1,11 +1,13 @@
 package org.quorate.simulator.node;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Tree;
@@ -39,7 +41,7 @@ public final class Disk {
     public void format() {
         rows = new HashMap<>();
         unforced.clear();
-        rows.put(0L, Tree.empty().root());
+        rows.put(0L, Tree.empty().versionRow());
     }
 
     long ringSequence() {
@@ -148,18 +150,52 @@ public final class Disk {
         unforced.clear();
     }
 
-    /** Loses a row that others need: that of a directory, or the one that carries the version. */
-    public void damage(int way) {
-        var children = new ArrayList<Entry>();
-        for (var row : rows.values()) {
-            if (row.parent() != 0) {
-                children.add(row);
+    /** What can happen to a row. */
+    public enum Damage {
+        /** It is gone. */
+        LOST,
+        /** Its time is another. */
+        TIME,
+        /** Its version is higher; in row 0 that would make the tree win. */
+        VERSION,
+        /** A byte of its content is another, or it has one more. */
+        CONTENT
+    }
+
+    /**
+     * Damages a row. No damage undoes another.
+     *
+     * @param which any number; it chooses the row
+     */
+    public void damage(Damage damage, int which) {
+        var inodes = rows.keySet().stream().sorted().toList();
+        if (inodes.isEmpty()) {
+            return;
+        }
+        var row = Objects.requireNonNull(rows.remove(inodes.get(Math.floorMod(which, inodes.size()))));
+        switch (damage) {
+            case LOST -> {}
+            case TIME -> put(row, row.version(), row.mtimeSeconds() + 1, row.content());
+            case VERSION -> put(row, row.version() + 1, row.mtimeSeconds(), row.content());
+            case CONTENT -> {
+                var content = Arrays.copyOf(row.content(), Math.max(1, row.size()));
+                content[Math.floorMod(which, content.length)]++;
+                put(row, row.version(), row.mtimeSeconds(), content);
             }
         }
-        if (way == 0 || children.isEmpty()) {
-            rows.remove(0L);
-        } else {
-            rows.remove(children.get(Math.floorMod(way, children.size())).parent());
-        }
+    }
+
+    private void put(Entry row, long version, int mtimeSeconds, byte[] content) {
+        rows.put(
+                row.inode(),
+                Entry.row(
+                        row.inode(),
+                        row.parent(),
+                        version,
+                        row.writer(),
+                        mtimeSeconds,
+                        row.kind(),
+                        row.name(),
+                        content));
     }
 }

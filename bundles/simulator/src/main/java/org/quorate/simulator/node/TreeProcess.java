@@ -298,12 +298,12 @@ public final class TreeProcess implements CpgListener {
             case ReplicaEffect.Replaced replaced -> {
                 endUnshared();
                 node.world().judge().replaced(node, replaced);
-                waiting.add(replaced.after().root(), replaced.put(), replaced.removed());
+                waiting.add(replaced.after().versionRow(), replaced.put(), replaced.removed());
                 write();
             }
             case ReplicaEffect.Raised raised -> {
                 node.world().judge().raised(node, raised);
-                waiting.add(raised.after().root(), List.of(), List.of());
+                waiting.add(raised.after().versionRow(), List.of(), List.of());
                 write();
             }
             case ReplicaEffect.Arm(var which, long token, long delayNanos) -> {
@@ -326,7 +326,7 @@ public final class TreeProcess implements CpgListener {
         var applied = made.applied();
         node.world().judge().made(node, made);
         if (applied.error() == null) {
-            waiting.add(applied.after().root(), applied.put(), applied.removed());
+            waiting.add(applied.after().versionRow(), applied.put(), applied.removed());
         }
         var request = made.own() ? pending.remove(made.count()) : null;
         if (request != null) {

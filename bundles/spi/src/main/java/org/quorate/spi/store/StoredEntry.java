@@ -10,7 +10,7 @@ package org.quorate.spi.store;
  * @param mtimeSeconds unsigned
  * @param type 4 directory, 8 file
  * @param name one component
- * @param data content of a file; empty for a directory. Not to be changed.
+ * @param data content of a file; empty for a directory; in row 0 a checksum of all rows, or empty. Not to be changed.
  */
 public record StoredEntry(
         long inode, long parent, long version, int writer, int mtimeSeconds, int type, String name, byte[] data) {

@@ -44,7 +44,7 @@ final class Merge {
     List<StoreChange> changes() {
         var changes = new ArrayList<StoreChange>();
         changed.values().forEach(entry -> changes.add(new StoreChange.Put(Rows.of(entry))));
-        changes.add(new StoreChange.Put(Rows.version(tree.root())));
+        changes.add(new StoreChange.Put(Rows.version(tree)));
         return changes;
     }
 

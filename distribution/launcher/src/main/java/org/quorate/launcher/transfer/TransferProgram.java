@@ -93,7 +93,7 @@ public final class TransferProgram {
     /** The same rows, which a node or a pmxcfs can go on with. */
     private void writeFile(Tree tree) throws StoreException, IOException {
         var rows = new ArrayList<StoreChange>();
-        rows.add(new StoreChange.Put(Rows.version(tree.root())));
+        rows.add(new StoreChange.Put(Rows.version(tree)));
         tree.inodes().forEach(entry -> rows.add(new StoreChange.Put(Rows.of(entry))));
         var unfinished = path.resolveSibling("." + path.getFileName() + ".unfinished");
         try {

@@ -33,6 +33,9 @@ class TransferProgramTest {
     private static final String ROWS = "INSERT INTO tree VALUES (0,0,4,1,1700000004,4,'__version__',NULL),"
             + " (2,0,2,1,1700000002,4,'nodes',x''), (3,2,3,1,1700000003,8,'f',x'6f6c64'), (4,0,4,1,1700000004,8,'empty',NULL)";
 
+    /** SQLite fills a page from its end: three short rows are within so many bytes. */
+    private static final int BYTES_OF_ROWS = 128;
+
     @TempDir
     Path folder;
 
@@ -160,6 +163,44 @@ class TransferProgramTest {
                 .contains("missing.db: is no file");
         assertThat(path("end")).doesNotExist();
         assertThat(path("home/db/config.db")).doesNotExist();
+    }
+
+    @Test
+    void whateverBitOfItsRowsFlipsADatabaseGivesItsTreeOrNone() throws Exception {
+        var home = path("home");
+        Files.createDirectories(path("source/nodes"));
+        Files.writeString(path("source/nodes/f"), "memory: 1\n");
+        run("import", "--home", home, path("source"));
+        var file = home.resolve("db/config.db");
+        var whole = Files.readAllBytes(file);
+        var checksum = HomeTree.of(home).checksum();
+        int refused = 0;
+        for (int bit = 8 * (whole.length - BYTES_OF_ROWS); bit < 8 * whole.length; bit++) {
+            var flipped = whole.clone();
+            flipped[bit / 8] ^= (byte) (1 << bit % 8);
+            Files.write(file, flipped);
+            try {
+                assertThat(HomeTree.of(home).checksum()).as("bit %d", bit).isEqualTo(checksum);
+            } catch (StartException e) {
+                assertThat(e.lines()).singleElement().asString().startsWith(file + ": ");
+                refused++;
+            }
+        }
+        assertThat(refused).isPositive();
+    }
+
+    @Test
+    void rowsThatWereEditedByHandAreTakenWhenTheChecksumIsRemoved() throws Exception {
+        var file = path("config.db");
+        run("import", "--db", file, source());
+        sql(file, "UPDATE tree SET data = x'6e6577' WHERE name = '100.conf'");
+        assertThat(refusal("export", "--db", file, path("end")))
+                .singleElement()
+                .asString()
+                .startsWith(file + ": its rows do not match the checksum in row 0");
+        sql(file, "UPDATE tree SET data = NULL WHERE inode = 0");
+        run("export", "--db", file, path("end"));
+        assertThat(path("end/nodes/n1/qemu-server/100.conf")).hasContent("new");
     }
 
     @Test
