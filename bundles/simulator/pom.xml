@@ -17,6 +17,11 @@
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.config</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
       <artifactId>org.quorate.totem</artifactId>
       <version>${project.version}</version>
     </dependency>

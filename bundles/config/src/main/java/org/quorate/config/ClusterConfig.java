@@ -31,6 +31,11 @@ public record ClusterConfig(
         warnings = List.copyOf(warnings);
     }
 
+    /** Whether this has the higher {@code config_version}: only then does a node take it in place of the other. */
+    public boolean isNewerThan(ClusterConfig other) {
+        return Long.compareUnsigned(configVersion, other.configVersion) > 0;
+    }
+
     /**
      * Checks a document.
      *

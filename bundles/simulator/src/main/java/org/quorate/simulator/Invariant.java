@@ -23,7 +23,7 @@ public enum Invariant {
     /** Mutual exclusion. */
     I9("a lock has one holder as long as a majority of those who know of it lives, and versions of holders grow"),
     /** Versions. */
-    I12("the version of a tree never decreases"),
+    I12("the versions of tree and configuration never decrease"),
     /** Authenticity. */
     I13("malformed, forged and replayed frames change nothing"),
     /** Storage. */

@@ -1,5 +1,7 @@
 package org.quorate.integration.layers;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +18,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.ConfigurationException;
 
 /** The walls of docs/architecture.md: arrows run down, providers do not know each other, cores know nobody. */
 class LayeringTest {
@@ -173,23 +177,24 @@ class LayeringTest {
     }
 
     @Test
-    void theSimulatorKnowsTheCoresOnlyAndNobodyKnowsIt() {
+    void theSimulatorKnowsOnlyTheCoresAndTheParserOfConfigurationsAndNobodyKnowsIt() {
         check(classes()
                 .that()
                 .resideInAPackage("org.quorate.simulator..")
                 .should()
-                .onlyDependOnClassesThat()
-                .resideInAnyPackage(
-                        "org.quorate.simulator..",
-                        "org.quorate.totem..",
-                        "org.quorate.quorum.votes..",
-                        "org.quorate.quorum.wire..",
-                        "org.quorate.clusterfs.tree..",
-                        "org.quorate.clusterfs.wire..",
-                        "org.quorate.clusterfs.replica..",
-                        "java..",
-                        "org.jspecify..",
-                        "org.osgi.annotation.."));
+                .onlyDependOnClassesThat(resideInAnyPackage(
+                                "org.quorate.simulator..",
+                                "org.quorate.totem..",
+                                "org.quorate.quorum.votes..",
+                                "org.quorate.quorum.wire..",
+                                "org.quorate.clusterfs.tree..",
+                                "org.quorate.clusterfs.wire..",
+                                "org.quorate.clusterfs.replica..",
+                                "java..",
+                                "org.jspecify..",
+                                "org.osgi.annotation..")
+                        .or(type(ClusterConfig.class))
+                        .or(type(ConfigurationException.class))));
         check(noClasses()
                 .that()
                 .resideOutsideOfPackage("org.quorate.simulator..")

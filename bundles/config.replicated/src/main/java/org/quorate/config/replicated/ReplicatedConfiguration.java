@@ -113,10 +113,7 @@ public final class ReplicatedConfiguration {
         try {
             var shared = ClusterConfig.parse(text, NAME);
             var self = configuration.members().local().name();
-            boolean newer = Long.compareUnsigned(
-                            shared.configVersion(), configuration.cluster().configVersion())
-                    > 0;
-            if (!newer
+            if (!shared.isNewerThan(configuration.cluster())
                     || shared.nodes().isEmpty()
                     || shared.nodes().stream().anyMatch(node -> node.name().equals(self))) {
                 return false;

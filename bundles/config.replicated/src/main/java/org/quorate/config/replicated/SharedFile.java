@@ -90,7 +90,7 @@ final class SharedFile {
         var own = configuration.cluster();
         try {
             var shared = parse(tree.content(FILE));
-            return (Long.compareUnsigned(shared.configVersion(), own.configVersion()) > 0 ? shared : own).document();
+            return (shared.isNewerThan(own) ? shared : own).document();
         } catch (TreeException | ConfigurationException e) {
             return own.document();
         }

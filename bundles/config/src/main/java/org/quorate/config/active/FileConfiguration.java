@@ -152,7 +152,7 @@ public final class FileConfiguration {
         public synchronized boolean replace(String text, String name) throws ConfigurationException {
             try {
                 var cluster = ClusterConfig.parse(text, name);
-                if (Long.compareUnsigned(cluster.configVersion(), cluster().configVersion()) <= 0) {
+                if (!cluster.isNewerThan(cluster())) {
                     return false;
                 }
                 var next = loading.of(cluster);

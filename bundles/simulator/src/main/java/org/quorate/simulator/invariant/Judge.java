@@ -278,6 +278,13 @@ public final class Judge {
         }
     }
 
+    /** A node uses the configuration of that version from now on. */
+    public void configured(SimulatedNode node, long version) {
+        if (!liars) {
+            versions.configured(node, version);
+        }
+    }
+
     /** Somebody has the lock. */
     public void acquired(SimulatedNode node, long version) {
         if (!liars) {

@@ -9,14 +9,25 @@ import org.quorate.simulator.Invariant;
 import org.quorate.simulator.node.SimulatedNode;
 import org.quorate.simulator.world.World;
 
-/** I12. On a node: with each change by one, never back when it takes over a tree, never back over a restart. */
+/** I12. On a node: with each change by one, never back when it takes over a tree, never back over a restart. The {@code config_version} that it uses never goes back, whatever becomes of its store. */
 final class VersionsGrow {
     private final Judge judge;
     private final long[] stored;
+    private final long[] configured;
 
     VersionsGrow(Judge judge, World world) {
         this.judge = judge;
         this.stored = new long[world.setting().ids().size()];
+        this.configured = new long[stored.length];
+    }
+
+    void configured(SimulatedNode node, long version) {
+        if (version < configured[node.index()]) {
+            throw judge.violated(
+                    Invariant.I12, node + " goes from config_version " + configured[node.index()] + " to " + version);
+        }
+        configured[node.index()] = version;
+        judge.checked(Invariant.I12);
     }
 
     void made(SimulatedNode node, Applied applied) {

@@ -109,6 +109,7 @@ public final class Client {
             case 6, 7, 8 -> tree.ask(new Change.Write("f" + which, writes.below(100), content(size)), -1);
             case 9, 10, 11, 12 -> lock(node);
             case 13, 14 -> guest(tree);
+            case 15 -> configure(tree);
             default -> {
                 int number = created++;
                 tree.ask(new Change.Mkdir(path(number)), number);
@@ -136,6 +137,23 @@ public final class Client {
     /** The number of the checked write that was acknowledged last, anywhere; -1 if none was. */
     int lastAcknowledged() {
         return lastAcknowledged;
+    }
+
+    // ---- the configuration
+
+    /** Mostly the next version, as seen from that node; but also an older one, or a file that is cut short. */
+    private void configure(TreeProcess process) {
+        var tree = process.tree();
+        if (tree != null && tree.find(ConfigurationFollower.FILE) == null) {
+            process.ask(new Change.Create(ConfigurationFollower.FILE), -1);
+        }
+        long version = writes.oneIn(4) ? writes.between(0, process.configVersion()) : process.configVersion() + 1;
+        var text = ConfigurationFollower.text(version).getBytes(StandardCharsets.US_ASCII);
+        process.ask(
+                writes.oneIn(8)
+                        ? new Change.Truncate(ConfigurationFollower.FILE, writes.below(text.length))
+                        : new Change.Write(ConfigurationFollower.FILE, 0, text),
+                -1);
     }
 
     // ---- guests

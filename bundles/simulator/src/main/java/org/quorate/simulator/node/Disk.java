@@ -13,12 +13,13 @@ import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Tree;
 
 /**
- * What survives the process: the ring id, and the rows of the tree. A commit is all or nothing; what survives a loss of
+ * What survives the process: the ring id, the node's {@code corosync.conf}, and the rows of the tree. A commit is all or nothing; what survives a loss of
  * power as well is what was there when the disk was last forced.
  */
 public final class Disk {
     private long ringSequence;
     private long reached;
+    private String configuration = ConfigurationFollower.FIRST;
     private Map<Long, Entry> rows = new HashMap<>();
 
     /** Rows that were changed and not forced, as they were. */
@@ -50,6 +51,15 @@ public final class Disk {
 
     void persist(long sequence) {
         ringSequence = sequence;
+    }
+
+    String configuration() {
+        return configuration;
+    }
+
+    /** Written beside the old one, forced, and renamed. */
+    void configure(String text) {
+        configuration = text;
     }
 
     /** The rows, in no order. */

@@ -46,6 +46,7 @@ public final class TreeProcess implements CpgListener {
     private static final int MAX_HELD = 10_000;
 
     private final SimulatedNode node;
+    private final ConfigurationFollower configuration;
     private final ArrayDeque<Runnable> events = new ArrayDeque<>();
     private final ArrayDeque<Request> held = new ArrayDeque<>();
     private final Map<Long, Request> pending = new HashMap<>();
@@ -99,15 +100,18 @@ public final class TreeProcess implements CpgListener {
 
     TreeProcess(SimulatedNode node) {
         this.node = node;
+        this.configuration = new ConfigurationFollower(node);
     }
 
     /** Answers whether the node may vote at once, as it never had anything. */
     boolean load() {
+        configuration.start();
         var tree = Tree.empty();
         try {
             tree = TreeLoader.load(node.disk().rows(), Guests.NONE);
             replica = new Replica(tree, now());
             node.world().judge().loaded(node, tree);
+            configuration.look(tree);
         } catch (DamagedTreeException e) {
             node.world().note(() -> node + " refuses its store: " + e.getMessage());
             node.world().judge().refusedStore(node);
@@ -244,6 +248,7 @@ public final class TreeProcess implements CpgListener {
         if (core != null && inGroup) {
             followVotes();
             perform(core.on(event, now()));
+            configuration.look(core.tree());
             followCompleteness();
         }
     }
@@ -466,6 +471,11 @@ public final class TreeProcess implements CpgListener {
         if (lock != null && open && node.count().quorate()) {
             send(OperationCodec.encode(new Operation.RequestUnlock(lock.checksum(), path), node.seconds(), ++count));
         }
+    }
+
+    /** The {@code config_version} that the node uses. */
+    long configVersion() {
+        return configuration.version();
     }
 
     /** What readers on this node see; null while there is no replica. */

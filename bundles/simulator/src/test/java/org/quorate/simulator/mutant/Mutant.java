@@ -41,6 +41,8 @@ enum Mutant {
     GUESTS_ARE_NEVER_ELSEWHERE(Edit.body(
             "clusterfs.tree.Guests", "isElsewhere", code -> code.iconst_0().ireturn())),
     CHECKSUMS_OF_STORES_ARE_NOT_COMPARED(Edit.answer("clusterfs.tree.TreeLoader", "load", "matchesChecksum", 1)),
+    EVERY_CONFIGURATION_IS_NEWER(Edit.body(
+            "config.ClusterConfig", "isNewerThan", code -> code.iconst_1().ireturn())),
     SURVIVORS_ALL_COUNT_AS_COMPLETE(Edit.answer("totem.OldRing", "fillIn", "markIncomplete", 1));
 
     private final List<Edit> edits;
