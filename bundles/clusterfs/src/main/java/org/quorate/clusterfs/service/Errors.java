@@ -31,7 +31,8 @@ final class Errors {
             case EINVAL ->
                 "a name is empty, '.', '..' or has a NUL, an offset is negative, or it would be moved into itself";
             case EFBIG -> "the file would be too large";
-            case ENOSPC -> "the tree is full";
+            case ENOSPC ->
+                "the tree is full, by its entries, its bytes or the length of all its paths; remove something";
             case ENAMETOOLONG -> "the name is too long";
             case ENOTEMPTY -> "the directory is not empty";
         };
