@@ -134,8 +134,10 @@ class StoredTreeTest {
     void aBitThatFlippedWhileANodeWasDownReachesNoOtherNode() throws Exception {
         var first = nodes.start(1).configured(3);
         var second = nodes.start(2).configured(3);
-        nodes.start(3).configured(3);
+        var third = nodes.start(3).configured(3);
         done(first.tree.put("a", bytes("1")));
+        second.until(node -> node.has("a")); // they may have joined only now
+        third.until(node -> node.has("a"));
         first.close();
         var store = first.store;
         store.rows.replaceAll((inode, row) -> row.name().equals("a")
