@@ -9,7 +9,10 @@ import org.quorate.simulator.Invariant;
 import org.quorate.simulator.node.SimulatedNode;
 import org.quorate.simulator.world.World;
 
-/** I12. On a node: with each change by one, never back when it takes over a tree, never back over a restart. The {@code config_version} that it uses never goes back, whatever becomes of its store. */
+/**
+ * I12. On a node: with each change by one, never back when it takes over a tree, never back over a restart. The
+ * {@code config_version} that it uses never goes back, whatever becomes of its store.
+ */
 final class VersionsGrow {
     private final Judge judge;
     private final long[] stored;
