@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.quorate</groupId>
     <artifactId>bundles</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0-SNAPSHOT</version>
   </parent>
   <artifactId>org.quorate.transport.udp</artifactId>
   <name>Quorate :: Transport over UDP multicast</name>
