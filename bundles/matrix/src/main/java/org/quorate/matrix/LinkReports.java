@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -30,6 +29,7 @@ import org.quorate.ring.LinkMatrix.Row;
 import org.quorate.ring.LinkMatrix.Telling;
 import org.quorate.ring.LinkStatus;
 import org.quorate.ring.RingStatus;
+import org.quorate.threads.Supervised;
 
 /** Tells the others of the links of this node, and keeps what they tell of theirs. */
 @Component(immediate = true)
@@ -46,7 +46,7 @@ public final class LinkReports implements ClusterLinks, GroupListener {
 
     private final ClusterRing ring;
     private final ActiveConfiguration configuration;
-    private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService looks = Supervised.executor(
             Thread.ofPlatform().daemon().name("quorate-links").factory());
     private final Map<Integer, List<Cell>> reports = new ConcurrentHashMap<>();
     private final ProcessGroup group;

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaFieldAccess.AccessType;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import java.io.IOException;
@@ -61,6 +63,11 @@ class LayeringTest {
             "org.quorate.rest..",
             "org.quorate.console..",
             "org.quorate.shell..");
+
+    /** The mechanism itself, and libraries that do not run in a node. */
+    private static final String[] WITHOUT_SUPERVISION = {
+        "org.quorate.threads..", "org.quorate.simulator..", "org.quorate.transport.kit.."
+    };
 
     private static JavaClasses importAll() {
         try (var bundles = Files.list(BUNDLES)) {
@@ -220,6 +227,49 @@ class LayeringTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(PROVIDERS.toArray(String[]::new)));
+    }
+
+    /** The JDK's executors hide failures, and cancel a periodic task after its first one. */
+    @Test
+    void executorsAreCreatedBySupervised() {
+        var unsupervised = "java\\.util\\.(Timer\\.<init>|concurrent\\.("
+                + "Executors\\.new(?!VirtualThreadPerTask)|(\\w*ThreadPoolExecutor|ForkJoinPool)\\.<init>"
+                + "|CompletableFuture\\.runAsync)).*";
+        check(noClasses()
+                .that()
+                .resideOutsideOfPackages(WITHOUT_SUPERVISION)
+                .should()
+                .accessTargetWhere(DescribedPredicate.describe(
+                        "it creates an executor; use Supervised.executor",
+                        access -> access.getTarget().getFullName().matches(unsupervised))));
+    }
+
+    /** A virtual thread that is not kept does one job, and the launcher logs its failure. */
+    @Test
+    void platformThreadsAndThreadsKeptInFieldsAreSupervised() {
+        var unsupervised = ALL.stream()
+                .filter(resideInAnyPackage(WITHOUT_SUPERVISION).negate())
+                .flatMap(type -> type.getCodeUnits().stream())
+                .filter(LayeringTest::createsLongLivedThread)
+                .filter(code -> !calls(code, "org\\.quorate\\.threads\\.Supervised\\..*"))
+                .filter(code -> !calls(code, ".*\\.FutureTask\\.get\\(\\)")) // the caller receives the failure
+                .map(JavaCodeUnit::getFullName);
+        assertThat(unsupervised)
+                .as("wrap the thread's work in Supervised.vital, restarting or logged")
+                .isEmpty();
+    }
+
+    private static boolean createsLongLivedThread(JavaCodeUnit code) {
+        boolean kept = code.getFieldAccesses().stream()
+                .anyMatch(access -> access.getAccessType() == AccessType.SET
+                        && access.getTarget().getRawType().isEquivalentTo(Thread.class));
+        return calls(code, "java\\.lang\\.Thread\\.(ofPlatform|<init>).*")
+                || kept && calls(code, "java\\.lang\\.Thread\\.(ofVirtual|startVirtualThread).*");
+    }
+
+    private static boolean calls(JavaCodeUnit code, String target) {
+        return code.getCallsFromSelf().stream()
+                .anyMatch(call -> call.getTarget().getFullName().matches(target));
     }
 
     private static void check(ArchRule rule) {

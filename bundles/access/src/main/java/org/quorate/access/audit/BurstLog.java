@@ -5,7 +5,6 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.osgi.service.component.annotations.Activate;
@@ -14,6 +13,7 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.access.AuditLog;
 import org.quorate.status.ClusterLog;
+import org.quorate.threads.Supervised;
 
 /** Keeps a flood from pushing everything else out of the log: what follows each other is a {@link Burst}. */
 @Component
@@ -35,8 +35,8 @@ public final class BurstLog implements AuditLog {
     /** By user. */
     private final Map<String, Burst> read = new HashMap<>();
 
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofVirtual().name("quorate-audit").factory());
+    private final ScheduledExecutorService timer =
+            Supervised.executor(Thread.ofVirtual().name("quorate-audit").factory());
 
     /** Writes into this one. */
     @Activate

@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -30,6 +29,7 @@ import org.quorate.config.KnownNodes;
 import org.quorate.config.LocalAddresses;
 import org.quorate.config.LocalAddresses.InterfaceAddress;
 import org.quorate.node.NodeHome;
+import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
@@ -54,8 +54,8 @@ public final class CertificateFiles implements NodeCertificates {
     private final TreeFiles files;
     private final KnownNodes nodes;
     private final Path folder;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofVirtual().name("quorate-certificates").factory());
+    private final ScheduledExecutorService timer =
+            Supervised.executor(Thread.ofVirtual().name("quorate-certificates").factory());
 
     /** Makes nothing unless asked. */
     @Activate

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.quorate.clusterfs.fuse.kernel.MountException;
 import org.quorate.node.Handovers.Handover;
+import org.quorate.threads.Supervised;
 import org.quorate.tree.TreeListener;
 
 /** The threads that serve a mount, from mounting or taking it over until it is unmounted or handed over. */
@@ -74,7 +75,7 @@ final class MountSession implements AutoCloseable {
     }
 
     private static Thread thread(String name, Runnable task) {
-        return Thread.ofPlatform().name(name).daemon().unstarted(task);
+        return Thread.ofPlatform().name(name).daemon().unstarted(Supervised.vital(task));
     }
 
     /** Where changes of the tree are to be told. */

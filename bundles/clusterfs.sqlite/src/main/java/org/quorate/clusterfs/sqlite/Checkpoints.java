@@ -4,8 +4,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import javax.sql.DataSource;
+import org.quorate.threads.Supervised;
 
 /**
  * Brings what is in the log into the file, beside the writer: some MiB take a disk many milliseconds, for which no change
@@ -49,7 +49,7 @@ final class Checkpoints implements AutoCloseable {
     /** For the file of that source; nothing is opened before it is needed. */
     Checkpoints(DataSource source) {
         this.source = source;
-        this.thread = Executors.newSingleThreadExecutor(Thread.ofPlatform()
+        this.thread = Supervised.executor(Thread.ofPlatform()
                 .name("quorate-clusterfs-checkpoint")
                 .daemon()
                 .factory());

@@ -2,15 +2,15 @@ package org.quorate.clusterfs.service;
 
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.quorate.threads.Supervised;
 
 /** What may wait, and so cannot be done with the replica's guard held: on one thread, in order. Dropped once the service is going. */
 final class Chores implements Executor {
     private final ScheduledExecutorService timer;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(Thread.ofPlatform()
+    private final ExecutorService thread = Supervised.executor(Thread.ofPlatform()
             .name("quorate-clusterfs-sync")
             .priority(Thread.NORM_PRIORITY)
             .daemon()

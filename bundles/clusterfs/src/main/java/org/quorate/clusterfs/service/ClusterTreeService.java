@@ -40,6 +40,7 @@ import org.quorate.spi.store.StoreException;
 import org.quorate.spi.store.TreeStore;
 import org.quorate.status.ClusterLog;
 import org.quorate.status.ClusterStatus;
+import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterLock;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.Prompt;
@@ -147,8 +148,8 @@ public final class ClusterTreeService implements ClusterTree {
             damage = e;
             tree = Tree.empty();
         }
-        timer = new ScheduledThreadPoolExecutor(
-                1, Thread.ofPlatform().name("quorate-clusterfs-timer").daemon().factory());
+        timer = Supervised.executor(
+                Thread.ofPlatform().name("quorate-clusterfs-timer").daemon().factory());
         timer.setRemoveOnCancelPolicy(true);
         deadlines = new Deadlines(timer);
         host = new ReplicaHost(

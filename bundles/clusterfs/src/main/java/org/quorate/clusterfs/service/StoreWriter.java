@@ -20,6 +20,7 @@ import org.quorate.spi.store.Durability;
 import org.quorate.spi.store.StoreChange;
 import org.quorate.spi.store.StoreException;
 import org.quorate.spi.store.TreeStore;
+import org.quorate.threads.Supervised;
 
 /**
  * The store thread: commits all that waits in one transaction, then answers who waited for it. While it commits, the
@@ -102,7 +103,7 @@ final class StoreWriter {
         this.scrub = new Scrub(store, System.nanoTime());
         this.failed = failed;
         this.thread =
-                Thread.ofPlatform().name("quorate-clusterfs-store").daemon().unstarted(this::run);
+                Thread.ofPlatform().name("quorate-clusterfs-store").daemon().unstarted(Supervised.vital(this::run));
     }
 
     void start() {
@@ -343,7 +344,7 @@ final class StoreWriter {
 
     private void scrub() {
         if (scrub.isBeginning()) {
-            Thread.ofPlatform().name("quorate-clusterfs-examine").daemon().start(this::examine);
+            Thread.ofPlatform().name("quorate-clusterfs-examine").daemon().start(Supervised.logged(this::examine));
         }
         try {
             var changes = scrub.next(stored, System.nanoTime());

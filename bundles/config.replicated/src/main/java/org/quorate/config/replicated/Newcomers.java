@@ -3,7 +3,6 @@ package org.quorate.config.replicated;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -15,6 +14,7 @@ import org.quorate.node.FatalErrors;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumRefusedException;
 import org.quorate.quorum.QuorumStatus;
+import org.quorate.threads.Supervised;
 
 /**
  * Nodes that are expected. One that has come gets its votes from the member with the lowest id; one that has broken off on its way is taken back
@@ -37,8 +37,8 @@ final class Newcomers {
     private final Arrivals arrivals;
     private final Departure departure;
     private final FatalErrors errors;
-    private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofVirtual().name("quorate-arrivals").factory());
+    private final ScheduledExecutorService worker =
+            Supervised.executor(Thread.ofVirtual().name("quorate-arrivals").factory());
     private final AtomicBoolean waiting = new AtomicBoolean();
     private final long begunMillis = System.currentTimeMillis();
     private @Nullable ScheduledFuture<?> later;

@@ -4,7 +4,6 @@ import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -18,6 +17,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
 import org.quorate.node.FatalErrors;
 import org.quorate.status.ClusterLog;
+import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
@@ -37,8 +37,8 @@ public final class ReplicatedConfiguration {
     private final ActiveConfiguration configuration;
     private final FatalErrors errors;
     private final TreeChanges changes;
-    private final ExecutorService worker = Executors.newSingleThreadExecutor(
-            Thread.ofVirtual().name("quorate-configuration").factory());
+    private final ExecutorService worker =
+            Supervised.executor(Thread.ofVirtual().name("quorate-configuration").factory());
     private final AtomicBoolean waiting = new AtomicBoolean();
     private volatile @Nullable ClusterLog log;
 

@@ -21,6 +21,7 @@ import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 import org.quorate.spi.fence.FenceAgent;
+import org.quorate.threads.Supervised;
 
 /** Has each agent of a folder as a service, as long as its program is there. Agents in bundles of their own go before it. */
 @Component(
@@ -63,7 +64,7 @@ public final class InstalledAgents {
         this.context = context;
         this.folder = folder;
         watch = folder.getFileSystem().newWatchService();
-        worker = Thread.ofVirtual().name("quorate-fence-agents").start(this::follow);
+        worker = Thread.ofVirtual().name("quorate-fence-agents").start(Supervised.restarting(this::follow));
     }
 
     @Deactivate

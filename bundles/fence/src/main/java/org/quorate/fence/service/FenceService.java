@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +35,7 @@ import org.quorate.node.NodeIdentity;
 import org.quorate.quorum.Quorum;
 import org.quorate.spi.fence.FenceAgent;
 import org.quorate.status.ClusterLog;
+import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
@@ -77,7 +77,7 @@ public final class FenceService implements Fencing {
     private final Duration patience;
     private final Paths paths;
     private final Agents agents = new Agents();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService timer = Supervised.executor(
             Thread.ofPlatform().name("quorate-fence").daemon().factory());
     private volatile @Nullable ClusterLog log;
 

@@ -24,6 +24,7 @@ import org.quorate.group.corosync.daemon.Daemon;
 import org.quorate.group.corosync.daemon.DaemonEvents;
 import org.quorate.group.corosync.daemon.DaemonSession;
 import org.quorate.ring.RingId;
+import org.quorate.threads.Supervised;
 
 /**
  * The engine's thread. It alone talks to the daemon, and connects again when the daemon is lost; everything else reaches
@@ -93,7 +94,7 @@ final class CorosyncHost implements DaemonEvents {
                 .name("quorate-corosync")
                 .stackSize(STACK_BYTES)
                 .daemon()
-                .unstarted(this::run);
+                .unstarted(Supervised.vital(this::run));
     }
 
     void start() {

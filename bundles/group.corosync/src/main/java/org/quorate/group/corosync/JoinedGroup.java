@@ -23,6 +23,7 @@ import org.quorate.group.corosync.daemon.CorosyncException;
 import org.quorate.group.corosync.daemon.DaemonSession;
 import org.quorate.group.corosync.daemon.GroupConnection;
 import org.quorate.group.corosync.daemon.GroupEvents;
+import org.quorate.threads.Supervised;
 
 /** This process in a group: what it sends waits here for the engine's thread, and it hears on a thread of its own. */
 final class JoinedGroup implements ProcessGroup, GroupEvents {
@@ -95,7 +96,7 @@ final class JoinedGroup implements ProcessGroup, GroupEvents {
         this.thread = Thread.ofPlatform()
                 .name("quorate-group-" + name.strip())
                 .daemon()
-                .unstarted(this::run);
+                .unstarted(Supervised.vital(this::run));
     }
 
     void start() {
@@ -297,7 +298,7 @@ final class JoinedGroup implements ProcessGroup, GroupEvents {
                     return false;
                 }
             }
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             LOG.log(Level.ERROR, "group {0}: listener failed: {1}", name.strip(), e.toString());
             LOG.log(Level.DEBUG, "listener failed", e);
         }

@@ -14,6 +14,7 @@ import org.quorate.group.GroupMember;
 import org.quorate.group.MembershipChange;
 import org.quorate.group.MembershipChange.Reason;
 import org.quorate.group.ProcessGroup;
+import org.quorate.threads.Supervised;
 
 /** A group of one: what it sends is delivered to itself, in order. */
 final class LocalGroup implements ProcessGroup {
@@ -39,7 +40,7 @@ final class LocalGroup implements ProcessGroup {
         thread = Thread.ofPlatform()
                 .name("quorate-group-" + name.strip())
                 .daemon()
-                .unstarted(this::run);
+                .unstarted(Supervised.vital(this::run));
     }
 
     void start() {
@@ -51,7 +52,7 @@ final class LocalGroup implements ProcessGroup {
     private void run() {
         try {
             while (!out) {
-                events.take().run();
+                Supervised.logged(events.take()).run();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // closed

@@ -19,6 +19,7 @@ import org.quorate.group.GroupMember;
 import org.quorate.group.MembershipChange;
 import org.quorate.group.ProcessGroup;
 import org.quorate.group.Urgency;
+import org.quorate.threads.Supervised;
 import org.quorate.totem.Sequel;
 import org.quorate.totem.cpg.Cpg;
 import org.quorate.totem.cpg.CpgListener;
@@ -119,7 +120,7 @@ final class LocalProcess implements ProcessGroup, CpgListener {
                 .name("quorate-group-" + name.strip())
                 .priority(PRIORITY)
                 .daemon()
-                .unstarted(this::run);
+                .unstarted(Supervised.vital(this::run));
     }
 
     /** One character a byte, as the core keeps names. */
@@ -315,7 +316,7 @@ final class LocalProcess implements ProcessGroup, CpgListener {
                 }
                 case Event.Changed _, Event.Expelled _ -> false;
             };
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             failed(e);
             return true;
         }
@@ -363,12 +364,12 @@ final class LocalProcess implements ProcessGroup, CpgListener {
                     listener.expelled(reason);
                 }
             }
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             failed(e);
         }
     }
 
-    private void failed(RuntimeException e) {
+    private void failed(Throwable e) {
         LOG.log(Level.ERROR, "group {0}: listener failed: {1}", name.strip(), e.toString());
         LOG.log(Level.DEBUG, "listener failed", e);
     }

@@ -21,6 +21,7 @@ import org.quorate.ring.RingPhase;
 import org.quorate.ring.RingStatus;
 import org.quorate.spi.engine.ServiceEngine;
 import org.quorate.spi.transport.Transport;
+import org.quorate.threads.Supervised;
 import org.quorate.totem.Ring;
 import org.quorate.totem.RingEffect;
 import org.quorate.totem.RingEvent;
@@ -118,7 +119,7 @@ final class RingHost implements Executive.Host {
         this.thread = Thread.ofPlatform()
                 .name("quorate-ring")
                 .priority(Thread.MAX_PRIORITY)
-                .unstarted(this::run);
+                .unstarted(Supervised.vital(this::run));
         this.intake = new Intake(outgoing, executive, counters);
         this.standIn = new StandIn(this, thread, executive, timers, intake, hearers, departures);
     }

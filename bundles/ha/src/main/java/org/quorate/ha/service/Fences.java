@@ -101,7 +101,7 @@ final class Fences {
             };
         } catch (FenceRefusedException e) {
             return String.valueOf(e.getMessage());
-        } catch (InterruptedException | RuntimeException | LinkageError | AssertionError e) {
+        } catch (InterruptedException | RuntimeException | Error e) {
             return "fencing failed: " + e; // and is tried again
         }
     }

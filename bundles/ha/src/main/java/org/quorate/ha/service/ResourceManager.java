@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -47,6 +46,7 @@ import org.quorate.quorum.QuorumStatus.Flag;
 import org.quorate.ring.RingId;
 import org.quorate.spi.ha.ResourceRuntime;
 import org.quorate.status.ClusterStatus;
+import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
@@ -142,8 +142,12 @@ public final class ResourceManager implements HighAvailability {
     private final TreeChanges changes;
 
     /** Who has something new to say after its end is not heard. */
-    private final ScheduledExecutorService worker = new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().name("quorate-ha").daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
+    private final ScheduledThreadPoolExecutor worker =
+            Supervised.executor(Thread.ofPlatform().name("quorate-ha").daemon().factory());
+
+    {
+        worker.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+    }
 
     private final AtomicBoolean waiting = new AtomicBoolean();
     private final Wanted wanted;

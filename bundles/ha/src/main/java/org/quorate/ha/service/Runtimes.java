@@ -75,7 +75,7 @@ final class Runtimes {
                 case STOP -> runtime.get().stop(resource, patience);
                 case NONE, PROBE, CLAIM, RELEASE -> runtime.get().monitor(resource, patience);
             };
-        } catch (InterruptedException | RuntimeException | LinkageError | AssertionError e) { // it may be anybody's
+        } catch (InterruptedException | RuntimeException | Error e) { // it may be anybody's
             return new ResourceAnswer.Failed("its bundle failed: " + e, Remedy.HERE);
         }
     }

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -16,6 +15,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.manager.Claim;
 import org.quorate.ha.manager.Lease;
+import org.quorate.threads.Supervised;
 import org.quorate.tree.TreeException;
 
 /**
@@ -33,7 +33,7 @@ final class SelfFence {
     private final HaFiles files;
     private final LocalServices local;
     private final Consumer<TreeException> refused;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService timer = Supervised.executor(
             Thread.ofPlatform().name("quorate-watchdog").daemon().factory());
 
     /** Whether all services have, when the process ends. */

@@ -21,6 +21,7 @@ import org.quorate.history.service.StepWriter.Lost;
 import org.quorate.node.NodeHome;
 import org.quorate.spi.history.TreeRecorder;
 import org.quorate.spi.history.TreeStep;
+import org.quorate.threads.Supervised;
 import org.quorate.tree.Prompt;
 
 /**
@@ -107,7 +108,7 @@ public final class HistoryRecorder implements TreeRecorder {
         } catch (SQLException e) {
             throw unusable(Objects.toString(file.failure("cannot be opened", e).getMessage()));
         }
-        thread = Thread.ofPlatform().name("quorate-history").daemon().start(this::run);
+        thread = Thread.ofPlatform().name("quorate-history").daemon().start(Supervised.restarting(this::run));
     }
 
     private static UnusableException unusable(String message) {
@@ -175,7 +176,14 @@ public final class HistoryRecorder implements TreeRecorder {
 
     private void write(List<Waiting> batch) throws InterruptedException {
         try {
-            writer.write(batch).forEach(listener);
+            writer.write(batch)
+                    .forEach(lost ->
+                            Supervised.logged(() -> listener.accept(lost)).run());
+        } catch (RuntimeException | Error e) {
+            if (!backlog.isClosed()) {
+                backlog.putBack(batch); // written again when the thread restarts
+            }
+            throw e;
         } catch (SQLException e) {
             failed(e);
             backlog.putBack(batch);

@@ -48,13 +48,13 @@ final class Sql {
         try {
             task.run();
             update(connection, "COMMIT");
-        } catch (SQLException | RuntimeException e) {
+        } catch (SQLException | RuntimeException | Error e) {
             rollBack(connection, e);
             throw e;
         }
     }
 
-    private static void rollBack(Connection connection, Exception cause) {
+    private static void rollBack(Connection connection, Throwable cause) {
         try {
             update(connection, "ROLLBACK");
         } catch (SQLException again) {

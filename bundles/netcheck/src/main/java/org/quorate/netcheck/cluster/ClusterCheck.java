@@ -30,6 +30,7 @@ import org.quorate.netcheck.Finding;
 import org.quorate.netcheck.NetworkCheck;
 import org.quorate.netcheck.Reception;
 import org.quorate.netcheck.probe.Judge;
+import org.quorate.threads.Supervised;
 
 /** Checks among the members of the ring; on all nodes, so that each takes part when another asks. */
 @Component(service = NetworkCheck.class, immediate = true)
@@ -63,12 +64,12 @@ public final class ClusterCheck implements NetworkCheck {
     }
 
     private void takePart(Round round) {
-        Thread.ofPlatform().daemon().name("quorate-netcheck").start(() -> {
+        Thread.ofPlatform().daemon().name("quorate-netcheck").start(Supervised.logged(() -> {
             var next = new Participation(assembly(), round, configuration.members());
             participation.set(next);
             next.run();
             participation.compareAndSet(next, null);
-        });
+        }));
     }
 
     private Assembly assembly() {

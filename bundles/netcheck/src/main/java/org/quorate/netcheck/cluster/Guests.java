@@ -18,6 +18,7 @@ import org.quorate.netcheck.probe.Check;
 import org.quorate.netcheck.probe.Check.Place;
 import org.quorate.netcheck.probe.Seal;
 import org.quorate.netcheck.probe.Session;
+import org.quorate.threads.Supervised;
 
 /** Machines that are no members and measure with this node, each with a code and sockets of its own. */
 final class Guests implements AutoCloseable {
@@ -41,7 +42,10 @@ final class Guests implements AutoCloseable {
         try {
             var exchange = new Exchange(check, Participation.places(members));
             open.add(exchange);
-            Thread.ofPlatform().daemon().name("quorate-netcheck-guest").start(() -> answer(check, exchange));
+            Thread.ofPlatform()
+                    .daemon()
+                    .name("quorate-netcheck-guest")
+                    .start(Supervised.logged(() -> answer(check, exchange)));
             return new Reception(
                     code, exchange.places().stream().collect(Collectors.toMap(Place::link, Place::address)));
         } catch (IOException e) {

@@ -11,6 +11,7 @@ import org.osgi.framework.Constants;
 import org.quorate.node.FatalErrors;
 import org.quorate.node.Handovers;
 import org.quorate.node.NodeProcess;
+import org.quorate.threads.Supervised;
 
 /**
  * Registers {@link FatalErrors}, {@link NodeProcess} and {@link Handovers}. An activator and not a component: the way out must work when Declarative Services do
@@ -26,7 +27,9 @@ public final class NodeRuntime implements BundleActivator {
     @Override
     public void start(BundleContext context) {
         var framework = context.getBundle(0);
-        context.registerService(FatalErrors.class, new NodeExit(framework), null);
+        var exit = new NodeExit(framework);
+        Supervised.stopNodeWith(exit);
+        context.registerService(FatalErrors.class, exit, null);
         context.registerService(NodeProcess.class, new LaunchedProcess(context), null);
         var handovers = new KeptHandovers(
                 () -> framework.getState() == Bundle.STOPPING,

@@ -23,6 +23,7 @@ import org.quorate.quorum.QuorumStatus;
 import org.quorate.ring.RingId;
 import org.quorate.spi.quorum.DeviceVotes;
 import org.quorate.spi.quorum.DeviceVotes.Opinion;
+import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 
 /** Asks the arbiter of {@code quorum.device}, if there is one, and tells whoever counts the votes what it says. */
@@ -79,7 +80,7 @@ public final class QnetdDevice {
         this.counts = counts;
         this.certificates = new Certificates(home.etc().resolve(FOLDER), () -> tree);
         counts.tell(next -> events.add(new Event.Counted(next)));
-        this.worker = Thread.ofVirtual().name("quorate-qnetd").start(this::run);
+        this.worker = Thread.ofVirtual().name("quorate-qnetd").start(Supervised.restarting(this::run));
     }
 
     /** Called with the configuration, and again when it was read anew: then properties of its service change. */

@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import org.quorate.quorum.votes.VoteRules;
+import org.quorate.threads.Supervised;
 
 /**
  * What {@code expected_votes_tracking} remembers: {@code ev_tracking} in the state folder, four bytes, little endian, as
@@ -21,8 +21,8 @@ final class ExpectedVotesFile implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ExpectedVotesFile.class.getName());
 
     private final Path file;
-    private final ExecutorService writer = Executors.newSingleThreadExecutor(
-            Thread.ofVirtual().name("ev_tracking").factory());
+    private final ExecutorService writer =
+            Supervised.executor(Thread.ofVirtual().name("ev_tracking").factory());
 
     ExpectedVotesFile(Path folder) {
         file = folder.resolve("ev_tracking");

@@ -13,7 +13,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
@@ -30,6 +29,7 @@ import org.quorate.access.CertificatesException;
 import org.quorate.access.NodeCertificates;
 import org.quorate.config.KnownNodes;
 import org.quorate.node.NodeHome;
+import org.quorate.threads.Supervised;
 
 /**
  * Gives the HTTP service its port and the certificate of this node, and again when that is another one. Before there is a certificate,
@@ -70,8 +70,8 @@ public final class HttpsSettings {
     private final KnownNodes nodes;
     private final Path store;
     private final @Nullable String listen;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofVirtual().name("quorate-https").factory());
+    private final ScheduledExecutorService timer =
+            Supervised.executor(Thread.ofVirtual().name("quorate-https").factory());
     private Optional<String> shown = Optional.empty();
     private boolean told;
 

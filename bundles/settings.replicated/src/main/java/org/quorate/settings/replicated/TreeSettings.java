@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
@@ -27,6 +26,7 @@ import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 import org.quorate.node.NodeIdentity;
 import org.quorate.status.ClusterLog;
+import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeException;
@@ -55,8 +55,8 @@ public final class TreeSettings {
     private final List<SettingsFolder> folders;
     private final NodeSettings node;
     private final TreeChanges changes;
-    private final ExecutorService worker = Executors.newSingleThreadExecutor(
-            Thread.ofVirtual().name("quorate-settings").factory());
+    private final ExecutorService worker =
+            Supervised.executor(Thread.ofVirtual().name("quorate-settings").factory());
     private final AtomicBoolean waiting = new AtomicBoolean();
     private volatile @Nullable ClusterLog log;
 

@@ -16,6 +16,7 @@ import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.Hello;
 import org.quorate.shell.wire.MalformedFrameException;
+import org.quorate.threads.Supervised;
 
 /** One client, from its hello to its exit code. */
 final class Conversation {
@@ -47,7 +48,7 @@ final class Conversation {
 
     /** Serves the client on a thread of its own, and says when all is over. */
     void start(Runnable whenOver) {
-        Thread.ofPlatform().group(threads).daemon().name("shell").start(() -> {
+        Thread.ofPlatform().group(threads).daemon().name("shell").start(Supervised.logged(() -> {
             try {
                 run();
                 awaitCommands();
@@ -55,7 +56,7 @@ final class Conversation {
                 over.countDown();
                 whenOver.run();
             }
-        });
+        }));
     }
 
     private void run() {

@@ -20,6 +20,7 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.node.NodeHome;
 import org.quorate.shell.wire.FrameChannel;
+import org.quorate.threads.Supervised;
 
 /** Listens on the socket of the node and serves each client on a thread of its own. */
 @Component(
@@ -49,7 +50,7 @@ public final class ShellServer {
         this.server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         server.bind(UnixDomainSocketAddress.of(place.socket()));
         Files.setPosixFilePermissions(place.socket(), PosixFilePermissions.fromString("rw-------"));
-        Thread.ofPlatform().daemon().name("shell-accept").start(this::accept);
+        Thread.ofPlatform().daemon().name("shell-accept").start(Supervised.restarting(this::accept));
     }
 
     /** Returns when no command of a client runs any more: what Gogo does at a command's end needs Gogo. */

@@ -7,7 +7,6 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Locale;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.osgi.service.component.annotations.Activate;
@@ -16,6 +15,7 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.node.NodeIdentity;
 import org.quorate.status.ClusterStatus;
+import org.quorate.threads.Supervised;
 
 /** Tells the load of this node, unless another program here does. */
 @Component(service = NodeMeasurements.class, immediate = true)
@@ -34,8 +34,8 @@ public final class NodeMeasurements {
     private final Machine machine;
     private final InstantSource clock;
     private final String name;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofVirtual().name("quorate-measurements").factory());
+    private final ScheduledExecutorService timer =
+            Supervised.executor(Thread.ofVirtual().name("quorate-measurements").factory());
     private String own = "";
     private String maxima = "";
 

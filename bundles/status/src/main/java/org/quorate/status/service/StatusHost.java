@@ -17,6 +17,7 @@ import org.quorate.status.exchange.StatusEffect;
 import org.quorate.status.exchange.StatusEvent;
 import org.quorate.status.wire.Frame;
 import org.quorate.status.wire.FrameCodec;
+import org.quorate.threads.Supervised;
 
 /**
  * Runs an exchange: feeds it what the group, callers and the timer say, one event at a time, and does what it asks for.
@@ -43,8 +44,8 @@ final class StatusHost {
     /** Of this node, outside the group. */
     StatusHost(int nodeId) {
         exchange = new Exchange(nodeId);
-        worker = new ScheduledThreadPoolExecutor(
-                1, Thread.ofPlatform().name("quorate-status").daemon().factory());
+        worker = Supervised.executor(
+                Thread.ofPlatform().name("quorate-status").daemon().factory());
         worker.setRemoveOnCancelPolicy(true);
     }
 
