@@ -30,6 +30,10 @@
     <tests.excluded>long</tests.excluded>
     <!-- With false the resolver writes -runbundles into the bndrun files. -->
     <resolve.failOnChanges>true</resolve.failOnChanges>
+    <!-- The release in cnf/baseline with which the API of each bundle is compared. -->
+    <baseline.version>0.1.0</baseline.version>
+    <!-- A bundle that is newer than that release sets this to "none". -->
+    <baseline.phase>verify</baseline.phase>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
@@ -424,6 +428,11 @@
           </configuration>
         </plugin>
         <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.6.4</version>
+        </plugin>
+        <plugin>
           <groupId>biz.aQute.bnd</groupId>
           <artifactId>bnd-maven-plugin</artifactId>
           <version>${bnd.version}</version>
@@ -441,11 +450,13 @@
           <artifactId>bnd-baseline-maven-plugin</artifactId>
           <version>${bnd.version}</version>
           <configuration>
-            <failOnMissing>false</failOnMissing>
+            <baseCoordinates>org.quorate.baseline:${project.artifactId}:${baseline.version}</baseCoordinates>
+            <failOnMissing>true</failOnMissing>
           </configuration>
           <executions>
             <execution>
               <id>baseline</id>
+              <phase>${baseline.phase}</phase>
               <goals>
                 <goal>baseline</goal>
               </goals>

@@ -62,10 +62,70 @@
         <groupId>biz.aQute.bnd</groupId>
         <artifactId>bnd-maven-plugin</artifactId>
       </plugin>
-      <plugin>
-        <groupId>biz.aQute.bnd</groupId>
-        <artifactId>bnd-baseline-maven-plugin</artifactId>
-      </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Compares each bundle with the last release (cnf/README.md). Not active in modules that only list others. -->
+      <id>baseline</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/main</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>check-exports</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>sh</executable>
+                  <arguments>
+                    <argument>${maven.multiModuleProjectDirectory}/cnf/release/check-exports</argument>
+                    <argument>${maven.multiModuleProjectDirectory}/cnf/baseline/${baseline.version}</argument>
+                    <argument>${project.artifactId}</argument>
+                    <argument>${project.build.outputDirectory}/META-INF/MANIFEST.MF</argument>
+                    <argument>${baseline.phase}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- bnd reads a baseline only from a Maven repository. Unlike a file: repository, this works with mirrors and offline. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-install-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>provide-baseline</id>
+                <phase>${baseline.phase}</phase>
+                <goals>
+                  <goal>install-file</goal>
+                </goals>
+                <configuration>
+                  <file>${maven.multiModuleProjectDirectory}/cnf/baseline/${baseline.version}/${project.artifactId}.jar</file>
+                  <groupId>org.quorate.baseline</groupId>
+                  <artifactId>${project.artifactId}</artifactId>
+                  <version>${baseline.version}</version>
+                  <packaging>jar</packaging>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>biz.aQute.bnd</groupId>
+            <artifactId>bnd-baseline-maven-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
