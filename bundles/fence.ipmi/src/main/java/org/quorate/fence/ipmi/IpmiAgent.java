@@ -3,13 +3,16 @@ package org.quorate.fence.ipmi;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.osgi.service.component.annotations.Component;
 import org.quorate.spi.fence.AgentAction;
 import org.quorate.spi.fence.AgentAnswer;
 import org.quorate.spi.fence.AgentMetadata;
 import org.quorate.spi.fence.AgentMetadata.Parameter;
 import org.quorate.spi.fence.FenceAgent;
+import org.quorate.spi.fence.FenceAgentException;
 
 /** {@code fence_ipmilan} and its other names, without a program. */
 @Component(
@@ -29,6 +32,7 @@ public final class IpmiAgent implements FenceAgent {
     private static final String PASSWORD = "password";
     private static final String SUITE = "cipher";
     private static final String PRIVILEGE = "privlvl";
+    private static final String VERSION_2 = "lanplus";
 
     private static final AgentMetadata METADATA = new AgentMetadata(
             "IPMI 2.0 over the network",
@@ -38,13 +42,14 @@ public final class IpmiAgent implements FenceAgent {
                     new Parameter(PORT, List.of("u"), "its port; 623"),
                     new Parameter(USER, List.of("login", "l"), "a user of it"),
                     new Parameter(PASSWORD, List.of("passwd", "p"), "better in priv/fence/NAME.pw"),
-                    new Parameter("lanplus", List.of("P"), "always on"),
+                    new Parameter(VERSION_2, List.of("P"), "use IPMI 2.0; by default the BMC is asked"),
                     new Parameter(SUITE, List.of("C"), "cipher suite, 17 or 3; the first that it has"),
                     new Parameter(PRIVILEGE, List.of("L"), "USER, OPERATOR or ADMINISTRATOR; that one")));
 
     private static final String DEFAULT_PORT = "623";
     private static final Map<String, Suite> SUITES = Map.of("17", Suite.SHA256, "3", Suite.SHA1);
     private static final Map<String, Integer> PRIVILEGES = Map.of("USER", 2, "OPERATOR", 3, "ADMINISTRATOR", 4);
+    private static final Set<String> FALSE = Set.of("0", "NO", "OFF", "FALSE");
 
     private static final int CHASSIS = 0;
     private static final int STATUS = 1;
@@ -61,7 +66,17 @@ public final class IpmiAgent implements FenceAgent {
     @Override
     public AgentAnswer run(AgentAction action, Map<String, String> parameters, Duration patience)
             throws InterruptedException {
-        try (var line = new Line(address(parameters), patience);
+        try {
+            return runIfSupported(action, parameters, patience);
+        } catch (FenceAgentException e) {
+            return new AgentAnswer.Failed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public AgentAnswer runIfSupported(AgentAction action, Map<String, String> parameters, Duration timeout)
+            throws FenceAgentException, InterruptedException {
+        try (var line = new Line(address(parameters), timeout);
                 var session = session(line, parameters)) {
             if (action == AgentAction.STATUS) {
                 return new AgentAnswer.Power(isOn(session));
@@ -72,7 +87,7 @@ public final class IpmiAgent implements FenceAgent {
             }
             while (isOn(session) != wanted) {
                 if (line.left() < 0) {
-                    return new AgentAnswer.Silent(patience);
+                    return new AgentAnswer.Silent(timeout);
                 }
                 Thread.sleep(PAUSE_MILLIS);
             }
@@ -95,13 +110,16 @@ public final class IpmiAgent implements FenceAgent {
         return address;
     }
 
-    private static Session session(Line line, Map<String, String> parameters) throws IpmiException {
+    private static Session session(Line line, Map<String, String> parameters)
+            throws IpmiException, FenceAgentException {
         var account = new Account(
                 parameters.getOrDefault(USER, ""),
                 parameters.getOrDefault(PASSWORD, ""),
                 one(PRIVILEGE, parameters.getOrDefault(PRIVILEGE, "ADMINISTRATOR"), PRIVILEGES));
+        var suite = one(SUITE, parameters.getOrDefault(SUITE, "17"), SUITES);
+        requireVersion2(line, parameters);
         if (parameters.containsKey(SUITE)) {
-            return new Session(line, one(SUITE, parameters.getOrDefault(SUITE, ""), SUITES), account);
+            return new Session(line, suite, account);
         }
         try {
             return new Session(line, Suite.SHA256, account);
@@ -110,11 +128,24 @@ public final class IpmiAgent implements FenceAgent {
         }
     }
 
-    private static <T> T one(String name, String value, Map<String, T> known) throws IpmiException {
-        var found = known.get(value);
+    /** Declines a device that is configured for IPMI 1.5 or, without {@code lanplus}, has nothing newer. */
+    private static void requireVersion2(Line line, Map<String, String> parameters)
+            throws IpmiException, FenceAgentException {
+        var value = parameters.get(VERSION_2);
+        if (value == null) {
+            if (VersionProbe.lacksVersion2(line)) {
+                throw new FenceAgentException("the BMC has only IPMI 1.5, which the built-in agent does not support");
+            }
+        } else if (FALSE.contains(value.toUpperCase(Locale.ROOT))) {
+            throw new FenceAgentException("the built-in agent does not support lanplus=" + value + " (IPMI 1.5)");
+        }
+    }
+
+    private static <T> T one(String name, String value, Map<String, T> known) throws FenceAgentException {
+        var found = known.get(value.toUpperCase(Locale.ROOT));
         if (found == null) {
-            throw new IpmiException(name + " " + value + ": must be one of "
-                    + String.join(", ", known.keySet().stream().sorted().toList()));
+            throw new FenceAgentException("the built-in agent does not support " + name + "=" + value + " (only "
+                    + String.join(", ", known.keySet().stream().sorted().toList()) + ")");
         }
         return found;
     }

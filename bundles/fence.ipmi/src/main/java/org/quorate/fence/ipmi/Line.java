@@ -61,19 +61,29 @@ final class Line implements AutoCloseable {
      * @param answer what a packet says, if it is the answer
      */
     <T> T ask(Supplier<byte[]> question, Function<byte[], Optional<T>> answer) throws IpmiException {
+        return askUntil(deadline, question, answer).orElseThrow(() -> new IpmiException(place() + " does not answer"));
+    }
+
+    /** Sends an optional request: waits for at most {@code limit}, and for at most half of the remaining time. */
+    <T> Optional<T> probe(Duration limit, byte[] question, Function<byte[], Optional<T>> answer) throws IpmiException {
+        return askUntil(System.nanoTime() + Math.min(limit.toNanos(), left() / 2), () -> question, answer);
+    }
+
+    private <T> Optional<T> askUntil(long end, Supplier<byte[]> question, Function<byte[], Optional<T>> answer)
+            throws IpmiException {
         try {
-            for (long wait = FIRST_WAIT_NANOS; left() > 0; wait *= 2) {
+            for (long wait = FIRST_WAIT_NANOS; end - System.nanoTime() > 0; wait *= 2) {
                 var packet = question.get();
                 socket.send(new DatagramPacket(packet, packet.length));
-                var found = receive(Math.min(deadline, System.nanoTime() + wait), answer);
+                var found = receive(Math.min(end, System.nanoTime() + wait), answer);
                 if (found.isPresent()) {
-                    return found.get();
+                    return found;
                 }
             }
         } catch (IOException e) {
             throw failed(e);
         }
-        throw new IpmiException(place() + " does not answer");
+        return Optional.empty();
     }
 
     private <T> Optional<T> receive(long until, Function<byte[], Optional<T>> answer) throws IOException {

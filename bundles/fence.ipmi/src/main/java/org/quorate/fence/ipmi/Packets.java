@@ -30,6 +30,9 @@ final class Packets {
     private static final int BLOCK = 16;
     private static final int WORD = 4;
 
+    /** Length of the constants from which K1 and K2 are derived, for every cipher suite (section 13.32). */
+    private static final int KEY_CONSTANT_BYTES = 20;
+
     private final SecureRandom random = new SecureRandom();
     private int session;
     private int sequence;
@@ -45,11 +48,10 @@ final class Packets {
      */
     void secure(int to, Suite suite, byte[] sessionKey) {
         session = to;
-        int bytes = sessionKey.length;
         keys = new Keys(
                 suite,
-                suite.sum(sessionKey, repeated(1, bytes)),
-                Arrays.copyOf(suite.sum(sessionKey, repeated(2, bytes)), BLOCK));
+                suite.sum(sessionKey, repeated(1, KEY_CONSTANT_BYTES)),
+                Arrays.copyOf(suite.sum(sessionKey, repeated(2, KEY_CONSTANT_BYTES)), BLOCK));
     }
 
     private static byte[] repeated(int value, int times) {

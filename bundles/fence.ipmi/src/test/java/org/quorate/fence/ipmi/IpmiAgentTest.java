@@ -3,6 +3,8 @@ package org.quorate.fence.ipmi;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -29,7 +31,7 @@ class IpmiAgentTest {
     /** Of this process alone, so that the port is free. */
     private static final String ADDRESS = address(ProcessHandle.current().pid());
 
-    private static final String PORT = "9623";
+    private static final String PORT = freePort();
 
     @TempDir
     static Path folder;
@@ -40,6 +42,14 @@ class IpmiAgentTest {
 
     private static String address(long pid) {
         return "127.99." + pid / 250 % 250 + "." + (1 + pid % 250);
+    }
+
+    private static String freePort() {
+        try (var probe = new DatagramSocket(0, InetAddress.getByName(ADDRESS))) {
+            return Integer.toString(probe.getLocalPort());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @BeforeAll
@@ -87,6 +97,14 @@ class IpmiAgentTest {
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("log").toFile())
                 .start();
+        var agent = new IpmiAgent();
+        var login = Map.of("ip", ADDRESS, "ipport", PORT, "username", "admin", "password", "secret");
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        while (agent.run(AgentAction.STATUS, login, PATIENCE) instanceof Failed(var reason)) {
+            assertThat(simulator.isAlive() && System.nanoTime() < deadline)
+                    .as("ipmi_sim starts: %s", reason)
+                    .isTrue();
+        }
     }
 
     @AfterAll
@@ -124,8 +142,8 @@ class IpmiAgentTest {
                 "password | wrong   | the password is wrong",
                 "username | nobody  | there is no such user, or not with that privilege",
                 "cipher   | 17      | the service processor refuses the cipher suite (status 4)",
-                "cipher   | 5       | cipher 5: must be one of 17, 3",
-                "privlvl  | KING    | privlvl KING: must be one of ADMINISTRATOR, OPERATOR, USER",
+                "cipher   | 5       | the built-in agent does not support cipher=5 (only 17, 3)",
+                "privlvl  | KING    | the built-in agent does not support privlvl=KING (only ADMINISTRATOR, OPERATOR, USER)",
                 "ipport   | 70000   | ipport 70000 is no port",
                 "ip       | ''      | parameter ip is missing"
             })
@@ -135,8 +153,9 @@ class IpmiAgentTest {
 
     @Test
     void thatNobodyListensIsTold() throws Exception {
-        assertThat(run(AgentAction.STATUS, "ipport", "9"))
-                .isEqualTo(new Failed(ADDRESS + ":9: nothing listens there; is IPMI over LAN enabled?"));
+        var port = freePort();
+        assertThat(run(AgentAction.STATUS, "ipport", port))
+                .isEqualTo(new Failed(ADDRESS + ":" + port + ": nothing listens there; is IPMI over LAN enabled?"));
     }
 
     @Test

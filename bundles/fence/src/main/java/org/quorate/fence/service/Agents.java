@@ -7,7 +7,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.config.Step;
-import org.quorate.spi.fence.AgentMetadata;
 import org.quorate.spi.fence.FenceAgent;
 import org.quorate.spi.fence.FenceAgentException;
 
@@ -32,7 +31,7 @@ final class Agents {
     }
 
     /**
-     * What is to be called for a step of the file: the agent with the highest ranking of those that know its parameters.
+     * What is to be called for a step of the file: the agent with the highest ranking of those that support its parameters.
      *
      * @param secrets parameters that are not in the file
      * @throws FenceRefusedException if there is no such agent
@@ -40,36 +39,30 @@ final class Agents {
     Call call(Step step, Map<String, String> secrets) throws FenceRefusedException, InterruptedException {
         var given = new TreeMap<>(step.parameters());
         given.putAll(secrets);
-        var problem = "there is no agent " + step.agent()
-                + " on this node; install the package fence-agents, or the bundle that has it";
-        for (var agent : named(step.agent())) {
-            try {
-                var metadata = agent.metadata();
-                return new Call(step.device(), agent, metadata.fabric(), translate(given, metadata));
-            } catch (FenceAgentException | RuntimeException e) { // it may be anybody's
-                problem = String.valueOf(e.getMessage());
-            }
+        var candidates = named(step.agent());
+        if (candidates.isEmpty()) {
+            throw new FenceRefusedException("device " + step.device() + ": there is no agent " + step.agent()
+                    + " on this node; install the package fence-agents, or the bundle that has it");
         }
-        throw new FenceRefusedException("device " + step.device() + ": " + problem);
+        boolean hasProgram = candidates.getLast().getValue().ranking() < 0; // programs rank below built-in agents
+        var remedy = hasProgram
+                ? ""
+                : "; the program " + step.agent() + " would be used instead, but is not installed on this node"
+                        + " (package fence-agents)";
+        var chain = new AgentChain(candidates.stream().map(Map.Entry::getKey).toList(), given, remedy);
+        try {
+            var metadata = chain.metadata();
+            return new Call(step.device(), chain, metadata.fabric(), chain.translate(metadata));
+        } catch (FenceAgentException e) {
+            throw new FenceRefusedException("device " + step.device() + ": " + e.getMessage());
+        }
     }
 
     /** The highest ranking first. */
-    private List<FenceAgent> named(String name) {
+    private List<Map.Entry<FenceAgent, Named>> named(String name) {
         return agents.entrySet().stream()
                 .filter(entry -> entry.getValue().names().contains(name))
                 .sorted(Comparator.comparingInt(entry -> -entry.getValue().ranking()))
-                .map(Map.Entry::getKey)
                 .toList();
-    }
-
-    private static Map<String, String> translate(Map<String, String> given, AgentMetadata metadata)
-            throws FenceAgentException {
-        var parameters = new TreeMap<String, String>();
-        for (var entry : given.entrySet()) {
-            var parameter = metadata.parameter(entry.getKey())
-                    .orElseThrow(() -> new FenceAgentException("its agent has no parameter '" + entry.getKey() + "'"));
-            parameters.put(parameter.name(), entry.getValue());
-        }
-        return parameters;
     }
 }

@@ -14,12 +14,22 @@ import org.quorate.spi.fence.AgentAnswer;
 import org.quorate.spi.fence.AgentMetadata;
 import org.quorate.spi.fence.AgentMetadata.Parameter;
 import org.quorate.spi.fence.FenceAgent;
+import org.quorate.spi.fence.FenceAgentException;
 
 class AgentsTest {
     private final Agents agents = new Agents();
 
-    /** It knows these parameters. */
-    private record Knowing(Parameter... parameters) implements FenceAgent {
+    /** Fails with its name and what it was given. The one named "bundle" declines {@code cipher=1}. */
+    private record Knowing(String name, Parameter... parameters) implements FenceAgent {
+        @Override
+        public AgentAnswer runIfSupported(AgentAction action, Map<String, String> given, Duration timeout)
+                throws FenceAgentException {
+            if (name.equals("bundle") && "1".equals(given.get("cipher"))) {
+                throw new FenceAgentException("cipher=1 is not supported");
+            }
+            return run(action, given, timeout);
+        }
+
         @Override
         public AgentMetadata metadata() {
             return new AgentMetadata("", false, List.of(parameters));
@@ -27,7 +37,7 @@ class AgentsTest {
 
         @Override
         public AgentAnswer run(AgentAction action, Map<String, String> parameters, Duration patience) {
-            return new AgentAnswer.Done();
+            return new AgentAnswer.Failed(name + " " + parameters);
         }
     }
 
@@ -51,15 +61,14 @@ class AgentsTest {
     @Test
     void theHighestRankingThatKnowsAllParametersIsUsedWithItsOwnNames() throws Exception {
         var address = new Parameter("ip", List.of("ipaddr"), "");
-        var inBundle = new Knowing(address);
-        var program = new Knowing(address, new Parameter("power_wait", List.of(), ""));
+        var inBundle = new Knowing("bundle", address);
+        var program = new Knowing("program", address, new Parameter("power_wait", List.of(), ""));
         agents.add(program, Map.of(FenceAgent.NAME, "fence_x", "service.ranking", -100));
         agents.add(inBundle, Map.of(FenceAgent.NAME, new String[] {"fence_y", "fence_x"}));
         var call = agents.call(step(Map.of("ipaddr", "1")), Map.of());
-        assertThat(call.agent()).isSameAs(inBundle);
+        assertThat(status(Map.of("ipaddr", "1"))).isEqualTo("bundle {ip=1}");
         assertThat(call.parameters()).containsExactly(Map.entry("ip", "1"));
-        assertThat(agents.call(step(Map.of("power-wait", "1")), Map.of()).agent())
-                .isSameAs(program);
+        assertThat(status(Map.of("power-wait", "1"))).isEqualTo("program {power_wait=1}");
         assertThatThrownBy(() -> agents.call(step(Map.of()), Map.of("password", "x")))
                 .hasMessage("device ipmi: its agent has no parameter 'password'");
         agents.remove(program);
@@ -73,9 +82,31 @@ class AgentsTest {
         agents.add(new Broken(), Map.of(FenceAgent.NAME, "fence_x"));
         assertThatThrownBy(() -> agents.call(step(Map.of()), Map.of()))
                 .isInstanceOf(FenceRefusedException.class)
-                .hasMessage("device ipmi: no metadata");
-        var other = new Knowing();
+                .hasMessageStartingWith("device ipmi: no metadata; the program fence_x would be used instead");
+        var other = new Knowing("other");
         agents.add(other, Map.of(FenceAgent.NAME, "fence_x", "service.ranking", -100));
-        assertThat(agents.call(step(Map.of()), Map.of()).agent()).isSameAs(other);
+        assertThat(status(Map.of())).isEqualTo("other {}");
+    }
+
+    @Test
+    void aDeclinedActionGoesToTheProgramAndAMissingProgramIsNamed() throws Exception {
+        agents.add(
+                new Knowing("bundle", new Parameter("cipher", List.of("C"), "")), Map.of(FenceAgent.NAME, "fence_x"));
+        var remedy =
+                "; the program fence_x would be used instead, but is not installed on this node (package fence-agents)";
+        assertThat(status(Map.of("C", "1"))).isEqualTo("cipher=1 is not supported" + remedy);
+        assertThatThrownBy(() -> status(Map.of("auth", "md5")))
+                .hasMessage("device ipmi: its agent has no parameter 'auth'" + remedy);
+
+        var program = new Knowing("program", new Parameter("suite", List.of("C"), ""));
+        agents.add(program, Map.of(FenceAgent.NAME, "fence_x", "service.ranking", -100));
+        assertThat(status(Map.of("C", "1"))).isEqualTo("program {suite=1}");
+        assertThat(status(Map.of("C", "3")))
+                .as("a failure is not retried with the program")
+                .isEqualTo("bundle {cipher=3}");
+    }
+
+    private String status(Map<String, String> parameters) throws Exception {
+        return Call.problem(agents.call(step(parameters), Map.of()).power(Duration.ofMinutes(1)));
     }
 }

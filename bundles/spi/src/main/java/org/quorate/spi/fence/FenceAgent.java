@@ -24,4 +24,16 @@ public interface FenceAgent {
      * @param patience after which the attempt is given up; what it did until then is unknown
      */
     AgentAnswer run(AgentAction action, Map<String, String> parameters, Duration patience) throws InterruptedException;
+
+    /**
+     * Runs the action like {@link #run}, or declines it so that the caller can use the agent of the same name with the
+     * next lower ranking. The default never declines.
+     *
+     * @throws FenceAgentException if this agent does not support a parameter value or the device's protocol; the device
+     *     has not been changed
+     */
+    default AgentAnswer runIfSupported(AgentAction action, Map<String, String> parameters, Duration timeout)
+            throws FenceAgentException, InterruptedException {
+        return run(action, parameters, timeout);
+    }
 }

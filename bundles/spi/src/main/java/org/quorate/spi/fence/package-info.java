@@ -6,7 +6,7 @@
  * configuration works with the program of that name, too.
  */
 @Export
-@Version("1.0.0")
+@Version("1.1.0")
 @NullMarked
 package org.quorate.spi.fence;
 
