@@ -43,7 +43,10 @@
     <sqlite.version>3.54.1.0</sqlite.version>
     <junit.version>5.14.4</junit.version>
     <asm.version>9.10.1</asm.version>
-    <parsson.version>1.1.7</parsson.version>
+    <parsson.version>1.1.9</parsson.version>
+    <!-- The Jakarta REST whiteboard imports Jersey [3.1,4). -->
+    <jersey.version>3.1.12</jersey.version>
+    <hk2.version>3.0.6</hk2.version>
     <slf4j.version>2.0.20</slf4j.version>
     <assertj.version>3.27.7</assertj.version>
     <!-- Most tests are over before the second compiler pays. Modules whose tests compute for long set 4. -->
@@ -64,6 +67,13 @@
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
         <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.glassfish.jersey</groupId>
+        <artifactId>jersey-bom</artifactId>
+        <version>${jersey.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -190,7 +200,8 @@
       <dependency>
         <groupId>org.jline</groupId>
         <artifactId>jline</artifactId>
-        <version>3.30.5</version>
+        <!-- Gogo imports JLine [3.13,4). -->
+        <version>3.30.17</version>
       </dependency>
       <dependency>
         <groupId>biz.aQute.bnd</groupId>
@@ -215,7 +226,7 @@
       <dependency>
         <groupId>org.apache.felix</groupId>
         <artifactId>org.apache.felix.http.jetty12</artifactId>
-        <version>1.1.8</version>
+        <version>2.0.8</version>
       </dependency>
       <dependency>
         <groupId>org.apache.felix</groupId>
@@ -237,6 +248,22 @@
             <artifactId>org.apache.felix.http.jetty</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <!-- The HK2 release that Jersey is built with; the whiteboard names an older one. -->
+      <dependency>
+        <groupId>org.glassfish.hk2</groupId>
+        <artifactId>hk2-api</artifactId>
+        <version>${hk2.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.glassfish.hk2</groupId>
+        <artifactId>hk2-utils</artifactId>
+        <version>${hk2.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.glassfish.hk2.external</groupId>
+        <artifactId>aopalliance-repackaged</artifactId>
+        <version>${hk2.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.aries.spifly</groupId>

@@ -36,8 +36,6 @@
         <exclude>aopalliance-*</exclude>
         <exclude>asm-*</exclude>
         <exclude>bcprov-*</exclude>
-        <exclude>commons-fileupload-*</exclude>
-        <exclude>commons-io-*</exclude>
         <exclude>hk2-*</exclude>
         <exclude>jakarta.activation-*</exclude>
         <exclude>jakarta.annotation-*</exclude>
@@ -69,8 +67,6 @@
         <include>aopalliance-*</include>
         <include>asm-*</include>
         <include>bcprov-*</include>
-        <include>commons-fileupload-*</include>
-        <include>commons-io-*</include>
         <include>hk2-*</include>
         <include>jakarta.activation-*</include>
         <include>jakarta.annotation-*</include>
