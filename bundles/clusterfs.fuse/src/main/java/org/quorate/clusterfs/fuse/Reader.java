@@ -105,7 +105,7 @@ final class Reader implements Runnable {
         try {
             var header = RequestHeader.read(buffer.bytes(), length);
             crowd.count(header.caller(), header.isChange());
-            replies.answer(header.unique(), answer(header, buffer), buffer);
+            replies.answer(header.unique(), header.caller(), answer(header, buffer), buffer);
         } catch (MalformedRequestException malformed) {
             LOG.log(Level.WARNING, "mount: dropped {0}", malformed.getMessage());
         }

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.fuse.kernel.Callers;
 import org.quorate.clusterfs.fuse.kernel.FuseDevice;
 import org.quorate.clusterfs.fuse.kernel.NativeBuffer;
 import org.quorate.clusterfs.fuse.protocol.Errno;
@@ -22,9 +23,12 @@ final class Replies {
     /** Buffers that are kept: as many as changes are usually completed at the same moment, with room. */
     private static final int KEPT_BUFFERS = 16;
 
+    /** An unanswered request, and the id of the thread that sent it. */
+    private record Waiting(CompletableFuture<Response> response, int caller) {}
+
     private final FuseDevice device;
     private final Duration interruptGrace;
-    private final ConcurrentHashMap<Long, CompletableFuture<Response>> waiting = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<Long, Waiting> waiting = new ConcurrentHashMap<>();
     private final ArrayBlockingQueue<NativeBuffer> buffers = new ArrayBlockingQueue<>(KEPT_BUFFERS);
 
     Replies(FuseDevice device, Duration interruptGrace) {
@@ -33,12 +37,12 @@ final class Replies {
     }
 
     /** Answers a request, with the caller's buffer if the answer is there already. */
-    void answer(long unique, CompletableFuture<Response> response, NativeBuffer own) {
+    void answer(long unique, int caller, CompletableFuture<Response> response, NativeBuffer own) {
         if (response.state() == CompletableFuture.State.SUCCESS) {
             write(unique, response.resultNow(), own);
             return;
         }
-        waiting.put(unique, response);
+        waiting.put(unique, new Waiting(response, caller));
         response.whenComplete((answer, failure) -> {
             try {
                 write(unique, answer == null ? failed(failure) : answer);
@@ -50,16 +54,31 @@ final class Replies {
     }
 
     /**
-     * The caller of an unfinished request was interrupted. It gets EINTR if the request is not done soon; a change that
-     * is under way may nevertheless be made.
+     * Handles a signal to the caller of an unfinished request. The caller keeps waiting for the real result: EINTR would promise that
+     * nothing happened, but a change that was sent cannot be withdrawn. Only a caller that the signal terminates is released early.
      */
     Response interrupt(long unique) {
-        var response = waiting.get(unique);
-        if (response == null) {
+        var request = waiting.get(unique);
+        if (request == null) {
             return new Response.Failed(Errno.EAGAIN); // not seen yet: told again. Answered: the kernel drops this.
         }
-        response.completeOnTimeout(new Response.Failed(Errno.EINTR), interruptGrace.toNanos(), TimeUnit.NANOSECONDS);
+        releaseWhenDying(request);
         return Response.NONE;
+    }
+
+    /** Polls, because the kernel reports only the first signal of a request. */
+    private void releaseWhenDying(Waiting request) {
+        CompletableFuture.delayedExecutor(interruptGrace.toNanos(), TimeUnit.NANOSECONDS, Thread::startVirtualThread)
+                .execute(() -> {
+                    if (request.response().isDone()) {
+                        return;
+                    }
+                    if (Callers.isDying(request.caller())) {
+                        request.response().complete(new Response.Failed(Errno.EINTR));
+                    } else {
+                        releaseWhenDying(request);
+                    }
+                });
     }
 
     /** Whether any is still to come. */
@@ -80,7 +99,7 @@ final class Replies {
 
     /** Who still waits gets EBUSY, which says that the change may nevertheless be made. */
     void giveUp() {
-        waiting.values().forEach(response -> response.complete(new Response.Failed(TreeError.EBUSY.errno())));
+        waiting.values().forEach(request -> request.response().complete(new Response.Failed(TreeError.EBUSY.errno())));
     }
 
     private void answered() {

@@ -11,7 +11,7 @@ import java.time.Duration;
  * @param poll how long that one stays awake after a request
  * @param cacheSeconds how long the kernel may believe names and attributes; what changes meanwhile it is told
  * @param treeWait how long callers wait while there is no tree
- * @param interruptGrace how long a change may go on after its caller was interrupted
+ * @param interruptGrace interval at which a caller that received a signal is checked for being terminated
  */
 record Settings(
         int uid, int gid, int readers, Duration poll, int cacheSeconds, Duration treeWait, Duration interruptGrace) {

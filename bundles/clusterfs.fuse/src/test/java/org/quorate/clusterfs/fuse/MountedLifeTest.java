@@ -142,6 +142,44 @@ class MountedLifeTest {
         }
     }
 
+    /** Perl reports EINTR to the script, which retries as most programs do. */
+    @Test
+    void aSignalDoesNotFailAChangeThatIsStillApplied() throws Exception {
+        try (var mount = new Mounted(folder)) {
+            mount.tree.create("f").join();
+            var ring = new LinkedBlockingQueue<Runnable>();
+            mount.tree.ring(ring::add);
+            var process = mount.start("""
+                    exec perl -e '$SIG{USR1} = sub {}; open F, ">>f" or die;
+                        until (syswrite F, "once") { print "write: $!"; } mkdir "lock" or print "mkdir: $!"'
+                    """);
+            for (int i = 0; i < 2; i++) {
+                var change = ring.take();
+                mount.sh("kill -USR1 " + process.pid());
+                // Many times the grace period after which a killed caller is released.
+                assertThat(ring.poll(200, TimeUnit.MILLISECONDS)).as("a retry").isNull();
+                change.run();
+            }
+            assertThat(process.getInputStream()).isEmpty();
+            assertThat(mount.tree.text("f")).isEqualTo("once");
+        }
+    }
+
+    @Test
+    void aCallerThatIsKilledAfterAHandledSignalIsReleased() throws Exception {
+        try (var mount = new Mounted(folder)) {
+            var ring = new LinkedBlockingQueue<Runnable>();
+            mount.tree.ring(ring::add);
+            var process = mount.start("exec perl -e '$SIG{USR1} = sub {}; mkdir q(d)'");
+            var change = ring.take();
+            mount.sh("kill -USR1 " + process.pid());
+            assertThat(process.waitFor(100, TimeUnit.MILLISECONDS)).isFalse();
+            process.destroyForcibly();
+            assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+            change.run();
+        }
+    }
+
     @Test
     void readersGoOnWhileChangesWaitForTheRing() throws Exception {
         try (var mount = new Mounted(folder)) {
