@@ -7,6 +7,7 @@ import java.util.List;
 import org.quorate.clusterfs.fuse.protocol.Attributes;
 import org.quorate.clusterfs.fuse.protocol.DirectoryEntry;
 import org.quorate.clusterfs.fuse.protocol.Errno;
+import org.quorate.clusterfs.fuse.protocol.FileNames;
 import org.quorate.clusterfs.fuse.protocol.Request;
 import org.quorate.clusterfs.fuse.protocol.Response;
 import org.quorate.tree.ClusterTree;
@@ -141,7 +142,7 @@ final class TreeReads {
                 NodeView.node(entry.inode()),
                 next,
                 NodeView.type(entry.kind()) >> 12,
-                entry.name().getBytes(UTF_8),
+                FileNames.encode(entry.name()),
                 NO_ENTRY);
         if (!plus || plain.bytes(true) > room || view.isFresh(entry)) {
             return plain;

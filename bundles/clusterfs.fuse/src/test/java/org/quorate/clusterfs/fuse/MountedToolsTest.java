@@ -210,8 +210,20 @@ class MountedToolsTest {
     }
 
     @Test
-    void namesThatAreNotUtf8AreRefusedAndOthersKept() throws Exception {
-        assertThat(mount.run("echo x > \"$(printf 'a\\377')\"").status()).isNotZero();
+    void namesThatAreNotUtf8AreListedReadRenamedAndRemovedByTheirBytes() throws Exception {
+        mount.tree.put("caf\uDCE9", new byte[] {'1'}).join();
+        mount.tree.put("caf\uDCE8", new byte[] {'2'}).join();
+        assertThat(mount.sh("ls -b")).isEqualTo("caf\\350\ncaf\\351");
+        assertThat(mount.sh("cat \"$(printf 'caf\\351')\"")).isEqualTo("1");
+        mount.sh("mv \"$(printf 'caf\\351')\" \"$(printf 'a\\377')\"; echo x > \"$(printf 'b\\303')\"");
+        assertThat(mount.tree.text("a\uDCFF")).isEqualTo("1");
+        assertThat(mount.tree.text("b\uDCC3")).isEqualTo("x\n");
+        mount.sh("rm ./*");
+        assertThat(mount.tree.list(0)).isEmpty();
+    }
+
+    @Test
+    void namesInUtf8AreKept() throws Exception {
         mount.sh("echo x > 'grüße 日本'");
         assertThat(mount.tree.text("grüße 日本")).isEqualTo("x\n");
         assertThatThrownBy(() -> Files.createFile(mount.file("grüße 日本")))

@@ -21,7 +21,6 @@ public final class Errno {
     public static final int ENOSYS = 38;
 
     public static final int EPROTO = 71;
-    public static final int EILSEQ = 84;
     public static final int ECONNABORTED = 103;
     /** What callers get from a mount whose server is gone. */
     public static final int ENOTCONN = 107;

@@ -1,7 +1,5 @@
 package org.quorate.clusterfs.fuse.protocol;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.nio.ByteBuffer;
 
 /** What the server tells the kernel unasked: that something it may have cached is not so any more. */
@@ -34,7 +32,7 @@ public sealed interface Notice {
                 yield 40;
             }
             case NameChanged(long parent, String name, boolean expireOnly) -> {
-                byte[] bytes = name.getBytes(UTF_8);
+                byte[] bytes = FileNames.encode(name);
                 int last = 32 + bytes.length;
                 if (last >= MAX_BYTES) {
                     yield 0;

@@ -1,10 +1,7 @@
 package org.quorate.clusterfs.fuse.protocol;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 
 /**
  * Reads requests. A request is its header, a structure that depends on the opcode, then names that end with a zero byte,
@@ -163,14 +160,9 @@ public final class RequestDecoder {
         return name(in, from, end);
     }
 
-    /** Names in the tree are text: what is not UTF-8 could not be told apart after decoding. */
-    private static String name(ByteBuffer in, int from, int end) throws MalformedRequestException {
+    private static String name(ByteBuffer in, int from, int end) {
         byte[] bytes = new byte[end - from];
         in.get(from, bytes);
-        String name = new String(bytes, UTF_8);
-        if (name.indexOf('\uFFFD') >= 0 && !Arrays.equals(name.getBytes(UTF_8), bytes)) {
-            throw new MalformedRequestException(Errno.EILSEQ, "a name that is not UTF-8");
-        }
-        return name;
+        return FileNames.decode(bytes);
     }
 }

@@ -147,15 +147,12 @@ class RequestDecoderTest {
     }
 
     @Test
-    void aNameThatIsNotUtf8IsRefusedWithItsOwnError() {
+    void aNameThatIsNotUtf8KeepsItsBytes() throws MalformedRequestException {
         byte[] bytes = HexFormat.of()
                 .parseHex(
                         "2e0000000100000003000000000000000100000000000000e80300002100000067120000000000006c6f63616c00");
         bytes[RequestHeader.BYTES] = (byte) 0xff;
-        assertThatThrownBy(() -> decode(bytes))
-                .isInstanceOfSatisfying(
-                        MalformedRequestException.class,
-                        refused -> assertThat(refused.errno()).isEqualTo(Errno.EILSEQ));
+        assertThat(decode(bytes)).isEqualTo(new Request.Lookup(1, "\uDCFFocal"));
     }
 
     @Test
