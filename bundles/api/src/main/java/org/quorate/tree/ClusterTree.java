@@ -43,6 +43,19 @@ public interface ClusterTree {
     }
 
     /**
+     * Returns a number that changes when the file is written or truncated, even if the bytes stay the same. Unlike the entry's version,
+     * it normally survives {@link #touch} and {@link #rename}. It is a hash that is valid on this node only: to rule out a collision,
+     * compare the content as well.
+     *
+     * @throws TreeException if there is no such file
+     */
+    default long contentStamp(long inode) throws TreeException {
+        return entry(inode)
+                .orElseThrow(() -> new TreeException(TreeError.ENOENT, "inode " + inode + ": no such entry"))
+                .version();
+    }
+
+    /**
      * Waits for a change.
      *
      * @throws TreeException if it was refused

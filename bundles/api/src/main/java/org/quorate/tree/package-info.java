@@ -7,7 +7,7 @@
  * here, is on disk here, and has reached all members. Thread safe.
  */
 @Export
-@Version("1.4.0")
+@Version("1.5.0")
 @NullMarked
 package org.quorate.tree;
 

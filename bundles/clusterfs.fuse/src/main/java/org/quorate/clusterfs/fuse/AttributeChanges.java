@@ -60,10 +60,12 @@ final class AttributeChanges {
     }
 
     private CompletableFuture<Long> touch(ClusterTree tree, String path, long inode, long seconds) {
-        return own.during(() -> tree.touch(path, (int) seconds), new Cached.Node(inode));
+        return files.afterClose(inode, () -> own.during(() -> tree.touch(path, (int) seconds), new Cached.Node(inode)));
     }
 
     private Response attributes(ClusterTree tree, long inode) {
-        return tree.entry(inode).<Response>map(view::attributesOf).orElse(new Response.Failed(Errno.ESTALE));
+        return tree.entry(inode)
+                .<Response>map(entry -> view.attributesOf(tree, entry))
+                .orElse(new Response.Failed(Errno.ESTALE));
     }
 }

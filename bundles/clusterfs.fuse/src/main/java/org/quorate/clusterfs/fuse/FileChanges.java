@@ -1,8 +1,9 @@
 package org.quorate.clusterfs.fuse;
 
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.quorate.clusterfs.fuse.OpenFile.Replacement;
 import org.quorate.clusterfs.fuse.protocol.Errno;
 import org.quorate.clusterfs.fuse.protocol.Request;
 import org.quorate.clusterfs.fuse.protocol.Response;
@@ -23,10 +24,12 @@ final class FileChanges {
     private static final byte[] NOTHING = new byte[0];
 
     private final Handles handles;
+    private final Truncations truncations;
     private final OwnChanges own;
 
     FileChanges(Handles handles, OwnChanges own) {
         this.handles = handles;
+        this.truncations = handles.truncations();
         this.own = own;
     }
 
@@ -46,8 +49,11 @@ final class FileChanges {
             return new Response.Failed(Errno.EACCES);
         }
         try {
-            boolean replaced = truncates && entry.size() > 0 && entry.inode() >= 0;
-            return opened(new OpenFile(entry, tree.content(entry.inode()), replaced));
+            if (truncates && entry.size() > 0 && entry.inode() >= 0) {
+                long stamp = tree.contentStamp(entry.inode());
+                return opened(new OpenFile(entry, tree.content(entry.inode()), Replacement.AT_WRITE_OR_CLOSE, stamp));
+            }
+            return opened(new OpenFile(entry, tree.content(entry.inode())));
         } catch (TreeException gone) {
             return new Response.Failed(Errno.ESTALE);
         }
@@ -55,12 +61,12 @@ final class FileChanges {
 
     /** A file that was just made. */
     Response.Opened opened(TreeEntry entry) {
-        return opened(new OpenFile(entry, NOTHING, false));
+        return opened(new OpenFile(entry, NOTHING));
     }
 
     /** Closing matters only if it has to empty the file. */
     private Response.Opened opened(OpenFile file) {
-        int flags = Response.Opened.DIRECT_IO | (file.emptied() ? 0 : Response.Opened.NO_FLUSH);
+        int flags = Response.Opened.DIRECT_IO | (file.truncatesAtClose() ? 0 : Response.Opened.NO_FLUSH);
         return new Response.Opened(handles.add(file), flags);
     }
 
@@ -77,20 +83,25 @@ final class FileChanges {
         }
         byte[] data = write.data();
         var written = new Response.Written(data.length);
-        if (handles.beginWrite(file)) {
-            // Offsets are those of an empty file. They are checked before anything is allocated.
-            if (write.offset() < 0 || write.offset() > tree.maxFileBytes() - data.length) {
-                file.refused();
-                return TreeChanges.failed(Errno.EFBIG);
-            }
-            long offset = isAppend(write) ? 0 : write.offset();
-            return orRefused(file, replace(tree, path.get(), inode, shifted(data, (int) offset)), written);
-        }
-        long offset = isAppend(write) ? size(tree, inode) : write.offset();
+        var claim = truncations.claim(tree, inode, file);
+        // Offsets are checked before anything is allocated.
+        long offset = !isAppend(write) ? write.offset() : claim.isDue() ? 0 : size(tree, inode);
         if (offset < 0 || offset > tree.maxFileBytes() - data.length) {
+            truncations.refused(claim, file);
             return TreeChanges.failed(Errno.EFBIG);
         }
-        return TreeChanges.after(write(tree, path.get(), inode, offset, data), () -> written);
+        if (claim.isDue()) {
+            var replaced = afterClose(inode, () -> replace(tree, path.get(), inode, shifted(data, (int) offset)));
+            return orRefused(claim, file, replaced, written);
+        }
+        var change = afterClose(
+                inode, () -> write(tree, path.get(), inode, isAppend(write) ? size(tree, inode) : offset, data));
+        return TreeChanges.after(change, () -> written);
+    }
+
+    /** See {@link Truncations#afterClose}. */
+    CompletableFuture<Long> afterClose(long inode, Supplier<CompletableFuture<Long>> change) {
+        return truncations.afterClose(inode, change);
     }
 
     /** The kernel appends at the size it remembers; the tree knows what other nodes appended since. */
@@ -112,8 +123,8 @@ final class FileChanges {
     }
 
     /** The file knows of an error before its caller does, also of one that {@link Replies} gives who cannot wait any longer. */
-    private static CompletableFuture<Response> orRefused(
-            OpenFile file, CompletableFuture<Long> change, Response answer) {
+    private CompletableFuture<Response> orRefused(
+            Truncations.Claim claim, OpenFile file, CompletableFuture<Long> change, Response answer) {
         var response = new CompletableFuture<Response>() {
             private final AtomicBoolean decided = new AtomicBoolean();
 
@@ -123,7 +134,7 @@ final class FileChanges {
                     return false;
                 }
                 if (outcome instanceof Response.Failed) {
-                    file.refused();
+                    truncations.refused(claim, file);
                 }
                 return super.complete(outcome);
             }
@@ -135,20 +146,49 @@ final class FileChanges {
     /** What was written is durable already; what remains is to empty a file that was opened for that. */
     CompletableFuture<Response> settle(ClusterTree tree, long handle) {
         var file = handles.file(handle);
-        if (file == null || !handles.beginClose(file)) {
+        if (file == null) {
             return TreeChanges.now(Response.DONE);
         }
-        Optional<String> path = tree.path(file.entry().inode());
-        return path.isEmpty()
-                ? TreeChanges.now(Response.DONE) // removed meanwhile: there is nothing to be emptied
-                : orRefused(file, Prompt.promise(() -> tree.truncate(path.get(), 0)), Response.DONE);
+        var finished = new CompletableFuture<Long>();
+        try {
+            var claim = truncations.claimAtClose(tree, file, finished);
+            var emptied = claim.isDue() ? empty(tree, file.entry()) : CompletableFuture.completedFuture(0L);
+            emptied.whenComplete((_, _) -> finished.complete(0L));
+            return orRefused(claim, file, emptied, Response.DONE);
+        } catch (RuntimeException | Error failure) {
+            finished.complete(0L);
+            throw failure;
+        }
+    }
+
+    /** Applies a deferred truncation. A modification time that was set after the open is set again. */
+    private static CompletableFuture<Long> empty(ClusterTree tree, TreeEntry atOpen) {
+        var path = tree.path(atOpen.inode());
+        var now = tree.entry(atOpen.inode());
+        if (path.isEmpty() || now.isEmpty()) {
+            return CompletableFuture.completedFuture(0L); // removed meanwhile
+        }
+        var emptied = Prompt.promise(() -> tree.truncate(path.get(), 0));
+        return now.get().version() == atOpen.version()
+                ? emptied
+                : TreeChanges.then(
+                        emptied,
+                        () -> Prompt.promise(
+                                () -> tree.touch(path.get(), now.get().mtimeSeconds())));
     }
 
     /** The kernel takes size and time from the answer. */
     CompletableFuture<Long> resize(ClusterTree tree, String path, long inode, long size) {
-        return handles.settle(inode)
-                ? replace(tree, path, inode, new byte[(int) size])
-                : truncate(tree, path, inode, size);
+        var claim = truncations.claim(tree, inode, null);
+        if (!claim.isDue()) {
+            return afterClose(inode, () -> truncate(tree, path, inode, size));
+        }
+        return afterClose(inode, () -> replace(tree, path, inode, new byte[(int) size]))
+                .whenComplete((_, failure) -> {
+                    if (failure != null) {
+                        truncations.refused(claim, null);
+                    }
+                });
     }
 
     /**

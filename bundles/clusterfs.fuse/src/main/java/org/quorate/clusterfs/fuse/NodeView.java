@@ -39,7 +39,7 @@ final class NodeView {
      */
     Response.Entry told(ClusterTree tree, TreeEntry entry) {
         known.told(entry);
-        return entry(tree.entry(entry.inode()).orElse(entry));
+        return entry(tree, tree.entry(entry.inode()).orElse(entry));
     }
 
     /** Whether the kernel may believe what it was told of an entry for half the time still. If it does not, it asks. */
@@ -48,18 +48,18 @@ final class NodeView {
     }
 
     /** Without counting. */
-    Response.Entry entry(TreeEntry entry) {
+    Response.Entry entry(ClusterTree tree, TreeEntry entry) {
         return new Response.Entry(
-                node(entry.inode()), settings.cacheSeconds(), attributeSeconds(entry), attributes(entry, 0));
+                node(entry.inode()), settings.cacheSeconds(), attributeSeconds(entry), attributes(tree, entry, 0));
     }
 
-    Response.AttributesOf attributesOf(TreeEntry entry) {
-        return new Response.AttributesOf(attributeSeconds(entry), attributes(entry, 0));
+    Response.AttributesOf attributesOf(ClusterTree tree, TreeEntry entry) {
+        return new Response.AttributesOf(attributeSeconds(entry), attributes(tree, entry, 0));
     }
 
     /** Of a file that has no name any more, but is open. */
-    Response.AttributesOf attributesOfRemoved(TreeEntry entry) {
-        return new Response.AttributesOf(0, attributes(entry, -1));
+    Response.AttributesOf attributesOfRemoved(ClusterTree tree, TreeEntry entry) {
+        return new Response.AttributesOf(0, attributes(tree, entry, -1));
     }
 
     static int type(Kind kind) {
@@ -74,11 +74,11 @@ final class NodeView {
         return isMadeWhenRead(entry) ? 0 : settings.cacheSeconds();
     }
 
-    private Attributes attributes(TreeEntry entry, int missingLinks) {
+    private Attributes attributes(ClusterTree tree, TreeEntry entry, int missingLinks) {
         int links = entry.kind() == Kind.DIRECTORY ? 2 : 1;
         return new Attributes(
                 node(entry.inode()),
-                handles.emptied(entry.inode()) ? 0 : entry.size(),
+                handles.truncations().isEmptied(tree, entry.inode()) ? 0 : entry.size(),
                 entry.mtimeSeconds(),
                 type(entry.kind()) | entry.mode(),
                 links + missingLinks,

@@ -1,17 +1,15 @@
 package org.quorate.clusterfs.fuse;
 
+import java.util.Arrays;
 import java.util.List;
+import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeEntry;
+import org.quorate.tree.TreeException;
 
-/**
- * An open file.
- *
- * <p>An open with O_TRUNC does not empty the file at once. The first write replaces the whole content, so that nobody in
- * the cluster sees the file empty; if nothing is written, closing empties it. If that write is refused, closing does not
- * empty it. Thread safe.
- */
+/** An open file. Thread safe. */
 final class OpenFile {
-    private enum Replacement {
+    /** When the truncation of an open with O_TRUNC is applied; see {@link Truncations}. */
+    enum Replacement {
         NONE,
         AT_WRITE_OR_CLOSE,
         /** A write was refused: closing must not empty what it could not replace. */
@@ -19,13 +17,26 @@ final class OpenFile {
     }
 
     private final TreeEntry entry;
+    private final long stamp;
     private volatile byte[] content;
-    private Replacement replacement;
+    private volatile Replacement replacement;
+    private volatile boolean released;
 
-    OpenFile(TreeEntry entry, byte[] content, boolean replaced) {
+    /** Creates a file that was opened without a truncation. */
+    OpenFile(TreeEntry entry, byte[] content) {
+        this(entry, content, Replacement.NONE, 0);
+    }
+
+    /**
+     * Creates an open file.
+     *
+     * @param stamp {@link ClusterTree#contentStamp} at the time of the open
+     */
+    OpenFile(TreeEntry entry, byte[] content, Replacement replacement, long stamp) {
         this.entry = entry;
         this.content = content;
-        this.replacement = replaced ? Replacement.AT_WRITE_OR_CLOSE : Replacement.NONE;
+        this.replacement = replacement;
+        this.stamp = stamp;
     }
 
     /** As it was when it was opened. */
@@ -42,38 +53,56 @@ final class OpenFile {
         content = latest;
     }
 
-    /** Whether it is to be emptied, and was not yet. */
-    synchronized boolean emptied() {
+    Replacement replacement() {
+        return replacement;
+    }
+
+    /** Only {@link Truncations} calls this. */
+    void replacement(Replacement next) {
+        replacement = next;
+    }
+
+    void release() {
+        released = true;
+    }
+
+    boolean isReleased() {
+        return released;
+    }
+
+    /** Returns whether closing may still have to truncate the file. */
+    boolean truncatesAtClose() {
         return replacement == Replacement.AT_WRITE_OR_CLOSE;
     }
 
-    /** Whether the write that begins now has to replace the content; true once. */
-    synchronized boolean beginWrite() {
-        boolean replaces = replacement != Replacement.NONE;
-        replacement = Replacement.NONE;
-        return replaces;
+    /** Returns whether the truncation is still due: it is pending, and no node has written the file since the open. */
+    boolean isEmptied(ClusterTree tree) {
+        return truncatesAtClose() && !wasWritten(tree);
     }
 
-    /** Whether the close that begins now has to empty the file; true once. */
-    synchronized boolean beginClose() {
-        boolean empties = replacement == Replacement.AT_WRITE_OR_CLOSE;
-        replacement = empties ? Replacement.NONE : replacement;
-        return empties;
-    }
-
-    /** What was begun was refused. */
-    synchronized void refused() {
-        replacement = Replacement.AT_WRITE;
+    private boolean wasWritten(ClusterTree tree) {
+        long inode = entry.inode();
+        try {
+            return tree.entry(inode)
+                            .filter(now -> now.version() != entry.version())
+                            .isPresent()
+                    && (tree.contentStamp(inode) != stamp || !Arrays.equals(tree.content(inode), content));
+        } catch (TreeException removed) {
+            return false;
+        }
     }
 
     /** For {@link MountState}. */
-    synchronized List<?> save() {
-        return List.of(entry, content, replacement.name());
+    List<?> save() {
+        return List.of(entry, content, replacement.name(), stamp);
     }
 
+    /** Release 0.1.0 saves no stamp. */
     static OpenFile restore(List<?> saved) {
-        var file = new OpenFile((TreeEntry) saved.get(0), (byte[]) saved.get(1), false);
-        file.replacement = Replacement.valueOf((String) saved.get(2));
-        return file;
+        return new OpenFile(
+                (TreeEntry) saved.get(0),
+                (byte[]) saved.get(1),
+                Replacement.valueOf((String) saved.get(2)),
+                saved.size() > 3 ? (Long) saved.get(3) : 0);
     }
 }

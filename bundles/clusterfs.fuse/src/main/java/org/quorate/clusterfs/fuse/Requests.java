@@ -88,7 +88,9 @@ final class Requests {
     /** Most handles have nothing to settle, also while there is no tree. */
     private CompletableFuture<Response> settle(long handle) {
         var file = handles.file(handle);
-        return file == null || !file.emptied() ? now(Response.DONE) : trees.with(tree -> files.settle(tree, handle));
+        return file == null || !file.truncatesAtClose()
+                ? now(Response.DONE)
+                : trees.with(tree -> files.settle(tree, handle));
     }
 
     private Response forget(Request.Forget forget) {

@@ -51,10 +51,10 @@ final class TreeReads {
         long inode = NodeView.inode(get.node());
         var entry = tree.entry(inode);
         if (entry.isPresent()) {
-            return view.attributesOf(entry.get());
+            return view.attributesOf(tree, entry.get());
         }
         return handles.ofInode(inode)
-                .<Response>map(open -> view.attributesOfRemoved(open.entry()))
+                .<Response>map(open -> view.attributesOfRemoved(tree, open.entry()))
                 .orElse(new Response.Failed(Errno.ESTALE));
     }
 
@@ -73,7 +73,7 @@ final class TreeReads {
         if (file == null) {
             return new Response.Failed(Errno.EBADF);
         }
-        byte[] content = file.emptied() ? NOTHING : content(tree, file);
+        byte[] content = file.isEmptied(tree) ? NOTHING : content(tree, file);
         long offset = read.offset();
         if (offset < 0 || offset >= content.length) {
             return new Response.Data(NOTHING, 0, 0);
@@ -155,7 +155,7 @@ final class TreeReads {
             known.forget(entry.inode(), 1);
             return plain;
         }
-        return new DirectoryEntry(plain.ino(), next, plain.type(), plain.name(), view.entry(now.get()));
+        return new DirectoryEntry(plain.ino(), next, plain.type(), plain.name(), view.entry(tree, now.get()));
     }
 
     Response usage(ClusterTree tree) {

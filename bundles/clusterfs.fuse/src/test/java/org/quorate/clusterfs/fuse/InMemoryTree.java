@@ -171,6 +171,11 @@ public final class InMemoryTree implements ClusterTree {
     }
 
     @Override
+    public synchronized long contentStamp(long inode) throws TreeException {
+        return System.identityHashCode(node(inode).content);
+    }
+
+    @Override
     public CompletableFuture<Long> create(String path) {
         return change("create", path, () -> add(path, Kind.FILE));
     }

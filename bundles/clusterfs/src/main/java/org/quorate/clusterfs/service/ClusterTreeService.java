@@ -379,6 +379,11 @@ public final class ClusterTreeService implements ClusterTree {
     }
 
     @Override
+    public long contentStamp(long inode) throws TreeException {
+        return reader().contentStamp(inode);
+    }
+
+    @Override
     public List<TreeEntry> list(long inode) throws TreeException {
         return reader().list(inode);
     }

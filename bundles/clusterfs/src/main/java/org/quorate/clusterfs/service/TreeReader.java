@@ -88,6 +88,14 @@ record TreeReader(Tree tree, boolean quorate, VirtualEntries virtual) {
         return entry.content();
     }
 
+    /** Every write and truncation gives the entry a new array; a rename or a new time keeps the array. */
+    long contentStamp(long inode) throws TreeException {
+        return System.identityHashCode(
+                VirtualEntries.isVirtual(inode)
+                        ? content(inode)
+                        : existing(inode).content());
+    }
+
     private Entry existing(long inode) throws TreeException {
         var entry = tree.entry(inode);
         if (entry == null) {

@@ -39,6 +39,19 @@ class ClusterTreeServiceTest {
     }
 
     @Test
+    void theContentStampSurvivesTouchAndRenameButNotAWriteOfTheSameBytes() throws Exception {
+        var tree = nodes.start(1).tree;
+        done(tree.put("f", bytes("same")));
+        long inode = tree.entry("f").inode();
+        long stamp = tree.contentStamp(inode);
+        done(tree.touch("f", 5));
+        done(tree.rename("f", "g"));
+        assertThat(tree.contentStamp(inode)).isEqualTo(stamp);
+        done(tree.write("g", 0, bytes("same")));
+        assertThat(tree.contentStamp(inode)).isNotEqualTo(stamp);
+    }
+
+    @Test
     void allNodesGetTheSameTree() throws Exception {
         var first = nodes.start(1);
         done(first.tree.put("a", bytes("1")));
