@@ -1,11 +1,13 @@
 package org.quorate.config;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The configured nodes with their addresses, and which of them this machine is.
@@ -43,9 +45,26 @@ public record ClusterMembers(int localNodeId, List<ResolvedNode> nodes) {
     public static ClusterMembers resolve(
             ClusterConfig config, Optional<String> localName, NameResolver resolver, LocalAddresses local)
             throws ConfigurationException {
+        return resolve(config, localName, resolver, local, _ -> false);
+    }
+
+    /**
+     * Resolves as {@link #resolve(ClusterConfig, Optional, NameResolver, LocalAddresses)} does, but accepts addresses of the local node
+     * that are not configured on this machine yet. Without a name, at least one address must exist to identify the node.
+     *
+     * @param mayBeMissing selects the addresses that need not exist
+     * @throws ConfigurationException with all problems
+     */
+    public static ClusterMembers resolve(
+            ClusterConfig config,
+            Optional<String> localName,
+            NameResolver resolver,
+            LocalAddresses local,
+            Predicate<InetAddress> mayBeMissing)
+            throws ConfigurationException {
         return config.nodes().isEmpty()
                 ? new LoneMember(config, local).resolve(localName)
-                : new MemberResolution(config, resolver, local).resolve(localName);
+                : new MemberResolution(config, resolver, local).resolve(localName, mayBeMissing);
     }
 
     /** The local entry of the nodes. */

@@ -45,13 +45,14 @@ final class MemberResolution {
         this.findings = new Findings(config.document().fileName());
     }
 
-    ClusterMembers resolve(Optional<String> localName) throws ConfigurationException {
+    ClusterMembers resolve(Optional<String> localName, Predicate<InetAddress> mayBeMissing)
+            throws ConfigurationException {
         var members = config.nodes().stream().map(this::member).toList();
         checkNodeIds(members);
         checkAddresses(members);
         checkFamilies(members);
         Optional<Member> self = localName.isPresent() ? named(localName.get(), members) : here(members);
-        self.ifPresent(this::checkHere);
+        self.ifPresent(member -> checkHere(member, mayBeMissing));
         findings.throwIfAny();
         var nodes = members.stream()
                 .map(Member::node)
@@ -148,7 +149,12 @@ final class MemberResolution {
         var candidates = members.stream().filter(member -> member.isOn(local)).toList();
         if (candidates.isEmpty() && members.stream().allMatch(Member::isResolved)) {
             String message = "has no node with an address of this machine, it has " + names(members);
-            findings.problem(0, "nodelist", "", message, "add this machine, or bring its network up");
+            findings.problem(
+                    0,
+                    "nodelist",
+                    "",
+                    message,
+                    "add this machine, bring its network up, or start with --name NODE to wait for the addresses");
         } else if (candidates.size() > 1) {
             String message = "has several nodes with an address of this machine: " + names(candidates);
             findings.problem(0, "nodelist", "", message, "say by its name which of them to start");
@@ -156,9 +162,9 @@ final class MemberResolution {
         return candidates.size() == 1 ? Optional.of(candidates.getFirst()) : Optional.empty();
     }
 
-    private void checkHere(Member self) {
+    private void checkHere(Member self, Predicate<InetAddress> mayBeMissing) {
         self.node().addresses().forEach((link, address) -> {
-            if (!local.contains(address.getAddress())) {
+            if (!mayBeMissing.test(address.getAddress()) && !local.contains(address.getAddress())) {
                 String message = "is " + text(address) + " for node " + self.name() + ", which is this machine, but not"
                         + " an address of this machine";
                 problem(self.entry(), link, message, "correct it, or bring its network up");

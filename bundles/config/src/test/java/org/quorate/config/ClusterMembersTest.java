@@ -102,6 +102,16 @@ class ClusterMembersTest {
     }
 
     @Test
+    void aMissingAddressIsAcceptedIfTheCallerAllowsIt() throws Exception {
+        var config = ClusterConfig.parse(TestFiles.cluster("", "", ""), "c");
+        var members = ClusterMembers.resolve(config, Optional.of("n1"), hosts(Map.of()), Machine.with(), _ -> true);
+        assertThat(members.local().addresses()).containsExactly(Map.entry(0, at("10.0.0.1", 5405)));
+        assertThatThrownBy(() ->
+                        ClusterMembers.resolve(config, Optional.empty(), hosts(Map.of()), Machine.with(), _ -> true))
+                .hasMessageContaining("start with --name NODE");
+    }
+
+    @Test
     void everythingThatDoesNotResolveIsSaidAtOnce() {
         String text = TestFiles.cluster("", "", "").replace("10.0.0.1", "one").replace("10.0.0.2", "two");
         assertProblems(text, "n9", Machine.with("10.0.0.1"))

@@ -34,7 +34,7 @@ public final class ConfigurationCheck {
             if (ownRing) {
                 AuthKey.read(config, file).ifPresent(AuthKey::clear);
             }
-            return ClusterMembers.resolve(config, name, NameResolver.system(), LocalAddresses.system());
+            return ClusterMembers.resolve(config, name, NameResolver.system(), LocalAddresses.system(), _ -> true);
         } catch (ConfigurationException e) {
             throw configuration(e);
         }
@@ -81,7 +81,8 @@ public final class ConfigurationCheck {
     }
 
     /**
-     * Binds each address of the local node for a moment. The transport binds it again; this is for the message.
+     * Binds each address of the local node for a moment, for an early and clear error. Skips addresses that are not configured yet:
+     * the transport binds them when they appear.
      *
      * @throws StartException with all that cannot be bound
      */
@@ -89,7 +90,9 @@ public final class ConfigurationCheck {
         List<String> problems = new ArrayList<>();
         members.local().addresses().forEach((link, address) -> {
             try {
-                bind(address);
+                if (LocalAddresses.system().contains(address.getAddress())) {
+                    bind(address);
+                }
             } catch (BindException e) {
                 problems.add(refused(link, address, e));
             } catch (IOException e) {

@@ -87,6 +87,16 @@ public final class Network implements AutoCloseable {
         return all;
     }
 
+    /** Removes the node's address on an IPv4 link. */
+    void removeAddress(int node, int link) {
+        ip("-n", name(node), "addr", "del", address(node, link) + "/24", "dev", "eth0");
+    }
+
+    /** Adds the address that {@link #removeAddress} removed. */
+    void addAddress(int node, int link) {
+        ip("-n", name(node), "addr", "add", address(node, link) + "/24", "dev", "eth0");
+    }
+
     /** Each packet that arrives at the node is lost with this probability. */
     void lose(int node, int percent) {
         heal(node, "loss");

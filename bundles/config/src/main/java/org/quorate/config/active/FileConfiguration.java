@@ -135,13 +135,13 @@ public final class FileConfiguration {
 
         @Override
         public Plan plan(Path file) throws ConfigurationException {
-            return Planner.plan(loaded, loading.read(file));
+            return Planner.plan(loaded, loading.read(file, loaded));
         }
 
         @Override
         public synchronized void reload() throws ConfigurationException {
             try {
-                var next = loading.read(home.configFile());
+                var next = loading.read(home.configFile(), loaded);
                 use(next, Planner.plan(loaded, next));
             } catch (ConfigurationException e) {
                 throw refused(e);
@@ -155,7 +155,7 @@ public final class FileConfiguration {
                 if (!cluster.isNewerThan(cluster())) {
                     return false;
                 }
-                var next = loading.of(cluster);
+                var next = loading.of(cluster, loaded);
                 var plan = Planner.plan(loaded, next);
                 cluster.document().write(home.configFile());
                 use(next, plan);

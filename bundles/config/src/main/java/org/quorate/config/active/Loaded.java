@@ -1,7 +1,10 @@
 package org.quorate.config.active;
 
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.quorate.config.AuthKey;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterMembers;
@@ -22,19 +25,25 @@ record Loaded(NodeHome home, boolean ownRing) {
         } catch (ConfigurationException _) {
             key = Optional.empty();
         }
-        return new Configured(cluster, members(cluster), key);
+        return new Configured(cluster, members(cluster, _ -> true), key);
     }
 
-    Configured read(Path file) throws ConfigurationException {
-        return of(ClusterConfig.load(file));
+    Configured read(Path file, Configured inUse) throws ConfigurationException {
+        return of(ClusterConfig.load(file), inUse);
     }
 
-    Configured of(ClusterConfig cluster) throws ConfigurationException {
-        return new Configured(cluster, members(cluster), key(cluster));
+    /** Checks a change. A link that is down must not block it, so only new addresses of this node have to exist. */
+    Configured of(ClusterConfig cluster, Configured inUse) throws ConfigurationException {
+        var known = inUse.members().local().addresses().values().stream()
+                .map(InetSocketAddress::getAddress)
+                .toList();
+        return new Configured(cluster, members(cluster, known::contains), key(cluster));
     }
 
-    private ClusterMembers members(ClusterConfig cluster) throws ConfigurationException {
-        return ClusterMembers.resolve(cluster, home.name(), NameResolver.system(), LocalAddresses.system());
+    private ClusterMembers members(ClusterConfig cluster, Predicate<InetAddress> mayBeMissing)
+            throws ConfigurationException {
+        return ClusterMembers.resolve(
+                cluster, home.name(), NameResolver.system(), LocalAddresses.system(), mayBeMissing);
     }
 
     private Optional<String> key(ClusterConfig cluster) throws ConfigurationException {

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -206,10 +207,14 @@ final class RingHost implements Executive.Host {
     /** A member is reached, also where the transport does not supervise its links. */
     List<LinkStatus> links() {
         return wire.links().stream()
-                .map(link -> link.quality().isEmpty() && members.contains(link.nodeId())
+                .map(link -> link.quality().isEmpty() && link.nodeId() != self && members.contains(link.nodeId())
                         ? new LinkStatus(link.link(), link.nodeId(), link.address(), true)
                         : link)
                 .toList();
+    }
+
+    Map<Integer, String> linkProblems() {
+        return wire.linkProblems();
     }
 
     /** Runs the task when all members have received all up to that place: at once on this thread, or later on the ring thread. */

@@ -285,6 +285,11 @@ public final class TotemGroups implements ProcessGroups, ClusterRing, RingContro
     }
 
     @Override
+    public Map<Integer, String> linkProblems() {
+        return host.linkProblems();
+    }
+
+    @Override
     public void reload() {
         host.execute(() -> host.send(Cfg.reload()));
     }

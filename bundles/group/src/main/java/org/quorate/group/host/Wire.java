@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,9 @@ final class Wire {
     /** Which of the two that is. */
     private boolean turned;
 
+    /** Why the last attempt to open a session failed; null once one is open. */
+    private volatile @Nullable OpenFailure failure;
+
     Wire(TransportSettings settings, FrameReceiver receiver) {
         this.settings = settings;
         this.receiver = receiver;
@@ -68,7 +72,14 @@ final class Wire {
 
     List<LinkStatus> links() {
         var current = line;
-        return current == null ? List.of() : current.session().links();
+        var failed = failure;
+        return current != null ? current.session().links() : failed == null ? List.of() : failed.links();
+    }
+
+    Map<Integer, String> linkProblems() {
+        var current = line;
+        var failed = failure;
+        return current != null ? current.session().linkProblems() : failed == null ? Map.of() : failed.problems();
     }
 
     boolean isOpen() {
@@ -85,6 +96,7 @@ final class Wire {
     /** Another one from the next opening on, or none. */
     void use(@Nullable Transport next, String nextName) {
         close();
+        failure = null;
         transport = next;
         name = nextName;
     }
@@ -98,9 +110,17 @@ final class Wire {
         try {
             line = open(next, name, settings);
         } catch (IOException e) {
-            LOG.log(Level.ERROR, "transport {0}: {1}; trying again", name, e.getMessage());
+            var failed = new OpenFailure(settings.local(), String.valueOf(e.getMessage()));
+            if (!failed.equals(failure)) {
+                failure = failed;
+                failed.message()
+                        .lines()
+                        .forEach(reason ->
+                                LOG.log(Level.ERROR, "transport {0}: {1}; trying again every second", name, reason));
+            }
             throw e;
         }
+        failure = null;
         return true;
     }
 

@@ -12,8 +12,8 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.ring.ClusterLinks;
 import org.quorate.ring.ClusterRing;
 import org.quorate.ring.LinkMatrix;
-import org.quorate.ring.LinkStatus;
 import org.quorate.ring.RingStatus;
+import org.quorate.shell.result.LinkRow;
 
 /** The ring and its links. */
 @Component(service = RingCommands.class)
@@ -41,8 +41,9 @@ public final class RingCommands {
 
     /** The part that fails first. */
     @Descriptor("Lists the links to all nodes")
-    public List<LinkStatus> links() throws CommandFailedException {
-        return status().links();
+    public List<LinkRow> links() throws CommandFailedException {
+        var service = Required.service(ring, "ring");
+        return LinkRow.of(service.status(), service.linkProblems());
     }
 
     /** Of all nodes that tell. */

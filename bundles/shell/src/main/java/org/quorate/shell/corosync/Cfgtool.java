@@ -83,14 +83,19 @@ public final class Cfgtool extends CorosyncProgram {
         }
         if (options.has('n')) {
             var table = table();
-            return ProgramResult.of(ExitCodes.OK, LinkTableText.nodes(table), table);
+            return links(LinkTableText.nodes(table), table);
         }
         if (options.has('s')) {
             var table = table();
             var text = options.has('b') ? LinkTableText.brief(table) : LinkTableText.status(table);
-            return ProgramResult.of(ExitCodes.OK, text, table);
+            return links(text, table);
         }
         return usage();
+    }
+
+    /** Reasons go to standard error, so that the output keeps the layout that scripts parse. */
+    private ProgramResult links(String text, LinkTable table) throws CommandFailedException {
+        return new ProgramResult(ExitCodes.OK, text, node.linkProblems(), Optional.of(table));
     }
 
     private LinkTable table() throws CommandFailedException {

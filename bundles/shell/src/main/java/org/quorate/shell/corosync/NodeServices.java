@@ -1,6 +1,8 @@
 package org.quorate.shell.corosync;
 
 import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -58,6 +60,12 @@ public final class NodeServices {
 
     RingStatus ring() throws CommandFailedException {
         return Required.service(ring, "ring").status();
+    }
+
+    /** Returns a line for each link whose local address is not bound. */
+    String linkProblems() throws CommandFailedException {
+        return new TreeMap<>(Required.service(ring, "ring").linkProblems())
+                .values().stream().map(problem -> problem + "\n").collect(Collectors.joining());
     }
 
     Quorum quorum() throws CommandFailedException {

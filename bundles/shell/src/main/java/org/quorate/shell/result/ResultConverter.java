@@ -2,6 +2,7 @@ package org.quorate.shell.result;
 
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Map;
 import org.apache.felix.service.command.Converter;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
@@ -74,7 +75,11 @@ public final class ResultConverter implements Converter {
 
     private static @Nullable String list(List<?> list) {
         return switch (list.getFirst()) {
-            case LinkStatus _ -> ResultText.links(only(LinkStatus.class, list));
+            case LinkRow _ -> ResultText.links(only(LinkRow.class, list));
+            case LinkStatus _ ->
+                ResultText.links(only(LinkStatus.class, list).stream()
+                        .map(link -> LinkRow.of(link, Map.of()))
+                        .toList());
             case BundleState _ -> ResultText.bundles(only(BundleState.class, list));
             case TransportState _ -> ResultText.transports(only(TransportState.class, list));
             case LoggerLevel _ -> ResultText.loggers(only(LoggerLevel.class, list));

@@ -11,7 +11,6 @@ import org.quorate.access.Invitation;
 import org.quorate.access.MadeCertificate;
 import org.quorate.config.plan.Plan;
 import org.quorate.ring.LinkQuality;
-import org.quorate.ring.LinkStatus;
 import org.quorate.ring.RingStatus;
 import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeStatus;
@@ -50,12 +49,12 @@ final class ResultText {
         return versions + "\n" + table;
     }
 
-    static String links(List<LinkStatus> links) {
+    static String links(List<LinkRow> links) {
         boolean measured = links.stream().anyMatch(link -> link.quality().isPresent());
         var table = measured
                 ? new Table("Link", "Node", "Address", "RTT", "Jitter", "Loss", "MTU", "State")
                 : new Table("Link", "Node", "Address", "State");
-        for (LinkStatus link : links) {
+        for (LinkRow link : links) {
             var cells = new ArrayList<>(
                     List.of(Integer.toString(link.link()), Integer.toUnsignedString(link.nodeId()), link.address()));
             if (measured) {
@@ -64,10 +63,16 @@ final class ResultText {
             cells.add(state(link));
             table.row(cells.toArray(String[]::new));
         }
-        return table.toString();
+        var text = new StringBuilder(table.toString());
+        links.forEach(
+                link -> link.problem().ifPresent(problem -> text.append(problem).append('\n')));
+        return text.toString();
     }
 
-    private static String state(LinkStatus link) {
+    private static String state(LinkRow link) {
+        if (link.problem().isPresent()) {
+            return "down";
+        }
         boolean used = link.quality().map(LinkQuality::used).orElse(false);
         return (link.connected() ? "connected" : "disconnected") + (used ? ", used" : "");
     }

@@ -3,6 +3,7 @@ package org.quorate.spi.transport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import org.osgi.annotation.versioning.ConsumerType;
 import org.quorate.ring.LinkStatus;
 
@@ -69,6 +70,14 @@ public interface TransportSession extends AutoCloseable {
 
     /** State of the links. Callable from any thread. */
     List<LinkStatus> links();
+
+    /**
+     * Returns the reason for each link whose local address is not bound at present, by link number. {@link #links()} reports the local
+     * node as not connected on these links. Callable from any thread.
+     */
+    default Map<Integer, String> linkProblems() {
+        return Map.of();
+    }
 
     /** Closes all sockets before it returns. */
     @Override

@@ -13,12 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
-import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import org.quorate.datagram.DatagramListener;
 import org.quorate.datagram.DatagramLoop;
 import org.quorate.datagram.DatagramOptions;
@@ -44,10 +43,13 @@ public final class LinkSession implements TransportSession, LinkOutput {
     /** What libknet asks for: bursts of large frames in pieces fit while this node is busy. */
     private static final DatagramOptions OPTIONS = new DatagramOptions(8 << 20, true, true);
 
+    /** How often the local addresses are checked. */
+    private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final Kind kind;
     private final FrameReceiver receiver;
     private final DatagramLoop loop;
-    private final @Nullable Wire[] wires = new @Nullable Wire[LinkSettings.MOST_LINKS];
+    private final LinkSockets sockets;
 
     /** How many other nodes are reached, link by link. */
     private final int[] reached = new int[LinkSettings.MOST_LINKS];
@@ -55,6 +57,7 @@ public final class LinkSession implements TransportSession, LinkOutput {
     private final LinkLayer layer;
     private volatile TransportSettings settings;
     private Routes routes;
+    private long nextPollNanos = System.nanoTime() + POLL_NANOS;
 
     /** What became of datagrams, which may be told in the midst of the layer's work: it hears of it afterwards. */
     private final Queue<Consumer<LinkLayer>> told = new ArrayDeque<>();
@@ -85,6 +88,7 @@ public final class LinkSession implements TransportSession, LinkOutput {
         this.settings = settings;
         this.receiver = receiver;
         this.loop = new DatagramLoop(settings.localNodeId());
+        this.sockets = new LinkSockets(kind.name(), this::bind, HostAddresses::isMissing);
         this.routes = new Routes(settings);
         this.layer =
                 new LinkLayer(kind.version(), links, this, new SecureRandom(), kind.compressions(), System.nanoTime());
@@ -96,7 +100,7 @@ public final class LinkSession implements TransportSession, LinkOutput {
     }
 
     /**
-     * Opens it.
+     * Opens the session. Links whose address is not configured on this host yet are bound later; at least one address must exist.
      *
      * @throws IOException if a setting or an address cannot be; the message names it, and the next step
      */
@@ -104,7 +108,7 @@ public final class LinkSession implements TransportSession, LinkOutput {
             throws IOException {
         var session = new LinkSession(kind, settings, receiver, links(kind, settings));
         try {
-            session.bind(settings).forEach((link, wire) -> session.wires[link] = wire);
+            session.sockets.open(settings.local().addresses());
             return session;
         } catch (IOException e) {
             session.close();
@@ -119,25 +123,9 @@ public final class LinkSession implements TransportSession, LinkOutput {
         return new LinkOptions(settings, kind.compressions()).links();
     }
 
-    /** Opens the links that this node does not have yet, by these addresses; all of them or none. */
-    private Map<Integer, Wire> bind(TransportSettings next) throws IOException {
-        var bound = new TreeMap<Integer, Wire>();
-        var maker = kind.makers().apply(next);
-        for (var link : next.local().addresses().entrySet()) {
-            int number = link.getKey();
-            var address = link.getValue();
-            if (wires[number] != null
-                    && address.equals(settings.local().addresses().get(number))) {
-                continue;
-            }
-            try {
-                bound.put(number, maker.open(loop, number, address, OPTIONS, new Receiving(number)));
-            } catch (IOException e) {
-                bound.values().forEach(Wire::close);
-                throw e;
-            }
-        }
-        return bound;
+    /** The maker is the same for all settings of a session; see {@link #canUpdate}. */
+    private Wire bind(int link, InetSocketAddress address) throws IOException {
+        return kind.makers().apply(settings).open(loop, link, address, OPTIONS, new Receiving(link));
     }
 
     // ---- what the ring asks
@@ -145,10 +133,14 @@ public final class LinkSession implements TransportSession, LinkOutput {
     @Override
     public void receive(long timeoutNanos) {
         long now = System.nanoTime();
+        if (now - nextPollNanos >= 0) {
+            nextPollNanos = now + POLL_NANOS;
+            sockets.poll();
+        }
         for (var next = told.poll(); next != null; next = told.poll()) {
             next.accept(layer);
         }
-        long wait = Math.min(timeoutNanos, layer.tick(now) - now);
+        long wait = Math.min(Math.min(timeoutNanos, nextPollNanos - now), layer.tick(now) - now);
         if (speaks) {
             flush();
         }
@@ -191,17 +183,7 @@ public final class LinkSession implements TransportSession, LinkOutput {
     public void update(TransportSettings next) throws IOException {
         loop.flush();
         var links = links(kind, next);
-        var bound = bind(next);
-        var addresses = next.local().addresses();
-        var over = new ArrayList<Wire>();
-        for (int link = 0; link < wires.length; link++) {
-            var wire = wires[link];
-            if (wire != null && (bound.containsKey(link) || !addresses.containsKey(link))) {
-                over.add(wire);
-                wires[link] = null;
-            }
-        }
-        bound.forEach((link, wire) -> wires[link] = wire);
+        var over = sockets.use(next.local().addresses());
         settings = next;
         routes = new Routes(next);
         layer.update(links, System.nanoTime());
@@ -222,11 +204,17 @@ public final class LinkSession implements TransportSession, LinkOutput {
     public List<LinkStatus> links() {
         var links = new ArrayList<LinkStatus>();
         var local = settings.local();
+        var unbound = sockets.problems().keySet();
         local.addresses()
-                .forEach((number, address) ->
-                        links.add(new LinkStatus(number, local.nodeId(), text(address.getAddress()), true)));
+                .forEach((number, address) -> links.add(
+                        new LinkStatus(number, local.nodeId(), text(address.getAddress()), !unbound.contains(number))));
         layer.status().links().forEach(link -> links.add(status(link)));
         return links;
+    }
+
+    @Override
+    public Map<Integer, String> linkProblems() {
+        return sockets.problems();
     }
 
     private static LinkStatus status(LinkReport link) {
@@ -264,8 +252,8 @@ public final class LinkSession implements TransportSession, LinkOutput {
     public void transmit(Destinations to, ByteBuffer datagrams, int segmentBytes) {
         speaks |= !sendsFrame;
         int begin = datagrams.position();
-        for (int link = 0; link < wires.length; link++) {
-            var wire = wires[link];
+        for (int link = 0; link < LinkSettings.MOST_LINKS; link++) {
+            var wire = sockets.of(link);
             var addresses = wire == null ? List.<InetSocketAddress>of() : routes.on(link, to);
             if (wire != null && !addresses.isEmpty()) {
                 datagrams.position(begin);
@@ -303,7 +291,7 @@ public final class LinkSession implements TransportSession, LinkOutput {
     /** All nodes have the same port on a link. */
     @Override
     public void answer(int link, InetAddress address, ByteBuffer datagram) {
-        var wire = wires[link];
+        var wire = sockets.of(link);
         var local = settings.local().addresses().get(link);
         if (wire != null && local != null) {
             speaks = true;

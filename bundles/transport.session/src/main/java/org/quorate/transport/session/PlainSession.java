@@ -73,6 +73,9 @@ public final class PlainSession implements TransportSession {
 
     private Wire bind(TransportSettings next) throws IOException {
         var link = link(next);
+        if (HostAddresses.isMissing(link.getValue().getAddress())) {
+            throw new IOException(HostAddresses.problem(link.getKey(), link.getValue()));
+        }
         return makers.apply(next).open(loop, link.getKey(), link.getValue(), OPTIONS, new Incoming());
     }
 

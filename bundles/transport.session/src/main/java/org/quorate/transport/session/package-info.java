@@ -4,7 +4,7 @@
  * them. What tells the transports apart are the sockets of a link, a {@link org.quorate.transport.session.Wire}.
  */
 @Export
-@Version("1.0.0")
+@Version("1.1.0")
 @NullMarked
 package org.quorate.transport.session;
 
