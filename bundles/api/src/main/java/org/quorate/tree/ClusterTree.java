@@ -3,6 +3,7 @@ package org.quorate.tree;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.osgi.annotation.versioning.ProviderType;
@@ -30,6 +31,11 @@ public interface ClusterTree {
 
     /** The path of an entry, if it still exists. */
     Optional<String> path(long inode);
+
+    /** Returns the id of the node that last changed or renamed an entry; empty if the entry does not exist or is not replicated. */
+    default OptionalInt writer(long inode) {
+        return OptionalInt.empty();
+    }
 
     /** The children of a directory, ordered by name. */
     List<TreeEntry> list(long inode) throws TreeException;

@@ -41,6 +41,17 @@ public interface ActiveConfiguration extends KnownNodes {
     boolean replace(String text, String name) throws ConfigurationException;
 
     /**
+     * Checks a text and writes it to the file as {@link #replace} does, but keeps the present configuration until {@link #reload} is
+     * called. May block.
+     *
+     * @return whether it is written; if not, its version is not higher than that in use or than one that was staged before
+     * @throws ConfigurationException with all problems; the file is unchanged then
+     */
+    default boolean stage(String text, String name) throws ConfigurationException {
+        return replace(text, name);
+    }
+
+    /**
      * What would be done to use that file.
      *
      * @throws ConfigurationException with all that is wrong with it, or why it cannot be used while the cluster runs

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -381,6 +382,11 @@ public final class ClusterTreeService implements ClusterTree {
     @Override
     public long contentStamp(long inode) throws TreeException {
         return reader().contentStamp(inode);
+    }
+
+    @Override
+    public OptionalInt writer(long inode) {
+        return reader().writer(inode);
     }
 
     @Override

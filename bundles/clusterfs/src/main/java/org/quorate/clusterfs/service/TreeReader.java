@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
@@ -45,6 +46,11 @@ record TreeReader(Tree tree, boolean quorate, VirtualEntries virtual) {
             return Optional.ofNullable(virtual.path(inode));
         }
         return Optional.ofNullable(tree.entry(inode)).map(Entry::path);
+    }
+
+    OptionalInt writer(long inode) {
+        var entry = VirtualEntries.isVirtual(inode) ? null : tree.entry(inode);
+        return entry == null ? OptionalInt.empty() : OptionalInt.of(entry.writer());
     }
 
     List<TreeEntry> list(long inode) throws TreeException {

@@ -2,8 +2,11 @@ package org.quorate.config.replicated;
 
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
-import java.util.concurrent.ExecutorService;
+import java.util.OptionalInt;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -16,6 +19,7 @@ import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
 import org.quorate.node.FatalErrors;
+import org.quorate.ring.ClusterReload;
 import org.quorate.status.ClusterLog;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
@@ -37,7 +41,9 @@ public final class ReplicatedConfiguration {
     private final ActiveConfiguration configuration;
     private final FatalErrors errors;
     private final TreeChanges changes;
-    private final ExecutorService worker =
+    private final Report report = new Report();
+    private final Rollout rollout;
+    private final ScheduledExecutorService worker =
             Supervised.executor(Thread.ofVirtual().name("quorate-configuration").factory());
     private final AtomicBoolean waiting = new AtomicBoolean();
     private volatile @Nullable ClusterLog log;
@@ -56,11 +62,13 @@ public final class ReplicatedConfiguration {
             @Reference ClusterTree tree,
             @Reference ActiveConfiguration configuration,
             @Reference FatalErrors errors,
+            @Reference ClusterReload reload,
             @Reference TreeChanges changes) {
         this.tree = tree;
         this.errors = errors;
         this.configuration = configuration;
         this.changes = changes;
+        this.rollout = new Rollout(configuration, reload, this::schedule, report);
         changes.tell(this::lookLater);
         lookLater();
     }
@@ -91,10 +99,13 @@ public final class ReplicatedConfiguration {
     private void look() {
         waiting.set(false);
         byte[] content;
+        boolean editedHere;
         try {
             var entry = tree.entry(TreeChanges.FILE);
             changes.watch(entry.inode());
             content = tree.content(entry.inode());
+            editedHere = tree.writer(entry.inode())
+                    .equals(OptionalInt.of(configuration.members().localNodeId()));
         } catch (TreeException e) {
             LOG.log(Level.DEBUG, "{0}: {1}", NAME, e.getMessage());
             return; // there is none, or not yet
@@ -104,7 +115,7 @@ public final class ReplicatedConfiguration {
             seen = content;
             var text = new String(content, StandardCharsets.UTF_8);
             if (!first || !isWithoutThisNode(text)) {
-                use(text);
+                use(text, editedHere);
             }
         }
     }
@@ -125,11 +136,10 @@ public final class ReplicatedConfiguration {
         }
     }
 
-    private void use(String text) {
+    private void use(String text, boolean editedHere) {
         try {
-            if (configuration.replace(text, NAME)) {
-                tellAll(ClusterLog.INFO, NAME + ": version " + version() + " is used");
-            } else if (!text.equals(configuration.cluster().document().text())) {
+            if (!rollout.begin(text, NAME, editedHere)
+                    && !text.equals(configuration.cluster().document().text())) {
                 LOG.log(
                         Level.WARNING,
                         "{0}: is not used, as its config_version is not higher than {1}, which is in use; raise it",
@@ -137,11 +147,31 @@ public final class ReplicatedConfiguration {
                         version());
             }
         } catch (ConfigurationException e) {
-            e.problems().forEach(problem -> LOG.log(Level.ERROR, problem.toString()));
+            report.refused(e);
+        }
+    }
+
+    /** Logs what became of a file. */
+    private final class Report implements Rollout.Outcome {
+        @Override
+        public void used() {
+            tellAll(ClusterLog.INFO, NAME + ": version " + version() + " is used");
+        }
+
+        @Override
+        public void refused(ConfigurationException reason) {
+            reason.problems().forEach(problem -> LOG.log(Level.ERROR, problem.toString()));
             LOG.log(Level.ERROR, "{0}: is not used; the configuration stays as it is", NAME);
             tellAll(
                     ClusterLog.ERROR,
-                    "not used, version " + version() + " stays: " + e.problems().getFirst());
+                    "not used, version " + version() + " stays: "
+                            + reason.problems().getFirst());
+        }
+    }
+
+    private void schedule(Duration delay, Runnable task) {
+        if (!worker.isShutdown()) {
+            var _ = worker.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 

@@ -7,6 +7,7 @@ import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -23,6 +24,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterMembers;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.Problem;
+import org.quorate.ring.ClusterReload;
 import org.quorate.status.ClusterLog;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeEntry;
@@ -32,6 +34,9 @@ import org.quorate.tree.TreeException;
 class ReplicatedConfigurationTest {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
     private static final long INODE = 77;
+
+    /** Well-formed, but rejected by the node. */
+    private static final String BAD = text(9);
 
     private final TreeChanges changes = new TreeChanges();
     private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
@@ -120,7 +125,7 @@ class ReplicatedConfigurationTest {
 
     @Test
     void aBadFileIsToldWithAllItsProblems() throws Exception {
-        file = "bad";
+        file = BAD;
         var component = component();
         assertThat(next()).isEqualTo("log corosync.conf in the tree:1: k: found \"bad\", must be good");
         assertThat(next()).isEqualTo("log {0}: is not used; the configuration stays as it is");
@@ -134,7 +139,7 @@ class ReplicatedConfigurationTest {
         assertThat(next()).isEqualTo("used " + text(3));
         component.bindLog(proxy(ClusterLog.class, (_, _, arguments) -> heard.add("all " + arguments[3])));
         assertThat(next()).as("also of what was used before there was a log").endsWith("is used");
-        file = "bad";
+        file = BAD;
         changes.allChanged();
         assertThat(List.of(next(), next(), next()).toString())
                 .contains("all not used, version 2 stays: corosync.conf in the tree:1: k");
@@ -166,6 +171,7 @@ class ReplicatedConfigurationTest {
                     default -> throw new UnsupportedOperationException(method.getName());
                 }),
                 (message, _) -> heard.add("fatal " + message),
+                proxy(ClusterReload.class, (_, _, _) -> false),
                 changes);
     }
 
@@ -176,13 +182,14 @@ class ReplicatedConfigurationTest {
         }
         return switch (method) {
             case "entry" -> new TreeEntry(INODE, 0, "corosync.conf", TreeEntry.Kind.FILE, 0, 0, 0, 0);
+            case "writer" -> OptionalInt.of(2);
             case "content" -> content.getBytes(StandardCharsets.UTF_8);
             default -> throw new UnsupportedOperationException(method);
         };
     }
 
     private boolean replace(String text, String name) throws ConfigurationException {
-        if (text.equals("bad")) {
+        if (text.equals(BAD)) {
             throw new ConfigurationException(List.of(new Problem(name, 1, "k", "bad", "must be good", "")));
         }
         if (text.startsWith(text(2))) {

@@ -114,6 +114,9 @@ public final class FileConfiguration {
         private final AwaitedRestart restart = new AwaitedRestart();
         private long reloads;
 
+        /** Written to the file, and not in use yet. */
+        private @Nullable ClusterConfig staged;
+
         InUse(Configured loaded) {
             this.loaded = loaded;
         }
@@ -149,16 +152,32 @@ public final class FileConfiguration {
         }
 
         @Override
-        public synchronized boolean replace(String text, String name) throws ConfigurationException {
+        public boolean replace(String text, String name) throws ConfigurationException {
+            return write(text, name, true);
+        }
+
+        @Override
+        public boolean stage(String text, String name) throws ConfigurationException {
+            return write(text, name, false);
+        }
+
+        private synchronized boolean write(String text, String name, boolean useNow) throws ConfigurationException {
             try {
                 var cluster = ClusterConfig.parse(text, name);
-                if (!cluster.isNewerThan(cluster())) {
+                if (!cluster.isNewerThan(staged == null ? cluster() : staged)) {
                     return false;
                 }
                 var next = loading.of(cluster, loaded);
                 var plan = Planner.plan(loaded, next);
                 cluster.document().write(home.configFile());
-                use(next, plan);
+                if (useNow) {
+                    use(next, plan);
+                } else {
+                    staged = cluster;
+                    refused = List.of("version " + Long.toUnsignedString(cluster.configVersion()) + " is written to "
+                            + home.configFile() + " and waits for the reload of the corosync members; if none"
+                            + " follows, run corosync-cfgtool -R");
+                }
                 return true;
             } catch (ConfigurationException e) {
                 throw refused(e);
@@ -180,6 +199,7 @@ public final class FileConfiguration {
 
         private void use(Configured next, Plan plan) {
             loaded = next;
+            staged = null;
             refused = restart.after(plan.steps());
             warn(next);
             LOG.log(

@@ -24,6 +24,7 @@ import org.quorate.group.corosync.daemon.DaemonSession;
 import org.quorate.group.corosync.daemon.LocalDaemon;
 import org.quorate.node.FatalErrors;
 import org.quorate.node.NodeHome;
+import org.quorate.ring.ClusterReload;
 import org.quorate.ring.ClusterRing;
 import org.quorate.ring.LinkStatus;
 import org.quorate.ring.RingId;
@@ -37,9 +38,11 @@ import org.quorate.ring.RingStatus;
  */
 @Component(
         immediate = true,
-        service = {ProcessGroups.class, ClusterRing.class, CorosyncEngine.class},
+        service = {ProcessGroups.class, ClusterRing.class, ClusterReload.class, CorosyncEngine.class},
         reference = @Reference(name = "home", service = NodeHome.class, target = CorosyncEngine.CHOSEN))
-public final class CorosyncEngine implements ProcessGroups, ClusterRing {
+public final class CorosyncEngine implements ProcessGroups, ClusterRing, ClusterReload {
+    private static final System.Logger LOG = System.getLogger(CorosyncEngine.class.getName());
+
     static final String CHOSEN = "(" + NodeHome.ENGINE + "=corosync)";
 
     /** A daemon that runs answers in less than a millisecond. For one that stands still, nobody shall wait. */
@@ -106,6 +109,41 @@ public final class CorosyncEngine implements ProcessGroups, ClusterRing {
         var process = new JoinedGroup(host, group, self, listener, () -> joined.remove(group));
         host.add(process);
         return process;
+    }
+
+    // ---- reloads
+
+    @Override
+    public boolean hasCorosyncMembers() {
+        return true;
+    }
+
+    /** The daemon runs the ring, so this node can use a new file at once. */
+    @Override
+    public boolean mustAwaitReload(long configVersion) {
+        return false;
+    }
+
+    @Override
+    public void reload() {
+        host.execute(session -> {
+            if (session == null) {
+                reloadFailed("the daemon is not running");
+                return;
+            }
+            try {
+                session.reload();
+            } catch (CorosyncException e) { // a rejected file must not close the session
+                reloadFailed(String.valueOf(e.getMessage()));
+            }
+        });
+    }
+
+    private static void reloadFailed(String reason) {
+        LOG.log(
+                System.Logger.Level.ERROR,
+                "corosync: corosync.conf was not reloaded: {0}; check the log of corosync, then run corosync-cfgtool -R",
+                reason);
     }
 
     // ---- the ring

@@ -192,6 +192,11 @@ final class FakeDaemon implements Daemon {
         }
 
         @Override
+        public void reload() {
+            throw new UnsupportedOperationException("reloads are tested against the real daemon");
+        }
+
+        @Override
         public List<Boolean> links(int node) {
             return List.of(node == 2, false);
         }

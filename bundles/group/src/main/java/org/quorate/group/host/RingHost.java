@@ -12,7 +12,9 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +65,7 @@ final class RingHost implements Executive.Host {
     private final Consumer<String> fatal;
     private final Executive executive;
     private final Cpg cpg;
+    private final Cmap cmap;
     private final Timers timers = new Timers();
     private final Counters counters = new Counters();
     private final Outgoing outgoing = new Outgoing();
@@ -107,11 +110,12 @@ final class RingHost implements Executive.Host {
         this.cpg = new Cpg(self, executive::send);
         this.live = new LiveSettings(this, wire, settings, transports);
         this.replacement = new Replacement(this, wire, live::isUnderWay);
-        executive.add(new Cmap(
+        this.cmap = new Cmap(
                 executive,
                 configVersion,
                 () -> fatal.accept("totem.config_version of this node is lower than that of the cluster; copy"
-                        + " corosync.conf from a running node, then start again")));
+                        + " corosync.conf from a running node, then start again"));
+        executive.add(cmap);
         executive.add(new Cfg(self, new CfgRequests(fatal, reload), live.changeover()));
         executive.add(cpg);
         executive.add(new QuorumBarrier());
@@ -215,6 +219,27 @@ final class RingHost implements Executive.Host {
 
     Map<Integer, String> linkProblems() {
         return wire.linkProblems();
+    }
+
+    /** As {@link org.quorate.ring.ClusterReload#hasCorosyncMembers}. */
+    boolean hasCorosyncMembers() {
+        return ask(this::isMixed);
+    }
+
+    /** As {@link org.quorate.ring.ClusterReload#mustAwaitReload}. */
+    boolean mustAwaitReload(long version) {
+        return ask(() -> isMixed() && Long.compareUnsigned(cmap.highestVersion(), version) < 0);
+    }
+
+    private boolean isMixed() {
+        return members.size() > 1 && !isAmongItsOwn();
+    }
+
+    /** Evaluates a condition on the ring thread; returns true if that thread does not respond. */
+    private boolean ask(BooleanSupplier condition) {
+        var result = new AtomicBoolean(true);
+        await(() -> result.set(condition.getAsBoolean()));
+        return result.get();
     }
 
     /** Runs the task when all members have received all up to that place: at once on this thread, or later on the ring thread. */
@@ -352,6 +377,9 @@ final class RingHost implements Executive.Host {
 
     void settled(NodeSettings settings) {
         reception.settled(settings);
+        if (started) {
+            cmap.announce();
+        }
     }
 
     void send(ByteBuffer message) {

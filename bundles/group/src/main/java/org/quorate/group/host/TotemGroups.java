@@ -27,6 +27,7 @@ import org.quorate.group.ProcessGroup;
 import org.quorate.group.ProcessGroups;
 import org.quorate.node.FatalErrors;
 import org.quorate.node.NodeHome;
+import org.quorate.ring.ClusterReload;
 import org.quorate.ring.ClusterRing;
 import org.quorate.ring.RingControl;
 import org.quorate.ring.RingStatus;
@@ -39,7 +40,7 @@ import org.quorate.totem.service.Cfg;
  * engine that counts votes, and goes on without either when they are exchanged. A node with another engine has none.
  */
 @Component
-public final class TotemGroups implements ProcessGroups, ClusterRing, RingControl {
+public final class TotemGroups implements ProcessGroups, ClusterRing, RingControl, ClusterReload {
     private static final System.Logger LOG = System.getLogger(TotemGroups.class.getName());
 
     private static final String CHOSEN = "(" + NodeHome.ENGINE + "=totem)";
@@ -287,6 +288,16 @@ public final class TotemGroups implements ProcessGroups, ClusterRing, RingContro
     @Override
     public Map<Integer, String> linkProblems() {
         return host.linkProblems();
+    }
+
+    @Override
+    public boolean hasCorosyncMembers() {
+        return host.hasCorosyncMembers();
+    }
+
+    @Override
+    public boolean mustAwaitReload(long configVersion) {
+        return host.mustAwaitReload(configVersion);
     }
 
     @Override

@@ -18,6 +18,8 @@ import org.quorate.totem.frame.RingId;
 public final class Cmap implements Service {
     private static final int ID = 0;
     private static final int MESSAGE = 0;
+    private static final byte REASON_SYNC = 0;
+    private static final byte REASON_NEW_VERSION = 1;
     private static final String KEY = "totem.config_version";
     private static final int TYPE_ABSENT = 0;
     private static final int TYPE_U64 = 8;
@@ -28,6 +30,7 @@ public final class Cmap implements Service {
     private final Supplier<OptionalLong> configured;
     private final Runnable outdated;
     private OptionalLong version = OptionalLong.empty();
+    private OptionalLong sent = OptionalLong.empty();
     private long highest;
     private boolean alone = true;
     private boolean checked;
@@ -58,8 +61,27 @@ public final class Cmap implements Service {
 
     @Override
     public void syncProcess() {
+        send(REASON_SYNC, version);
+    }
+
+    /** Sends the configured version to the members after a reload, if it differs from the version that was sent last. */
+    public void announce() {
+        var present = configured.get();
+        if (!present.equals(sent)) {
+            send(REASON_NEW_VERSION, present);
+        }
+    }
+
+    /** Returns the highest version that a member has sent in this ring, unsigned. */
+    public long highestVersion() {
+        return highest;
+    }
+
+    private void send(byte reason, OptionalLong version) {
+        sent = version;
         var message = Message.begin(ID, MESSAGE, VALUE - Message.HEADER_BYTES + (version.isPresent() ? Long.BYTES : 0));
         int start = message.position() - Message.HEADER_BYTES;
+        message.put(start + 16, reason);
         message.put(start + 24, (byte) 1);
         message.putShort(start + ITEMS, (short) KEY.length());
         message.put(start + ITEMS + 8, KEY.getBytes(StandardCharsets.US_ASCII));
@@ -75,7 +97,7 @@ public final class Cmap implements Service {
     public void syncActivate() {
         if (!alone && !checked && version.isPresent()) {
             checked = true;
-            if (version.getAsLong() != 0 && highest > version.getAsLong()) {
+            if (version.getAsLong() != 0 && Long.compareUnsigned(highest, version.getAsLong()) > 0) {
                 outdated.run();
             }
         }
@@ -93,7 +115,8 @@ public final class Cmap implements Service {
         var key = new byte[keyLength];
         message.get(ITEMS + 8, key);
         if (KEY.equals(new String(key, StandardCharsets.US_ASCII))) {
-            highest = Math.max(highest, message.getLong(VALUE));
+            long announced = message.getLong(VALUE);
+            highest = Long.compareUnsigned(announced, highest) > 0 ? announced : highest;
         }
     }
 }

@@ -40,6 +40,11 @@ final class CfgReader {
         }
     }
 
+    /** Requests a cluster-wide reload and waits for the local one. */
+    void reload() throws CorosyncException {
+        cfg.reload().mustPatiently(handle);
+    }
+
     void close() {
         cfg.terminate().call(handle);
     }

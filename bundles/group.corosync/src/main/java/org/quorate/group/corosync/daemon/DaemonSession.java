@@ -33,6 +33,9 @@ public interface DaemonSession extends AutoCloseable {
     /** The links to a node by their numbers: whether each is connected. */
     List<Boolean> links(int nodeId) throws CorosyncException;
 
+    /** Requests all members to read their configuration again, and waits until this daemon has done so. */
+    void reload() throws CorosyncException;
+
     @Override
     void close();
 }

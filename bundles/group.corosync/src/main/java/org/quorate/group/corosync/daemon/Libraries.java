@@ -37,7 +37,7 @@ record Libraries(Cpg cpg, Quorum quorum, Votequorum votequorum, Cmap cmap, Cfg c
 
     record Cmap(Function initialize, Function terminate, Function get, Function begin, Function next, Function end) {}
 
-    record Cfg(Function initialize, Function terminate, Function localNode, Function nodeStatus) {}
+    record Cfg(Function initialize, Function terminate, Function localNode, Function nodeStatus, Function reload) {}
 
     /** Loads all of them. */
     static Libraries load() throws CorosyncException {
@@ -95,6 +95,7 @@ record Libraries(Cpg cpg, Quorum quorum, Votequorum votequorum, Cmap cmap, Cfg c
                 cfg.function("corosync_cfg_initialize", ADDRESS, ADDRESS),
                 cfg.function("corosync_cfg_finalize", JAVA_LONG),
                 cfg.function("corosync_cfg_local_get", JAVA_LONG, ADDRESS),
-                cfg.function("corosync_cfg_node_status_get", JAVA_LONG, JAVA_INT, JAVA_INT, ADDRESS));
+                cfg.function("corosync_cfg_node_status_get", JAVA_LONG, JAVA_INT, JAVA_INT, ADDRESS),
+                cfg.function("corosync_cfg_reload_config", JAVA_LONG));
     }
 }

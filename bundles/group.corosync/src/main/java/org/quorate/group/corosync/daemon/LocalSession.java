@@ -177,6 +177,11 @@ final class LocalSession implements DaemonSession {
     }
 
     @Override
+    public void reload() throws CorosyncException {
+        cfg.reload();
+    }
+
+    @Override
     public void close() {
         List.copyOf(groups).forEach(CpgGroup::close);
         closers.forEach(Runnable::run);
