@@ -83,6 +83,6 @@ public record ClusterMembers(int localNodeId, List<ResolvedNode> nodes) {
     public String removal(String where, long version) {
         return "node " + local().name() + " was removed from the cluster: " + where + " has it no more since version "
                 + Long.toUnsignedString(version)
-                + "; to join again, run 'pvecm add HOST --force' here, which keeps what is there under other names";
+                + "; to join again, run 'pvecm add HOST --force' here, which keeps what is there under other names; to make it standalone, run 'pvecm leave'";
     }
 }

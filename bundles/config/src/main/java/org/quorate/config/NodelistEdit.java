@@ -93,6 +93,16 @@ public final class NodelistEdit {
         return next(file.without(node.get()));
     }
 
+    /** Returns the next version, in which a node has no votes and expects none; the same file if that is the case already. */
+    public static CorosyncConf withoutVotes(CorosyncConf file, String name) {
+        var edited = without(file, name, VOTES_TO_COME);
+        var voter = node(edited, name).filter(node -> !node.value(VOTES).equals(Optional.of("0")));
+        if (voter.isPresent()) {
+            edited = edited.with(voter.get(), VOTES, "0");
+        }
+        return edited == file ? file : next(edited);
+    }
+
     /** The votes that nodes are to get when they have come, by their names. */
     public static Map<String, Integer> waiting(CorosyncConf file) {
         return numbers(file, VOTES_TO_COME, votes -> (int) Math.min(votes, MOST_VOTES));

@@ -53,7 +53,7 @@ public final class ConfigurationCheck {
                             + " is missing, and the tree of this node has one, so it belongs to a cluster; take the"
                             + " file out of the tree with 'quorate export --home " + home.root()
                             + " FOLDER', and authkey from"
-                            + " another node; or start with --local"));
+                            + " another node; or start with --local; or make the node standalone with 'pvecm leave'"));
         }
     }
 

@@ -49,6 +49,9 @@ public final class Help {
                      let a machine in that gets its files by hand; one that joins by itself needs 'pvecm add' only
               pvecm  --home DIR [--json] delnode NODE
                      remove a node for good
+              pvecm  --home DIR [--json] leave [--dry-run] [--keep-guests] [--force] [--name NODE]
+                     remove this node from its cluster and make it standalone, keeping a backup; with --force
+                     also if the cluster cannot be reached
               pvecm  --home DIR [--json] updatecerts [--force] [--silent] [--unmerge-known-hosts]
                      the certificate of the node, and the authority that signs it, if they are missing
               pvecm  --home DIR [--json] config plan FILE

@@ -83,6 +83,7 @@ final class NodeFramework {
         properties.put("quorate.config", options.config().toString());
         properties.put("quorate.engine", options.engine());
         properties.put("quorate.alone", Boolean.toString(options.alone()));
+        properties.put("quorate.pinned", Boolean.toString(options.pinned()));
         options.name().ifPresent(name -> properties.put("quorate.name", name));
         options.mount().ifPresent(mount -> properties.put("quorate.mount", mount.toString()));
         options.address().ifPresent(address -> properties.put("quorate.address", address));

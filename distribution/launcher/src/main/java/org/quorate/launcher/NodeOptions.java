@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
  * @param ssh the same of the shell over SSH
  * @param engine what orders the messages and counts the votes: this node's own ring, a corosync daemon, or nobody else
  * @param alone whether nothing was said of a cluster and there is none: it has the engine of such a node until it is a member
+ * @param pinned whether options fix its configuration or engine, so that it does not become standalone when its file is removed
  */
 record NodeOptions(
         HomeFolders home,
@@ -25,7 +26,8 @@ record NodeOptions(
         Optional<String> rest,
         Optional<String> ssh,
         String engine,
-        boolean alone) {
+        boolean alone,
+        boolean pinned) {
     private static final String TOTEM = "totem";
     private static final String LOCAL = "local";
     private static final Pattern LISTEN = Pattern.compile("([0-9A-Fa-f.:]+:)?[0-9]{1,5}");
@@ -40,10 +42,10 @@ record NodeOptions(
         arguments.noRest();
         boolean local = arguments.has("--local");
         var home = new HomeFolders(arguments.requiredPath("--home"));
-        boolean alone = !local
-                && arguments.value("--engine").isEmpty()
-                && arguments.value("--config").isEmpty()
-                && Files.notExists(home.defaultConfig());
+        boolean pinned = local
+                || arguments.value("--engine").isPresent()
+                || arguments.value("--config").isPresent();
+        boolean alone = !pinned && Files.notExists(home.defaultConfig());
         var engine = arguments.value("--engine").orElse(local || alone ? LOCAL : TOTEM);
         if (!ENGINES.contains(engine)) {
             throw StartException.usage(
@@ -60,7 +62,8 @@ record NodeOptions(
                 listen("--rest", arguments),
                 listen("--ssh", arguments),
                 engine,
-                alone);
+                alone,
+                pinned);
     }
 
     private static Optional<String> listen(String option, Arguments arguments) throws StartException {

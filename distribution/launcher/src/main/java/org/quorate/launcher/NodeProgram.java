@@ -11,6 +11,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.quorate.config.ClusterMembers;
 import org.quorate.launcher.client.JoinHome;
+import org.quorate.launcher.client.LeaveHome;
 
 /** Runs one node in the foreground until it is stopped. */
 final class NodeProgram {
@@ -85,6 +86,7 @@ final class NodeProgram {
     }
 
     private static int live(Path distribution, List<String> words) throws StartException {
+        new LeaveHome(NodeOptions.of(words).home().root()).settle();
         new JoinHome(NodeOptions.of(words).home().root()).settle();
         NodeOptions options = NodeOptions.of(words); // what was settled may make it a member
         var members = options.isInCluster()

@@ -90,7 +90,29 @@ class GrowingClusterTest {
             machines.start(3);
             machines.awaitEnd(3);
             assertThat(machines.output(3)).contains("n3 was removed", "run 'pvecm add HOST --force'");
+
+            leaveAndCreateAnotherCluster(machines);
         }
+    }
+
+    /** The second of two nodes leaves; the first must keep its quorum. */
+    private static void leaveAndCreateAnotherCluster(BareMachines machines) throws IOException, InterruptedException {
+        machines.shell(2, "echo guest | tree:put nodes/n2/qemu-server/100.conf");
+        machines.shell(2, "echo own | tree:put nodes/n2/ssh_known_hosts");
+        var refused = machines.pvecm(2, "leave");
+        assertThat(refused.exitCode()).isOne();
+        assertThat(refused.output()).contains("owns guests (100)", "nothing was changed");
+        assertThat(machines.home(2).resolve("backup")).doesNotExist();
+
+        assertThat(machines.done(2, "leave", "--keep-guests")).contains("n2 is now a standalone node");
+        machines.awaitVotes(1, 1);
+        assertThat(machines.home(1).resolve("etc/corosync.conf")).content().doesNotContain("name: n2");
+        assertThat(machines.shell(1, "tree:ls nodes/n2")).doesNotContain("ssh_known_hosts");
+        assertThat(machines.shell(2, "tree:ls nodes")).contains("n2").doesNotContain("n1");
+        assertThat(machines.shell(2, "tree:ls nodes/n2")).contains("ssh_known_hosts", "qemu-server");
+
+        machines.done(2, "create", "other", "--link0", machines.address(0, 2));
+        machines.awaitVotes(2, 1);
     }
 
     /** Its files are those of a member, and nobody who is one takes its packets. */

@@ -114,7 +114,7 @@ public final class ReplicatedConfiguration {
             boolean first = seen.length == 0;
             seen = content;
             var text = new String(content, StandardCharsets.UTF_8);
-            if (!first || !isWithoutThisNode(text)) {
+            if (!changes.isIgnored(text) && (!first || !isWithoutThisNode(text))) {
                 use(text, editedHere);
             }
         }

@@ -3,6 +3,8 @@ package org.quorate.config.replicated;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -19,6 +21,7 @@ import org.quorate.access.AccessRefusedException;
 import org.quorate.access.SshKeys;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.ClusterDeparture;
 import org.quorate.config.ClusterNodes;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.CorosyncConf;
@@ -29,6 +32,7 @@ import org.quorate.node.FatalErrors;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumRefusedException;
 import org.quorate.quorum.QuorumStatus;
+import org.quorate.ring.ClusterReload;
 import org.quorate.ring.RingControl;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
@@ -36,7 +40,7 @@ import org.quorate.tree.TreeException;
 /** Writes who belongs to the cluster into the {@code corosync.conf} of the tree, and tidies up after those who go. */
 @Component(immediate = true, configurationPid = "org.quorate.config.replicated")
 @Designate(ocd = ReplicatedNodes.Config.class)
-public final class ReplicatedNodes implements ClusterNodes, SharedConfiguration {
+public final class ReplicatedNodes implements ClusterNodes, SharedConfiguration, ClusterDeparture {
     private static final System.Logger LOG = System.getLogger(ReplicatedNodes.class.getName());
 
     @ObjectClassDefinition(name = "Nodes of the cluster")
@@ -54,6 +58,7 @@ public final class ReplicatedNodes implements ClusterNodes, SharedConfiguration 
     private final Quorum quorum;
     private final Arrivals arrivals;
     private final Newcomers newcomers;
+    private final Withdrawal withdrawal;
     private final Duration patience;
 
     @Reference(
@@ -76,12 +81,15 @@ public final class ReplicatedNodes implements ClusterNodes, SharedConfiguration 
             @Reference ActiveConfiguration configuration,
             @Reference Arrivals arrivals,
             @Reference FatalErrors errors,
+            @Reference ClusterReload reload,
+            @Reference TreeChanges changes,
             Config config) {
         this.folders = new NodeFolders(tree);
         this.file = new SharedFile(tree, folders, configuration);
         this.quorum = quorum;
         this.arrivals = arrivals;
         this.newcomers = new Newcomers(file, quorum, arrivals, this::takeBack, errors);
+        this.withdrawal = new Withdrawal(file, quorum, reload, changes, this::tidy);
         this.patience = Duration.ofSeconds(config.join_patience_seconds());
         arrivals.tell(this::counted);
         newcomers.lookLater();
@@ -168,7 +176,9 @@ public final class ReplicatedNodes implements ClusterNodes, SharedConfiguration 
     @Override
     public ClusterConfig remove(String name) throws ConfigurationException, InterruptedException {
         if (file.inUse().members().local().name().equals(name)) {
-            throw SharedFile.refused("cannot remove " + name + ", which is this node", "ask another one to do it");
+            throw SharedFile.refused(
+                    "cannot remove " + name + ", which is this node",
+                    "run this command on another node, or 'pvecm leave' on this one");
         }
         var next = file.change(present -> NodelistEdit.without(present, name), () -> end(name));
         expectNoMoreThan(next, name);
@@ -187,6 +197,21 @@ public final class ReplicatedNodes implements ClusterNodes, SharedConfiguration 
         });
         tidy(name);
         return next;
+    }
+
+    @Override
+    public Standing standing() {
+        return withdrawal.standing();
+    }
+
+    @Override
+    public List<String> obstacles() {
+        return withdrawal.obstacles();
+    }
+
+    @Override
+    public void withdraw(Supplier<List<String>> callerObstacles) throws ConfigurationException, InterruptedException {
+        withdrawal.withdraw(callerObstacles);
     }
 
     /** It cannot use a file in which it is not, and the others would wait for it. */

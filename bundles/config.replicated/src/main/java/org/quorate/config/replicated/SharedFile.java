@@ -77,6 +77,13 @@ final class SharedFile {
         }
     }
 
+    /** Writes a file that this node will not use itself. */
+    void writeOnly(Edit edit) throws ConfigurationException, InterruptedException {
+        try (var _ = lock()) {
+            write(edit.of(present()));
+        }
+    }
+
     private ClusterLock lock() throws ConfigurationException, InterruptedException {
         try {
             return tree.lock(LOCK, LOCK_PATIENCE);
@@ -87,12 +94,17 @@ final class SharedFile {
 
     /** That of the tree, if there is one that is good and newer: what a node uses may have been changed without a new version. */
     CorosyncConf present() {
+        return presentConfiguration().document();
+    }
+
+    /** Returns {@link #present} in its parsed form. */
+    ClusterConfig presentConfiguration() {
         var own = configuration.cluster();
         try {
             var shared = parse(tree.content(FILE));
-            return (shared.isNewerThan(own) ? shared : own).document();
+            return shared.isNewerThan(own) ? shared : own;
         } catch (TreeException | ConfigurationException e) {
-            return own.document();
+            return own;
         }
     }
 

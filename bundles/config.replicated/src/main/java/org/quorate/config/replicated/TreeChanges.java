@@ -21,6 +21,7 @@ public final class TreeChanges implements TreeListener {
 
     private volatile Runnable listener = NOBODY;
     private volatile long inode = NONE;
+    private volatile String ignored = "";
 
     /** Made by the component runtime. */
     @Activate
@@ -33,6 +34,15 @@ public final class TreeChanges implements TreeListener {
 
     void tellNobody() {
         listener = NOBODY;
+    }
+
+    /** Marks the text with which this node removes itself, so that the node does not reject it as an error. */
+    void ignore(String text) {
+        ignored = text;
+    }
+
+    boolean isIgnored(String text) {
+        return text.equals(ignored);
     }
 
     /** The file has that inode now. */

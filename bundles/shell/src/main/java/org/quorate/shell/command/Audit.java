@@ -59,6 +59,11 @@ public final class Audit {
         add(PVECM, device, "qdevice");
     }
 
+    @Reference
+    void departure(DepartureCommands departure) {
+        add(PVECM, departure, "withdraw");
+    }
+
     /** Words of these commands must have no secrets among them. */
     void add(String scope, Object target, String... functions) {
         for (var function : functions) {

@@ -58,7 +58,7 @@ public record JoinHome(Path home) {
         var problems = new ArrayList<String>();
         for (var file : List.of(NewCluster.file(home), NewCluster.key(home))) {
             if (Files.exists(file)) {
-                problems.add(file + " is there already, so this node has a cluster; move it away if that is over");
+                problems.add(file + " is there already, so this node has a cluster; run 'pvecm leave' first");
             }
         }
         var guests = StreamSupport.stream(HomeTree.of(home).inodes().spliterator(), false)

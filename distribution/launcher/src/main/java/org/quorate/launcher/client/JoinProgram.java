@@ -56,6 +56,7 @@ final class JoinProgram {
         host = place.group(1);
         port = place.group(2) == null ? USUAL_PORT : place.group(2);
         home = NodeSocket.home("pvecm", arguments.value("--home"));
+        new LeaveHome(home).refuseIfUnfinished(COMMAND);
         running = LoneNode.in(home, COMMAND, arguments);
         name = running.isPresent() ? running.get().name() : NodeName.of(COMMAND, arguments);
     }

@@ -72,6 +72,31 @@ record LoneNode(Path home, long pid, String name) {
         }
     }
 
+    /** Returns whether a node runs in a home without a cluster, and its cluster file system is ready. */
+    static boolean isStandalone(Path home) {
+        try {
+            var state = state(home);
+            return isTrue(state, "alone") && "synced".equals(state.get("tree"));
+        } catch (StartException e) {
+            return false; // it does not respond while it restarts
+        }
+    }
+
+    /** Restarts a node whose cluster files are to be removed, and returns its name once it runs as a standalone node. */
+    static String restartStandalone(Path home, String command) throws StartException {
+        var pid = Long.parseLong(state(home).getOrDefault("pid", "0"));
+        CommandClient.ask(home, "node:restart");
+        long begun = System.nanoTime();
+        while (!isStandalone(home)) {
+            if (ProcessHandle.of(pid).isEmpty() || System.nanoTime() - begun > PATIENCE.toNanos()) {
+                throw StartException.environment(command + ": the node has not come back as a standalone node; see "
+                        + home.resolve("log") + ", then run '" + command + "' again");
+            }
+            pause(command);
+        }
+        return state(home).getOrDefault("name", "");
+    }
+
     private boolean isQuorateMember(String command) throws StartException {
         Map<String, String> state;
         try {

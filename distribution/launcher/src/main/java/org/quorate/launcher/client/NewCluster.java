@@ -25,10 +25,11 @@ record NewCluster(String name, int version, List<List<String>> nodes, List<Strin
 
     /** Refuses a home that has a cluster. */
     static void check(String command, Path home) throws StartException {
+        new LeaveHome(home).refuseIfUnfinished(command);
         for (var there : List.of(file(home), key(home))) {
             if (Files.exists(there)) {
                 throw StartException.environment(command + ": " + there
-                        + " is there already, so this node is in a cluster; move it away if that is over");
+                        + " is there already, so this node is in a cluster; run 'pvecm leave' first");
             }
         }
     }

@@ -16,12 +16,14 @@ final class PvecmHelp {
     private static final String OPTIONS = """
             --apiversion N           version by which the machine joins, as 'pvecm apiver' there says it
             --count N                packets of the test at full rate
+            --dry-run                run the checks and show what would be done; change nothing
             --fingerprint FP         of the certificate of HOST: SHA-256, 32 pairs of digits with colons
-            --force                  also where something that is there already is in the way
+            --force                  proceed even if existing files or entries conflict; for leave, even if the cluster is unreachable
             --get_migration_ip       show the address of this machine for guests that move
             --home DIR               folder of the node; $QUORATE_HOME unless given
             --host-keys DIR          where the public keys of the machine are; /etc/ssh unless given
             --json                   the answer for programs
+            --keep-guests            leave although the node owns guests, and keep their configurations
             --link0 ADDR             address of the node in the first network; --link1 to --link7 in others; of those
                                      that work the one with the highest priority carries
             --link_mode MODE         which links carry: passive, one at a time; active, all at once; rr, in turn

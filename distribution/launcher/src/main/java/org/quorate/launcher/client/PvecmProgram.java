@@ -100,6 +100,7 @@ public final class PvecmProgram {
             case "create" -> OptionalInt.of(CreateProgram.run(words));
             case "import" -> OptionalInt.of(ImportProgram.run(words));
             case "add" -> OptionalInt.of(JoinProgram.run(words));
+            case "leave" -> OptionalInt.of(LeaveProgram.run(words));
             case "sshkeys" -> OptionalInt.of(SshKeysProgram.run(words));
             case "qdevice" -> OptionalInt.of(DeviceProgram.run(words));
             case "mtunnel" -> OptionalInt.of(TunnelProgram.run(words));

@@ -14,7 +14,8 @@ final class Switches {
             Set.of("force", "get_migration_ip", "run-command", "silent", "unmerge-known-hosts", "use_ssh");
 
     /** Whatever follows one of these is a word of its own: {@code --json 1} would be half of {@code expected --json 1}. */
-    private static final Set<String> OWN = Set.of("help", "json", "long", "multicast", "verbose");
+    private static final Set<String> OWN =
+            Set.of("dry-run", "help", "json", "keep-guests", "long", "multicast", "verbose");
 
     private static final Set<String> ON = Set.of("1", "yes", "true");
     private static final Set<String> OFF = Set.of("0", "no", "false");
