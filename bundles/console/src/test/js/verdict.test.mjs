@@ -14,6 +14,14 @@ test('the first sentence says how many more failures the cluster stands', () => 
     { kind: 'bad', text: 'Not quorate: 1 of 3 is present.' });
 });
 
+test('a node that cannot store changes is not shown as healthy', () => {
+  const quorate = { quorate: true, reason: '', tolerated: 0, fatal: ['n1', 'n3'], blocked: ['changes on n2'] };
+  assert.deepEqual(ofQuorum(quorate), { kind: 'warn', text: 'Quorate, but changes stop on all nodes if n1 or n3 fails.' });
+  assert.equal(ofQuorum({ ...quorate, fatal: [] }).kind, 'bad');
+  assert.deepEqual(ofNodes([{ type: 'node', name: 'n2', online: 1, problems: [{ message: 'the disk is full' }] }]),
+    { kind: 'bad', text: 'The cluster file system has a problem on n2.' });
+});
+
 test('nodes that are missing are named', () => {
   const node = (name, online) => ({ type: 'node', name, online });
   assert.equal(ofNodes([{ type: 'cluster' }, node('n1', 1), node('n2', 1)]).text, 'All 2 nodes are there.');

@@ -3,9 +3,14 @@
 import { count, list } from './text.mjs';
 
 /** Of `/cluster/quorum/explain`: may the cluster act, and what does it stand? */
-export function ofQuorum({ quorate, reason, tolerated, fatal }) {
+export function ofQuorum({ quorate, reason, tolerated, fatal, blocked = [] }) {
   if (!quorate) {
     return { kind: 'bad', text: `Not quorate: ${reason}.` };
+  }
+  if (blocked.length > 0 && tolerated === 0) {
+    return fatal.length > 0
+      ? { kind: 'warn', text: `Quorate, but changes stop on all nodes if ${list(fatal, 'or')} fails.` }
+      : { kind: 'bad', text: 'Quorate, but too few members can store changes.' };
   }
   if (tolerated > 0) {
     const more = tolerated === 1 ? 'one more node fails, whichever it is' : `any ${tolerated} more nodes fail`;
@@ -25,6 +30,10 @@ export function ofNodes(status) {
   const nodes = status.filter(entry => entry.type === 'node');
   const missing = nodes.filter(node => !node.online).map(node => node.name);
   const there = nodes.length - missing.length;
+  const impaired = nodes.filter(node => node.problems).map(node => node.name);
+  if (missing.length === 0 && impaired.length > 0) {
+    return { kind: 'bad', text: `The cluster file system has a problem on ${list(impaired)}.` };
+  }
   if (missing.length === 0) {
     return { kind: 'good', text: nodes.length === 1 ? 'The only node is there.' : `All ${nodes.length} nodes are there.` };
   }

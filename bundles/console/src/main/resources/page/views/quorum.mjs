@@ -14,7 +14,7 @@ function explanation(answer) {
   return [
     element('p', {}, mark(kind, text)),
     ...(answer.quorate ? [element('p', {}, `${answer.reason}.`)] : []),
-    ...listed('Not possible without quorum', answer.blocked),
+    ...listed(answer.quorate ? 'Not possible now' : 'Not possible without quorum', answer.blocked),
     ...listed('What would help', answer.remedies),
   ];
 }

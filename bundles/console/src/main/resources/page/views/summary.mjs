@@ -16,6 +16,11 @@ function items(texts) {
   return texts.length > 0 ? [element('ul', {}, ...texts.map(text => element('li', {}, text)))] : [];
 }
 
+function nodes(status) {
+  const problems = status.flatMap(({ name, problems: own = [] }) => own.map(({ message }) => `${name}: ${message}`));
+  return [sentence(ofNodes(status)), ...items(problems)];
+}
+
 function services(status) {
   const others = status.filter(entry => entry.type === 'service' && !isAsWanted(entry));
   return [sentence(ofServices(status)), ...items(others.map(({ status: text, problem }) => problem ? `${text}: ${problem}` : text))];
@@ -35,7 +40,7 @@ export const summary = {
   commands: ['pvecm explain', 'ha:status', 'fence:status', `status:log -n ${NEWEST}`],
   parts: client => [
     new Part({ news: true, read: () => client.get('cluster/quorum/explain'), show: answer => [sentence(ofQuorum(answer))] }),
-    new Part({ heading: 'Nodes', read: () => client.get('cluster/status'), show: status => [sentence(ofNodes(status))] }),
+    new Part({ heading: 'Nodes', read: () => client.get('cluster/status'), show: nodes }),
     new Part({ heading: 'Services', read: () => client.get('cluster/ha/status/current'), show: services }),
     new Part({ heading: 'Fence devices', read: () => client.get('cluster/fence/devices'), show: devices }),
     new Part({ heading: 'Newest in the log', read: () => client.get(`cluster/log?max=${ENOUGH}`), show: newest }),

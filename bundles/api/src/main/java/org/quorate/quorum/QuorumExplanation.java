@@ -16,10 +16,11 @@ import java.util.Optional;
  * @param required votes that are needed
  * @param expected votes that there should be
  * @param sources all who have votes, members first
- * @param tolerated so many more nodes may fail at once, whichever they are; 0 without quorum
- * @param fatal names of the members of which any one ends the quorum by failing
- * @param blocked what is not possible now
- * @param remedies what would restore the quorum, quickest first
+ * @param tolerated so many more nodes may fail at once, whichever they are; 0 without quorum. Members that cannot store
+ *     changes lower it.
+ * @param fatal names of the members of which any one ends the quorum, or all writes, by failing
+ * @param blocked what is not possible now; not empty despite quorum if members cannot store changes
+ * @param remedies what would restore the quorum, quickest first, and what would repair members
  * @param since when it became so; absent if it has been so since this node began to look
  * @param event the ring by which it became so, as logs and {@code pvecm status} name it
  */

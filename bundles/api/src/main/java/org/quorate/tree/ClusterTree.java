@@ -146,4 +146,12 @@ public interface ClusterTree {
 
     /** State of the replica; answers at once in every state. */
     TreeStatus status();
+
+    /**
+     * Returns the current problems of this node and of the other ring members, ordered by node id. Does not block. A
+     * problem of another node appears within about a second.
+     */
+    default List<TreeProblem> problems() {
+        return List.of();
+    }
 }

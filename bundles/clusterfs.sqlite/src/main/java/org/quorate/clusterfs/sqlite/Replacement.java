@@ -33,6 +33,9 @@ final class Replacement {
             rows.forEach(row -> changes.add(new StoreChange.Put(row)));
             try (var file = SqliteFile.openUnlocked(next)) {
                 file.commit(changes, true);
+            } catch (StoreException e) {
+                delete(next); // it would keep the disk full
+                throw e;
             }
             delete(kept);
             Files.createLink(kept, path);

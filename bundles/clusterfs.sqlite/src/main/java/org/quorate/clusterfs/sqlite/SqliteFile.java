@@ -22,6 +22,7 @@ import org.quorate.spi.store.StoredEntry;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteDataSource;
 import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
 
 /** One open file with a tree. */
 final class SqliteFile implements AutoCloseable {
@@ -47,10 +48,14 @@ final class SqliteFile implements AutoCloseable {
     private final @Nullable FileLock lock;
     private final Connection connection;
     private final Checkpoints checkpoints;
-    private final PreparedStatement put;
-    private final PreparedStatement delete;
-    private final PreparedStatement begin;
-    private final PreparedStatement commit;
+    private PreparedStatement put;
+    private PreparedStatement delete;
+    private PreparedStatement begin;
+    private PreparedStatement commit;
+
+    /** The driver destroys a statement that has failed. */
+    private boolean statementsFailed;
+
     private boolean forces = true;
 
     private SqliteFile(Path path, @Nullable FileLock lock, Connection connection, Checkpoints checkpoints)
@@ -59,10 +64,26 @@ final class SqliteFile implements AutoCloseable {
         this.lock = lock;
         this.connection = connection;
         this.checkpoints = checkpoints;
-        this.put = connection.prepareStatement(PUT);
-        this.delete = connection.prepareStatement("DELETE FROM tree WHERE inode = ?");
-        this.begin = connection.prepareStatement("BEGIN IMMEDIATE");
-        this.commit = connection.prepareStatement("COMMIT");
+        prepareStatements();
+    }
+
+    private void prepareStatements() throws SQLException {
+        put = connection.prepareStatement(PUT);
+        delete = connection.prepareStatement("DELETE FROM tree WHERE inode = ?");
+        begin = connection.prepareStatement("BEGIN IMMEDIATE");
+        commit = connection.prepareStatement("COMMIT");
+    }
+
+    private void renewStatements() throws SQLException {
+        for (var statement : List.of(put, delete, begin, commit)) {
+            try {
+                statement.close();
+            } catch (SQLException _) {
+                // It repeats the failure that was already reported.
+            }
+        }
+        prepareStatements();
+        statementsFailed = false;
     }
 
     /**
@@ -244,6 +265,9 @@ final class SqliteFile implements AutoCloseable {
      */
     void commit(List<StoreChange> batch, boolean force) throws StoreException {
         try {
+            if (statementsFailed) {
+                renewStatements();
+            }
             if (force != forces) {
                 execute(force ? "PRAGMA synchronous = FULL" : "PRAGMA synchronous = NORMAL");
                 forces = force;
@@ -266,7 +290,12 @@ final class SqliteFile implements AutoCloseable {
             commit.execute();
             checkpoints.committed(connection);
         } catch (SQLException e) {
+            statementsFailed = true;
             rollBack(e);
+            if (e instanceof SQLiteException failed && failed.getResultCode() == SQLiteErrorCode.SQLITE_IOERR_FSYNC) {
+                // The kernel may have dropped pages of earlier commits, and a second fsync would not report that.
+                throw StoreException.damaged(path + ": fsync failed; check the disk and its free space", e);
+            }
             throw failure(path, "cannot be written", e);
         }
     }
@@ -305,10 +334,10 @@ final class SqliteFile implements AutoCloseable {
         var code = SQLiteErrorCode.getErrorCode(e.getErrorCode() & 0xFF);
         var next = switch (code) {
             case SQLITE_NOTADB, SQLITE_CORRUPT -> "it is damaged or no database; " + RESTORE;
-            case SQLITE_BUSY, SQLITE_LOCKED -> "another program has it locked; end that program, then start the node";
-            case SQLITE_FULL -> "the disk is full; make room, then start the node";
+            case SQLITE_BUSY, SQLITE_LOCKED -> "another program has it locked; end that program";
+            case SQLITE_FULL -> "the disk is full; free some space";
             case SQLITE_READONLY, SQLITE_PERM, SQLITE_CANTOPEN -> "check the rights of the file and of its folder";
-            default -> "check the disk, then start the node";
+            default -> "check the disk and its free space";
         };
         var message = path + ": " + what + " (" + code + "): " + next;
         return code == SQLiteErrorCode.SQLITE_NOTADB || code == SQLiteErrorCode.SQLITE_CORRUPT

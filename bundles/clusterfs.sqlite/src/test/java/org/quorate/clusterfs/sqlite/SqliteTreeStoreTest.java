@@ -102,6 +102,20 @@ class SqliteTreeStoreTest {
         assertThat(store.load()).hasSize(2);
     }
 
+    /** The driver destroys a statement after most errors, as after a full disk. */
+    @Test
+    void aBatchThatFailedCanBeRetried() throws Exception {
+        var store = open();
+        store.commit(List.of(version(2), row(2, "a")), POWER);
+        sql(
+                "create trigger no before insert on tree when new.inode = 4 begin select abs(-9223372036854775807 - 1); end");
+        List<StoreChange> batch = List.of(row(3, "b"), row(4, "c"), version(4));
+        assertThatThrownBy(() -> store.commit(batch, POWER)).isInstanceOf(StoreException.class);
+        sql("drop trigger no");
+        store.commit(batch, POWER);
+        assertThat(store.load()).hasSize(4);
+    }
+
     @Test
     void filesOfPmxcfsAreRead() throws Exception {
         Files.createDirectories(file.getParent());

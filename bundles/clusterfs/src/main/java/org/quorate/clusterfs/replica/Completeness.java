@@ -1,5 +1,8 @@
 package org.quorate.clusterfs.replica;
 
+import java.util.Collection;
+import java.util.Set;
+
 /**
  * Whether the tree of this node has all that the node has ever stored. One that was restored from an old copy, or lost,
  * has not. Changes may then be missing that were acknowledged because this node had them: with its vote, nodes that
@@ -7,7 +10,8 @@ package org.quorate.clusterfs.replica;
  * Nor does it vote before it is in their group: with its vote they could go on without what only this tree has.
  */
 public final class Completeness {
-    private final long reached;
+    private long reached;
+    private Set<Integer> witnesses = Set.of();
     private boolean complete;
     private boolean joined;
 
@@ -34,6 +38,23 @@ public final class Completeness {
         return complete;
     }
 
+    /**
+     * Notes that the node left the group because its store failed. Until the leave was ordered, the other members could
+     * acknowledge changes that this node received and did not apply. Any one of those members has them.
+     */
+    public void storeFailed(long version, Set<Integer> otherMembers) {
+        if (complete && !otherMembers.isEmpty()) {
+            complete = false;
+            reached = version + 1;
+            witnesses = Set.copyOf(otherMembers);
+        }
+    }
+
+    /** Returns whether one of these nodes has the changes that this node may have missed when its store failed. */
+    public boolean hasWitnessAmong(Collection<Integer> nodeIds) {
+        return nodeIds.stream().anyMatch(witnesses::contains);
+    }
+
     /** Whether the tree has all that the node had. */
     public boolean isComplete() {
         return complete;
@@ -53,6 +74,8 @@ public final class Completeness {
             return false;
         }
         complete = replica.tree().version() >= reached
+                || hasWitnessAmong(
+                        replica.members().stream().map(Member::nodeId).toList())
                 || votes.knowAllWithout(replica.self().nodeId(), replica.members());
         return complete;
     }

@@ -21,6 +21,7 @@ final class Attendance {
     private @Nullable ProcessGroups groups;
     private @Nullable Session session;
     private long failures;
+    private boolean suspended;
 
     Attendance(ReplicaHost host, Guard guard, Chores chores) {
         this.host = host;
@@ -65,6 +66,26 @@ final class Attendance {
         }
     }
 
+    /** Leaves the group until {@link #resume}. Returns when the group is left. */
+    void suspend(String why) {
+        Session before;
+        try (var _ = guard.enter()) {
+            suspended = true;
+            before = session;
+        }
+        if (before != null) {
+            end(before, why);
+        }
+    }
+
+    /** Joins the group again after {@link #suspend}. */
+    void resume() {
+        try (var _ = guard.enter()) {
+            suspended = false;
+        }
+        chores.later(0, this::join);
+    }
+
     private void end(Session ending, String why) {
         try (var _ = guard.enter()) {
             host.on(ending, new ReplicaEvent.Expelled(why));
@@ -76,7 +97,7 @@ final class Attendance {
     private void join() {
         Session next;
         try (var _ = guard.enter()) {
-            if (groups == null || session != null) {
+            if (groups == null || session != null || suspended) {
                 return;
             }
             next = new Session(host, groups);
@@ -116,7 +137,7 @@ final class Attendance {
     /** The replica is out of the group. */
     void left(Session of, String why, boolean forGood) {
         session = null;
-        if (groups != of.provider()) {
+        if (groups != of.provider() || suspended) {
             LOG.log(Level.INFO, "clusterfs: left the group: {0}", why);
             return; // whoever asked for it closes the session
         }

@@ -50,6 +50,7 @@ import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 import org.quorate.tree.TreeListener;
 import org.quorate.tree.TreeLock;
+import org.quorate.tree.TreeProblem;
 import org.quorate.tree.TreeStatus;
 
 /**
@@ -106,7 +107,9 @@ public final class ClusterTreeService implements ClusterTree {
     private final Promises promises = new Promises(System::nanoTime);
     private final Listeners listeners = new Listeners(observed, promises);
     private final TemporaryNames temporaryNames = new TemporaryNames(System.currentTimeMillis());
+    private final Health health = new Health();
     private final ReplicaHost host;
+    private final HealthMonitor monitor;
     private final QuorumEvents quorumEvents;
     private final Bound services = new Bound();
     private final PastFolder past = new PastFolder();
@@ -159,6 +162,7 @@ public final class ClusterTreeService implements ClusterTree {
                 damage,
                 mark,
                 new Fullness(admission),
+                health,
                 errors,
                 () -> votes,
                 this::hasAllNodes,
@@ -166,6 +170,9 @@ public final class ClusterTreeService implements ClusterTree {
                 listeners,
                 temporaryNames,
                 timer);
+        monitor = new HealthMonitor(health, host, services, () -> votes);
+        long interval = HealthMonitor.INTERVAL.toMillis();
+        timer.scheduleWithFixedDelay(monitor::poll, interval, interval, TimeUnit.MILLISECONDS);
         this.quorumEvents = quorumEvents;
         quorumEvents.tell(this::quorumChanged);
     }
@@ -204,6 +211,7 @@ public final class ClusterTreeService implements ClusterTree {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     void bindIdentity(NodeIdentity identity) {
+        monitor.identify(identity);
         var files =
                 new StatusFiles(identity, services, observed, () -> host.tree().guests(), this::quorate);
         virtual = new VirtualEntries(identity.name(), files.byName(), past);
@@ -431,6 +439,16 @@ public final class ClusterTreeService implements ClusterTree {
                 host.text(),
                 memberIds(),
                 tree.index().summary().digest());
+    }
+
+    @Override
+    public List<TreeProblem> problems() {
+        return monitor.problems();
+    }
+
+    /** Polls the health now, in addition to the periodic poll. */
+    void pollHealth() {
+        monitor.poll();
     }
 
     // ---- changes

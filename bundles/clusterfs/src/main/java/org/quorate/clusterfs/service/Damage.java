@@ -14,7 +14,7 @@ final class Damage {
     private static final System.Logger LOG = System.getLogger(Damage.class.getName());
 
     private final FatalErrors errors;
-    private @Nullable StoreException cause;
+    private volatile @Nullable StoreException cause;
     private boolean told;
 
     /**
@@ -29,6 +29,13 @@ final class Damage {
 
     boolean isThere() {
         return cause != null;
+    }
+
+    /** Returns the cause, or null if the store is intact. */
+    @Nullable
+    String message() {
+        var found = cause;
+        return found == null ? null : found.getMessage();
     }
 
     /** Others may have the tree. */

@@ -22,7 +22,7 @@ final class Errors {
         return switch (errno) {
             case EPERM -> "not allowed";
             case ENOENT -> "no such entry";
-            case EIO -> "the store failed; see the log and restart the node";
+            case EIO -> "this node cannot write its database; tree:status shows the cause";
             case EACCES -> "not allowed here";
             case EBUSY -> "the group is being re-formed; try again";
             case EEXIST -> "the entry, or a guest with this id, exists";

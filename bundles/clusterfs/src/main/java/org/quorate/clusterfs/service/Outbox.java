@@ -323,6 +323,11 @@ final class Outbox {
         }
     }
 
+    /** Ends {@link #refuseAll}: changes are held until the outbox is opened. */
+    void acceptAgain() {
+        refusing = null;
+    }
+
     /** Refuses everything from now on, and what waits. */
     void refuseAll(Errno errno) {
         refusing = errno;

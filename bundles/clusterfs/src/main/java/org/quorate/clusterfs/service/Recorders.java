@@ -55,6 +55,13 @@ final class Recorders {
         list.add(recorder);
     }
 
+    /** Sends the whole tree again to a recorder that has lost its data. */
+    void resend(TreeRecorder recorder, Tree tree) {
+        if (list.contains(recorder)) {
+            tell(recorder, new TreeStep.Found(version(tree), () -> entries(tree), untold));
+        }
+    }
+
     /** For a node whose store is damaged: what it has in its place is no tree that anybody had. */
     void addLater(TreeRecorder recorder) {
         waiting.add(recorder);

@@ -12,6 +12,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.replica.Completeness;
 import org.quorate.clusterfs.replica.LockAge;
@@ -36,6 +37,7 @@ import org.quorate.spi.history.TreeRecorder;
 import org.quorate.spi.store.StoreException;
 import org.quorate.spi.store.TreeStore;
 import org.quorate.tree.TreeListener;
+import org.quorate.tree.TreeProblem;
 
 /**
  * Runs the replica: feeds it what group, quorum and timers say, one event at a time, and does what it asks for.
@@ -72,6 +74,7 @@ final class ReplicaHost {
     private final Replica replica;
     private final VersionMark mark;
     private final Fullness fullness;
+    private final Health health;
     private final Completeness completeness;
     private final ScheduledExecutorService timer;
     private final Chores chores;
@@ -89,6 +92,9 @@ final class ReplicaHost {
     private boolean lacksTrees;
     private boolean swept;
 
+    /** Whether the store has recovered and the node may still lack changes from the time of the failure. */
+    private boolean recovering;
+
     /**
      * A host, outside the group.
      *
@@ -103,6 +109,7 @@ final class ReplicaHost {
             @Nullable StoreException damage,
             VersionMark mark,
             Fullness fullness,
+            Health health,
             FatalErrors errors,
             Supplier<RingVotes> votes,
             Predicate<List<Member>> complete,
@@ -113,6 +120,7 @@ final class ReplicaHost {
         this.damage = new Damage(damage, errors);
         this.mark = mark;
         this.fullness = fullness;
+        this.health = health;
         this.errors = errors;
         this.votes = votes;
         this.complete = complete;
@@ -125,7 +133,7 @@ final class ReplicaHost {
         this.chores = new Chores(timer);
         this.attendance = new Attendance(this, guard, chores);
         this.outbox = new Outbox(ReplicaHost::seconds, () -> votes.get().quorate(), this::removeLeftOver, chores);
-        this.writer = new StoreWriter(store, tree, mark::stored, this::storeFailed);
+        this.writer = new StoreWriter(store, tree, mark::stored, this::storeFailed, this::storeRecovered);
         this.replica = new Replica(tree, now());
         this.completeness = new Completeness(mark.version(), tree.version());
         if (!completeness.isComplete()) {
@@ -208,6 +216,11 @@ final class ReplicaHost {
     }
 
     void record(TreeRecorder recorder, boolean prompt) {
+        recorder.attached(() -> chores.execute(() -> {
+            try (var _ = guard.enter()) {
+                recorders.resend(recorder, tree);
+            }
+        }));
         try (var _ = guard.enter()) {
             promises.add(recorder, prompt);
             if (!damage.isThere()) {
@@ -235,18 +248,67 @@ final class ReplicaHost {
         writer.close();
     }
 
-    /**
-     * On the store thread. What this node has received, and receives until it has left, others may acknowledge: its next life is to know
-     * that it lacks something, even if all is stored so far.
-     */
+    // ---- failures of the store
+
+    /** Runs on the store thread. The node must stop acknowledging changes before the failed requests are answered. */
     private void storeFailed(String message) {
-        mark.stored(tree.version() + 1);
-        LOG.log(Level.ERROR, "clusterfs: {0}; this node makes no changes until it is started again", message);
-        outbox.refuseAll(Errno.EIO);
+        stopWriting();
+        health.report(TreeProblem.STORE_FAILED, message + ". The node retries and resumes without a restart", true);
         chores.execute(() -> {
-            attendance.leave("the store failed");
-            text = "stopped: " + message;
+            stopWriting(); // an earlier recovery may have run meanwhile
+            var others = members.stream()
+                    .map(Member::nodeId)
+                    .filter(id -> id != replica.self().nodeId())
+                    .collect(Collectors.toSet());
+            attendance.suspend("the store failed");
+            try (var _ = guard.enter()) {
+                completeness.storeFailed(tree.version(), others);
+                text = "stopped: " + message;
+            }
         });
+    }
+
+    /** Others may acknowledge what this node receives until it has left, so the mark is set even if all is stored so far. */
+    private void stopWriting() {
+        mark.storeFailed(tree.version());
+        outbox.refuseAll(Errno.EIO);
+    }
+
+    /** Runs on the store thread. */
+    private void storeRecovered() {
+        health.resolve(TreeProblem.STORE_FAILED, "the database can be written again");
+        chores.execute(() -> {
+            try (var _ = guard.enter()) {
+                text = replica.text();
+                recovering = !completeness.isComplete();
+                if (!recovering) {
+                    markComplete();
+                } else if (!completeness.hasWitnessAmong(votes.get().cast().keySet())) {
+                    mark.mayHaveMissedChanges();
+                }
+                temporaryNames.abandonAll();
+                swept = false;
+                outbox.acceptAgain();
+            }
+            attendance.resume();
+        });
+    }
+
+    /** The commit lowers a mark that a failure has raised, also if no change follows. */
+    private void markComplete() {
+        mark.complete();
+        writer.write(tree, List.of(), List.of());
+    }
+
+    /** Returns how long the running commit has taken so far. */
+    Duration storeBusyFor() {
+        return writer.busyFor();
+    }
+
+    /** Returns why the store had no tree, or null if it has one. */
+    @Nullable
+    String damage() {
+        return damage.message();
     }
 
     // ---- events
@@ -356,8 +418,16 @@ final class ReplicaHost {
         }
         if (!damage.isThere() && completeness.follow(replica, votes.get())) {
             LOG.log(Level.INFO, "clusterfs: this node has the tree of the others, and votes again");
-            mark.complete();
+            if (recovering) {
+                recovering = false;
+                markComplete();
+            } else {
+                mark.complete();
+            }
             followVotes();
+        }
+        if (recovering && replica.mode() == Mode.SYNCED) {
+            mark.mayHaveMissedChanges();
         }
     }
 
@@ -536,11 +606,11 @@ final class ReplicaHost {
         chores.execute(outbox::sendHeld);
     }
 
-    /** Removes what an earlier process of this node left when it ended in the middle of a replacement. */
+    /** Removes temporary files that an earlier process of this node, or a failure of the store, has left. */
     private void sweep() {
         int self = replica.self().nodeId();
         for (var entry : tree.inodes()) {
-            if (entry.writer() == self && temporaryNames.isOfEarlierProcess(entry.name())) {
+            if (entry.writer() == self && temporaryNames.isLeftOver(entry.name())) {
                 removeLeftOver(entry.path());
             }
         }

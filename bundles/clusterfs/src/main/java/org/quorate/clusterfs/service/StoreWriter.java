@@ -1,6 +1,7 @@
 package org.quorate.clusterfs.service;
 
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,9 +32,8 @@ import org.quorate.threads.Supervised;
  * file does for its first content, then it is committed, and forced a moment later, so that a busy cluster forces one disk a change,
  * not all. A commit has all that came before it: the node with the highest version has everything that was acknowledged.
  *
- * <p>After a failure nothing is written any more: the store may lack what came before. Damage is no failure: the tree in
- * memory is whole, so rows that are not as they should be are written again ({@link Scrub}), and a store that cannot be read is
- * replaced.
+ * <p>A batch that fails is kept and retried, together with later changes, until the store accepts it. Damage is not a failure:
+ * the tree in memory is intact, so wrong rows are written again ({@link Scrub}), and a store that cannot be read is replaced.
  */
 final class StoreWriter {
     /** Most bytes that wait for the store; beyond it the delivery thread waits, and so the group. */
@@ -47,11 +47,17 @@ final class StoreWriter {
     /** How long a commit may be unforced. */
     private static final long MAX_UNFORCED_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    /** The pause before a retry doubles from the minimum to the maximum. */
+    private static final long MIN_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private static final long MAX_RETRY_NANOS = TimeUnit.SECONDS.toNanos(3);
+
     private static final System.Logger LOG = System.getLogger(StoreWriter.class.getName());
 
     private final TreeStore store;
     private final LongConsumer forced;
     private final Consumer<String> failed;
+    private final Runnable recovered;
     private final Thread thread;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition work = lock.newCondition();
@@ -65,12 +71,19 @@ final class StoreWriter {
     private boolean broken;
     private @Nullable StoreException damage;
 
+    /** When the running commit began; null between commits. */
+    private volatile @Nullable Long busySince;
+
     // ---- of the thread
 
     private final Scrub scrub;
     private Tree stored;
     private boolean unforced;
     private long unforcedSince;
+    private long retryNanos;
+
+    /** Damage that is still to be repaired. */
+    private @Nullable StoreException unrepaired;
 
     private static final class Batch {
         final Map<Long, Optional<Entry>> rows = new LinkedHashMap<>();
@@ -95,8 +108,11 @@ final class StoreWriter {
      * For a store that has this tree.
      *
      * @param forced is told each version that a loss of power cannot take back
+     * @param failed receives the cause when the store begins to fail
+     * @param recovered runs when a failed store has all changes on disk again
      */
-    StoreWriter(TreeStore store, Tree stored, LongConsumer forced, Consumer<String> failed) {
+    StoreWriter(TreeStore store, Tree stored, LongConsumer forced, Consumer<String> failed, Runnable recovered) {
+        this.recovered = recovered;
         this.store = store;
         this.forced = forced;
         this.stored = stored;
@@ -168,6 +184,12 @@ final class StoreWriter {
         request.refuse(Errno.EBUSY, "the service ends; it may still be made");
     }
 
+    /** Returns how long the running commit has taken so far; zero between commits. */
+    Duration busyFor() {
+        var since = busySince;
+        return since == null ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - since);
+    }
+
     /** Whether {@link #awaitRoom} would not wait. */
     boolean hasRoom() {
         lock.lock();
@@ -219,6 +241,61 @@ final class StoreWriter {
             if (!broken && scrub.dueNanos() - System.nanoTime() <= 0) {
                 scrub();
             }
+            if (broken && !retry(batch)) {
+                return;
+            }
+        }
+    }
+
+    /** Commits a failed batch and all later changes. Returns false if the writer was closed first. */
+    private boolean retry(Batch failing) {
+        retryNanos = MIN_RETRY_NANOS;
+        while (true) {
+            pause();
+            boolean last = closing();
+            var later = take();
+            later.requests.forEach(request -> request.refuse(Errno.EIO));
+            if (last) {
+                return false;
+            }
+            failing.rows.putAll(later.rows);
+            stored = later.tree == null ? stored : later.tree;
+            failing.tree = stored;
+            try {
+                store(failing, true);
+            } catch (StoreException | RuntimeException e) {
+                LOG.log(Level.DEBUG, "clusterfs: the store still fails: {0}", e.getMessage());
+                retryNanos = Math.min(2 * retryNanos, MAX_RETRY_NANOS);
+                continue;
+            }
+            setBroken(false);
+            recovered.run();
+            return true;
+        }
+    }
+
+    private void pause() {
+        lock.lock();
+        try {
+            for (long left = retryNanos; left > 0 && !closing; ) {
+                left = work.awaitNanos(left);
+            }
+        } catch (InterruptedException e) {
+            throw new AssertionError("nobody interrupts the store thread", e);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private Batch take() {
+        lock.lock();
+        try {
+            var batch = waiting;
+            waiting = new Batch();
+            room.signalAll();
+            return batch;
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -239,10 +316,7 @@ final class StoreWriter {
             if (waiting.isEmpty() && awaitWork()) {
                 awaitRequest();
             }
-            var batch = waiting;
-            waiting = new Batch();
-            room.signalAll();
-            return batch;
+            return take();
         } catch (InterruptedException e) {
             throw new AssertionError("nobody interrupts the store thread", e);
         } finally {
@@ -253,7 +327,7 @@ final class StoreWriter {
     /** Answers whether there is any; else it is time for something else. */
     private boolean awaitWork() throws InterruptedException {
         while (waiting.isEmpty() && !closing && damage == null) {
-            long scrubbed = broken ? Long.MAX_VALUE : scrub.dueNanos() - System.nanoTime();
+            long scrubbed = scrub.dueNanos() - System.nanoTime();
             if (work.awaitNanos(unforced ? Math.min(untilForced(), scrubbed) : scrubbed) <= 0) {
                 return false;
             }
@@ -284,12 +358,13 @@ final class StoreWriter {
         if (batch.tree != null) {
             stored = batch.tree;
         }
-        if (!broken) {
-            try {
-                store(batch, force);
-            } catch (StoreException | RuntimeException e) {
-                fail(Objects.toString(e.getMessage(), e.toString()));
-            }
+        busySince = System.nanoTime();
+        try {
+            store(batch, force);
+        } catch (StoreException | RuntimeException e) {
+            fail(Objects.toString(e.getMessage(), e.toString()));
+        } finally {
+            busySince = null;
         }
         for (var request : batch.requests) {
             if (broken) {
@@ -301,7 +376,7 @@ final class StoreWriter {
     }
 
     private void store(Batch batch, boolean force) throws StoreException {
-        var found = takeDamage();
+        var found = unrepaired != null ? unrepaired : takeDamage();
         if (found == null && batch.tree == null && !(unforced && force)) {
             return;
         }
@@ -335,8 +410,12 @@ final class StoreWriter {
         if (!e.isDamage()) {
             throw e;
         }
-        LOG.log(Level.WARNING, "clusterfs: {0}. The tree in memory is whole and takes its place", e.getMessage());
+        if (unrepaired == null) {
+            LOG.log(Level.WARNING, "clusterfs: {0}. The tree in memory is whole and takes its place", e.getMessage());
+        }
+        unrepaired = e;
         store.replace(Rows.all(stored));
+        unrepaired = null;
         unforced = false;
         forced.accept(stored.version());
         takeDamage(); // what was found in the one before
@@ -377,15 +456,19 @@ final class StoreWriter {
     }
 
     private void fail(String message) {
+        unforced = false;
+        setBroken(true);
+        failed.accept(message);
+    }
+
+    private void setBroken(boolean value) {
         lock.lock();
         try {
-            broken = true;
-            unforced = false;
+            broken = value;
             room.signalAll();
         } finally {
             lock.unlock();
         }
-        failed.accept(message);
     }
 
     private List<StoreChange> changes(Batch batch) {

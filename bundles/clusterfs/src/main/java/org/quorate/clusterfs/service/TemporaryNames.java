@@ -13,6 +13,9 @@ final class TemporaryNames {
     private final String own;
     private final AtomicLong last = new AtomicLong();
 
+    /** Names up to this number belong to requests that have ended. */
+    private volatile long abandoned;
+
     TemporaryNames(long startMillis) {
         own = PREFIX + Long.toHexString(startMillis) + "-";
     }
@@ -26,7 +29,20 @@ final class TemporaryNames {
         return name.startsWith(PREFIX);
     }
 
-    boolean isOfEarlierProcess(String name) {
-        return isTemporary(name) && !name.startsWith(own);
+    /** Declares all names so far unused: their requests were refused. */
+    void abandonAll() {
+        abandoned = last.get();
+    }
+
+    /** Returns whether the name belongs to an earlier process or to an abandoned request. */
+    boolean isLeftOver(String name) {
+        if (!name.startsWith(own)) {
+            return isTemporary(name);
+        }
+        try {
+            return Long.parseLong(name.substring(own.length()), 16) <= abandoned;
+        } catch (NumberFormatException _) {
+            return false; // a user's file
+        }
     }
 }

@@ -102,6 +102,23 @@ public final class VersionMark {
         }
     }
 
+    /** Records that the store lacks changes after this version. The mark then stays until {@link #complete}. */
+    synchronized void storeFailed(long inMemory) {
+        stored(inMemory + 1);
+        complete = false;
+    }
+
+    /** Withholds the votes of a node whose store has recovered, until {@link #complete}. */
+    synchronized void mayHaveMissedChanges() {
+        if (end == null) {
+            reason = "it may have missed changes when its store failed; it votes again when it has synchronised with"
+                    + " a node that was a member then. If all of those are gone permanently, delete " + path
+                    + " and restart the node";
+            LOG.log(Level.WARNING, "clusterfs: this node does not vote: {0}", reason);
+            end = abstain.apply(() -> reason);
+        }
+    }
+
     /** This node may vote. */
     synchronized void complete() {
         complete = true;

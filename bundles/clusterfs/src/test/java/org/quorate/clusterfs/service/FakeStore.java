@@ -66,10 +66,10 @@ final class FakeStore implements TreeStore {
     public void commit(List<StoreChange> batch, Durability durability) throws StoreException {
         gate.acquireUninterruptibly();
         try {
+            checkDamage();
             if (failing.contains(durability)) {
                 throw new StoreException("config.db: cannot be written (SQLITE_FULL): the disk is full");
             }
-            checkDamage();
             apply(batch, durability);
         } finally {
             gate.release();
@@ -84,7 +84,10 @@ final class FakeStore implements TreeStore {
     }
 
     @Override
-    public synchronized void replace(List<StoredEntry> all) {
+    public synchronized void replace(List<StoredEntry> all) throws StoreException {
+        if (!failing.isEmpty()) {
+            throw new StoreException("config.db.new: cannot be written (SQLITE_FULL): the disk is full");
+        }
         damage = null;
         replaced++;
         rows.clear();

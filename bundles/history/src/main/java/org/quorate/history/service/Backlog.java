@@ -129,6 +129,12 @@ final class Backlog {
         return written >= wanted;
     }
 
+    /** Ends the wait of {@link #take} or {@link #pause}. */
+    synchronized void wake() {
+        urgent = true;
+        notifyAll();
+    }
+
     /** What was taken last is in the file. */
     synchronized void written() {
         written = taken;

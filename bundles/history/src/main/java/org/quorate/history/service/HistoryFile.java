@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import org.quorate.history.HistoryException;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteDataSource;
@@ -66,7 +67,7 @@ record HistoryFile(Path path) {
     };
 
     /** Makes the file if there is none. Only its owner may read it: keys and tokens are in it. */
-    HistoryFile prepare() throws HistoryException {
+    HistoryFile prepare() throws HistoryException, SQLException {
         try {
             Files.createDirectories(path.toAbsolutePath().resolveSibling(""));
             Files.createFile(path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
@@ -88,9 +89,37 @@ record HistoryFile(Path path) {
                         + "; move the file away, and the history begins anew");
             }
             return this;
-        } catch (SQLException e) {
-            throw failure("cannot be opened", e);
         }
+    }
+
+    /** Returns where a damaged file is kept. */
+    Path kept() {
+        return path.resolveSibling(path.getFileName() + ".damaged");
+    }
+
+    /** Moves the closed file and its logs to {@link #kept}, replacing an earlier damaged file. */
+    void setAside() throws HistoryException {
+        try {
+            if (!Files.exists(path)) {
+                return;
+            }
+            for (var suffix : List.of("-wal", "-shm", "")) { // the logs first: they would corrupt a new file
+                var from = Path.of(path + suffix);
+                var to = Path.of(kept() + suffix);
+                Files.deleteIfExists(to);
+                if (Files.exists(from)) {
+                    Files.move(from, to);
+                }
+            }
+        } catch (IOException e) {
+            throw new HistoryException(
+                    path + ": is damaged and cannot be moved (" + e + "); check the permissions of its directory");
+        }
+    }
+
+    static boolean isDamage(SQLException e) {
+        var code = SQLiteErrorCode.getErrorCode(e.getErrorCode() & 0xFF);
+        return code == SQLiteErrorCode.SQLITE_NOTADB || code == SQLiteErrorCode.SQLITE_CORRUPT;
     }
 
     Connection connect() throws SQLException {
@@ -108,7 +137,8 @@ record HistoryFile(Path path) {
     HistoryException failure(String what, SQLException e) {
         var code = SQLiteErrorCode.getErrorCode(e.getErrorCode() & 0xFF);
         var next = switch (code) {
-            case SQLITE_NOTADB, SQLITE_CORRUPT -> "it is damaged; move it away, and the history begins anew";
+            case SQLITE_NOTADB, SQLITE_CORRUPT ->
+                "it is damaged; the node moves it to " + kept().getFileName() + " and starts a new history";
             case SQLITE_FULL -> "the disk is full; make room";
             case SQLITE_READONLY, SQLITE_PERM, SQLITE_CANTOPEN -> "check the rights of the file and of its folder";
             case SQLITE_OK -> e.getMessage(); // not SQLite's

@@ -5,7 +5,9 @@ import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -26,7 +28,8 @@ import org.quorate.tree.Prompt;
 
 /**
  * Keeps the history of this node, {@code db/history.db} in its home. A component without references to the tree, which looks
- * for it: so they do not wait for each other. A file that cannot be used is one line in the log, and the tree goes on.
+ * for it: so they do not wait for each other. A damaged file is set aside and a new one is started. A file that
+ * cannot be used for another reason is one line in the log, and the tree goes on.
  */
 @Component(
         configurationPid = HistoryRecorder.PID,
@@ -68,12 +71,28 @@ public final class HistoryRecorder implements TreeRecorder {
     private final Budget budget;
     private final HistoryFile file;
     private final Backlog backlog = new Backlog();
-    private final StepWriter writer;
-    private final StepReader reader;
-    private final PastReader past;
     private final Thread thread;
     private volatile Consumer<Lost> listener = NOBODY;
+    private volatile Runnable requestTree = () -> {};
+    private volatile OpenHistory open;
+
+    /** Whether a reader or the writer has found the open file damaged. */
+    private volatile boolean damaged;
+
+    /** For the cluster log, once there is a listener. */
+    private final AtomicReference<@Nullable String> notice = new AtomicReference<>();
+
+    private volatile @Nullable Consumer<String> notices;
+
+    // ---- of the thread
+
     private boolean failing;
+
+    /** Whether the damaged file was moved and its successor could not be created yet. */
+    private boolean isSetAside;
+
+    /** Whether the file is new and lacks the tree: steps before the next {@link TreeStep.Found} cannot be written. */
+    private volatile boolean awaitsTree;
 
     /** The reason is reported already, in one line; the framework need not add a trace. */
     private static final class UnusableException extends RuntimeException {
@@ -99,16 +118,69 @@ public final class HistoryRecorder implements TreeRecorder {
         budget = new Budget(config.max_bytes(), config.max_days());
         file = new HistoryFile(home.db().resolve(FILE_NAME));
         try {
-            file.prepare();
-            writer = new StepWriter(file.connect());
-            reader = new StepReader(file.connect());
-            past = new PastReader(file.connect());
+            open = openOrReplace();
         } catch (HistoryException e) {
             throw unusable(Objects.toString(e.getMessage()));
         } catch (SQLException e) {
             throw unusable(Objects.toString(file.failure("cannot be opened", e).getMessage()));
         }
         thread = Thread.ofPlatform().name("quorate-history").daemon().start(Supervised.restarting(this::run));
+    }
+
+    private OpenHistory openOrReplace() throws HistoryException, SQLException {
+        try {
+            return OpenHistory.of(file);
+        } catch (SQLException e) {
+            if (!HistoryFile.isDamage(e)) {
+                throw e;
+            }
+            return replace();
+        }
+    }
+
+    private OpenHistory replace() throws HistoryException, SQLException {
+        if (!isSetAside) {
+            file.setAside();
+            isSetAside = true;
+        }
+        var created = OpenHistory.of(file);
+        isSetAside = false;
+        var message = file.path() + " was damaged and is kept as " + file.kept().getFileName()
+                + "; the history of this node starts again at the current version";
+        LOG.log(Level.WARNING, "history: {0}", message);
+        notice.set(message);
+        deliverNotice();
+        return created;
+    }
+
+    private void deliverNotice() {
+        var receiver = notices;
+        var message = receiver == null ? null : notice.getAndSet(null);
+        if (receiver != null && message != null) {
+            receiver.accept(message);
+        }
+    }
+
+    /** Returns whether a new file has replaced the damaged one. */
+    private boolean replaceOpenFile() {
+        try {
+            open.close();
+        } catch (SQLException e) {
+            LOG.log(Level.DEBUG, "the damaged history could not be closed", e);
+        }
+        try {
+            open = replace();
+        } catch (HistoryException e) {
+            failed(e);
+            return false;
+        } catch (SQLException e) {
+            failed(file.failure("cannot be created", e));
+            return false;
+        }
+        awaitsTree = true;
+        damaged = false;
+        requestTree.run();
+        return true;
     }
 
     private static UnusableException unusable(String message) {
@@ -121,9 +193,7 @@ public final class HistoryRecorder implements TreeRecorder {
         backlog.close();
         try {
             thread.join();
-            reader.close();
-            past.close();
-            writer.close();
+            open.close();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (SQLException e) {
@@ -136,11 +206,16 @@ public final class HistoryRecorder implements TreeRecorder {
         backlog.add(step);
     }
 
+    @Override
+    public void attached(Runnable request) {
+        requestTree = request;
+    }
+
     /** Reads all that was recorded until now. */
     StepReader reader() throws HistoryException {
         try {
             if (backlog.flush(FLUSH_MILLIS)) {
-                return reader;
+                return open.reader();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -150,7 +225,7 @@ public final class HistoryRecorder implements TreeRecorder {
 
     /** Trees that are in the file already. */
     PastReader past() {
-        return past;
+        return open.past();
     }
 
     /** Whether all that was recorded until now is in the file; waits a moment for it. */
@@ -174,9 +249,21 @@ public final class HistoryRecorder implements TreeRecorder {
         }
     }
 
-    private void write(List<Waiting> batch) throws InterruptedException {
+    private void write(List<Waiting> taken) throws InterruptedException {
+        if (damaged && !replaceOpenFile()) {
+            backlog.pause(RETRY_MILLIS); // the steps are of no use to a new file
+            return;
+        }
+        var batch = taken.stream()
+                .dropWhile(waiting -> awaitsTree && !(waiting.step() instanceof TreeStep.Found))
+                .toList();
+        if (awaitsTree && batch.isEmpty()) {
+            return;
+        }
+        awaitsTree = false;
         try {
-            writer.write(batch)
+            open.writer()
+                    .write(batch)
                     .forEach(lost ->
                             Supervised.logged(() -> listener.accept(lost)).run());
         } catch (RuntimeException | Error e) {
@@ -185,24 +272,24 @@ public final class HistoryRecorder implements TreeRecorder {
             }
             throw e;
         } catch (SQLException e) {
-            failed(e);
+            failed(failure("cannot be written", e));
             backlog.putBack(batch);
             backlog.pause(RETRY_MILLIS);
             return;
         }
         try {
-            writer.forget(budget);
+            open.writer().forget(budget);
             failing = false;
         } catch (SQLException e) {
-            failed(e);
+            failed(failure("cannot be written", e));
         }
         backlog.written(); // who waits for this batch is not shown versions that it has put beyond the budget
     }
 
     /** Told once, until it goes well again. */
-    private void failed(SQLException e) {
+    private void failed(HistoryException e) {
         if (!failing) {
-            LOG.log(Level.ERROR, file.failure("cannot be written", e).getMessage());
+            LOG.log(Level.ERROR, e.getMessage());
         }
         failing = true;
     }
@@ -216,7 +303,21 @@ public final class HistoryRecorder implements TreeRecorder {
         listener = NOBODY;
     }
 
+    /** Sets the receiver of messages for the cluster log; null removes it. */
+    void sendNoticesTo(@Nullable Consumer<String> receiver) {
+        notices = receiver;
+        deliverNotice();
+    }
+
     HistoryException failure(SQLException e) {
-        return file.failure("cannot be read", e);
+        return failure("cannot be read", e);
+    }
+
+    private HistoryException failure(String what, SQLException e) {
+        if (HistoryFile.isDamage(e) && !awaitsTree) { // else it is a late report about the previous file
+            damaged = true;
+            backlog.wake();
+        }
+        return file.failure(what, e);
     }
 }

@@ -54,11 +54,13 @@ public final class TreeHistoryService implements TreeHistory {
     @Deactivate
     void close() {
         recorder.tellNobody();
+        recorder.sendNoticesTo(null);
     }
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     void bindLog(ClusterLog service) {
         log = service;
+        recorder.sendNoticesTo(message -> tellAll(ClusterLog.ERROR, "root", message));
     }
 
     void unbindLog(ClusterLog service) {

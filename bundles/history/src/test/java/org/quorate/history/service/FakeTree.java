@@ -51,6 +51,7 @@ final class FakeTree implements ClusterTree {
 
     FakeTree record(TreeRecorder next) {
         recorder = next;
+        recorder.attached(() -> next.recorded(found()));
         recorder.recorded(found());
         return this;
     }

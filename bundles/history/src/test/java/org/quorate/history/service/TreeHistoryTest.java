@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -179,16 +181,33 @@ class TreeHistoryTest {
             Sql.update(connection, damage);
         }
         assertThatThrownBy(() -> history.changes("", 10))
-                .hasMessageContaining(kept.file + ": cannot be read (SQLITE_CORRUPT): it is damaged; move it away");
+                .hasMessageContaining(
+                        kept.file + ": cannot be read (SQLITE_CORRUPT): it is damaged; the node moves it");
+        assertHistoryStartsAgain();
     }
 
     @Test
-    void aFileThatIsNoDatabaseEndsTheHistoryAndNotTheNode() throws Exception {
+    void aFileThatIsNoDatabaseIsSetAside() throws Exception {
+        tree.put("a", "1");
         kept.close();
-        Files.writeString(kept.file, "this is no database at all".repeat(100), UTF_8);
-        assertThatThrownBy(() -> TestHistory.of(folder, tree))
-                .hasMessageContaining(kept.file + ": cannot be opened (SQLITE_NOTADB): it is damaged; move it away");
-        Files.delete(kept.file);
+        var garbage = "this is no database at all".repeat(100);
+        Files.writeString(kept.file, garbage, UTF_8);
         kept = TestHistory.of(folder, tree);
+        assertHistoryStartsAgain();
+        assertThat(kept.file.resolveSibling("history.db.damaged")).hasContent(garbage);
+    }
+
+    private void assertHistoryStartsAgain() throws Exception {
+        var notices = new LinkedBlockingQueue<String>();
+        kept.recorder.sendNoticesTo(notices::add);
+        assertThat(notices.poll(60, TimeUnit.SECONDS)).contains("is kept as history.db.damaged");
+        assertThat(kept.file.resolveSibling("history.db.damaged")).exists();
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+        while (kept.past("2").isEmpty() && System.nanoTime() - deadline < 0) {
+            kept.recorder.writesSoon();
+        }
+        tree.put("a", "2");
+        assertThat(kept.history.diff("a", "2", "now")).hasSize(1);
+        assertThat(kept.past("2").orElseThrow()).containsEntry("a", "1");
     }
 }

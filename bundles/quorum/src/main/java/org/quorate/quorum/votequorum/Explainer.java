@@ -26,6 +26,7 @@ import org.quorate.ring.ClusterRing;
 import org.quorate.ring.RingPhase;
 import org.quorate.ring.RingStatus;
 import org.quorate.spi.quorum.Abstention;
+import org.quorate.spi.quorum.ImpairedVoters;
 
 /** Explains the last count, whoever has counted. */
 @Component
@@ -39,6 +40,8 @@ public final class Explainer implements QuorumExplainer {
             policy = ReferencePolicy.DYNAMIC,
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable ClusterRing ring;
+
+    private final List<ImpairedVoters> impairments = new CopyOnWriteArrayList<>();
 
     /** With what is remembered. */
     @Activate
@@ -54,6 +57,15 @@ public final class Explainer implements QuorumExplainer {
 
     void removeAbstention(Abstention abstention) {
         abstentions.remove(abstention);
+    }
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    void addImpairments(ImpairedVoters source) {
+        impairments.add(source);
+    }
+
+    void removeImpairments(ImpairedVoters source) {
+        impairments.remove(source);
     }
 
     @Override
@@ -79,8 +91,11 @@ public final class Explainer implements QuorumExplainer {
             return Reasoning.uncounted(
                     false, "this node is in no ring; see ring:status and the log", nodes, Optional.of(known));
         }
+        var impaired = new HashMap<Integer, String>();
+        impairments.forEach(source -> impaired.putAll(source.impaired()));
         try {
-            return new Reasoning(counted, nodes, ConfiguredRules.of(configuration), proofs(known), abstentions)
+            return new Reasoning(
+                            counted, nodes, ConfiguredRules.of(configuration), proofs(known), abstentions, impaired)
                     .explain(without, known.change());
         } catch (UnusableRulesException e) {
             return Reasoning.uncounted(

@@ -31,13 +31,15 @@ import org.quorate.spi.quorum.Abstention;
  * @param configured all nodes
  * @param proofs that nodes are there, or were
  * @param abstentions of this node
+ * @param impaired why members that vote cannot store changes, by node id
  */
 record Reasoning(
         QuorumStatus status,
         List<ResolvedNode> configured,
         VoteRules rules,
         Map<Integer, Proof> proofs,
-        List<Abstention> abstentions) {
+        List<Abstention> abstentions,
+        Map<Integer, String> impaired) {
     /** Stands for the quorum device among the members. */
     private static final int DEVICE = 0;
 
@@ -45,6 +47,8 @@ record Reasoning(
             "changes to the files of the cluster; they can be read",
             "taking a lock of the cluster",
             "starting guests and services, and fencing");
+
+    private static final String BLOCKED_ON = "changes to the files of the cluster on ";
 
     /** Nobody counts, as there is no provider, or nothing to count. */
     static QuorumExplanation uncounted(
@@ -80,17 +84,26 @@ record Reasoning(
         boolean quorate = asItIs ? status.quorate() : survival.isQuorate(left);
         int present = survival.votes(left);
         int needed = asItIs ? status.quorum() : survival.needed(left);
+        var failed = status.nodes().stream()
+                .filter(node -> left.contains(node.nodeId()) && impaired.containsKey(node.nodeId()))
+                .toList();
+        boolean writable = quorate && canStore(survival, left);
+        var remedies = new ArrayList<>(quorate ? List.of() : remedies(left, present, needed));
+        failed.forEach(node -> remedies.add("repair " + node.name() + ": " + impaired.get(node.nodeId())));
+        var names = failed.stream().map(QuorumStatus.Node::name).collect(Collectors.joining(", "));
         return new QuorumExplanation(
                 quorate,
-                reason(quorate, present, needed) + whyNoVotes(),
+                reason(quorate, present, needed)
+                        + whyNoVotes()
+                        + (failed.isEmpty() ? "" : "; " + names + " cannot store changes"),
                 present,
                 needed,
                 status.highestExpected(),
                 sources(without),
-                quorate ? tolerated(survival, left) : 0,
-                quorate ? fatal(survival, left) : List.of(),
-                quorate ? List.of() : BLOCKED,
-                quorate ? List.of() : remedies(left, present, needed),
+                writable ? tolerated(survival, left) : 0,
+                writable ? fatal(survival, left) : List.of(),
+                !writable ? BLOCKED : failed.isEmpty() ? List.of() : List.of(BLOCKED_ON + names),
+                remedies,
                 change.map(Change::time),
                 change.map(last -> last.ring().toString()));
     }
@@ -161,7 +174,22 @@ record Reasoning(
 
     // ---- what if
 
-    /** The worst that can fail are those with most votes, and of these the one that decides between halves. */
+    /** A write needs the quorum without the votes of impaired members, and a member that can store it. */
+    private boolean canStore(Survival survival, Set<Integer> members) {
+        var intact = new HashSet<>(members);
+        if (!intact.removeAll(impaired.keySet())) {
+            return true;
+        }
+        int votes = survival.votes(intact);
+        return intact.stream().anyMatch(id -> id != DEVICE)
+                && (votes == survival.votes(members) || votes >= survival.needed(members));
+    }
+
+    private boolean survives(Survival survival, Set<Integer> members) {
+        return survival.isQuorate(members) && canStore(survival, members);
+    }
+
+    /** The worst that can fail are intact members with most votes, and of these the one that decides between halves. */
     private int tolerated(Survival survival, Set<Integer> left) {
         var decisive = rules.tieBreaker()
                 .flatMap(breaker -> breaker.decisive(survival.count().members().navigableKeySet()).stream()
@@ -170,7 +198,8 @@ record Reasoning(
                 .orElse(0);
         var worstFirst = status.nodes().stream()
                 .filter(node -> left.contains(node.nodeId()))
-                .sorted(Comparator.comparingInt(QuorumStatus.Node::votes)
+                .sorted(Comparator.comparing((QuorumStatus.Node node) -> !impaired.containsKey(node.nodeId()))
+                        .thenComparingInt(QuorumStatus.Node::votes)
                         .thenComparing(node -> node.nodeId() == decisive)
                         .reversed())
                 .toList();
@@ -178,12 +207,18 @@ record Reasoning(
         int failures = 0;
         for (var node : worstFirst) {
             remaining.remove(node.nodeId());
-            if (remaining.isEmpty() || !survival.isQuorate(remaining)) {
+            if (remaining.isEmpty() || !survives(survival, remaining)) {
                 break;
             }
             failures++;
         }
-        return failures;
+        // An impaired member can still be essential for the quorum itself, as the tie breaker.
+        return impaired.isEmpty()
+                ? failures
+                : Math.min(
+                        failures,
+                        new Reasoning(status, configured, rules, proofs, abstentions, Map.of())
+                                .tolerated(survival, left));
     }
 
     private List<String> fatal(Survival survival, Set<Integer> left) {
@@ -192,7 +227,7 @@ record Reasoning(
             if (left.contains(node.nodeId())) {
                 var remaining = new HashSet<>(left);
                 remaining.remove(node.nodeId());
-                if (!survival.isQuorate(remaining)) {
+                if (!survives(survival, remaining)) {
                     fatal.add(node.name());
                 }
             }

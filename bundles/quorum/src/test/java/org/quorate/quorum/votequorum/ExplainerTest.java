@@ -122,6 +122,44 @@ class ExplainerTest {
     }
 
     @Test
+    void aMemberThatCannotStoreChangesIsNoReserve() throws Exception {
+        var one = withFullDisks(3, Set.of(2), Set.of());
+        assertThat(one.quorate()).isTrue();
+        assertThat(one.reason()).endsWith("; n2 cannot store changes");
+        assertThat(one.tolerated()).isZero();
+        assertThat(one.fatal()).containsExactly("n1", "n3");
+        assertThat(one.blocked()).containsExactly("changes to the files of the cluster on n2");
+        assertThat(one.remedies()).containsExactly("repair n2: the disk is full");
+
+        assertThat(withFullDisks(5, Set.of(2), Set.of()).tolerated()).isEqualTo(1);
+        assertThat(withFullDisks(3, Set.of(2), Set.of(2)).blocked()).isEmpty();
+        for (var stopped : List.of(withFullDisks(3, Set.of(2, 3), Set.of()), withFullDisks(3, Set.of(2), Set.of(3)))) {
+            assertThat(stopped.quorate()).isTrue();
+            assertThat(stopped.tolerated()).isZero();
+            assertThat(stopped.blocked()).contains("taking a lock of the cluster");
+        }
+    }
+
+    private QuorumExplanation withFullDisks(int nodes, Set<Integer> full, Set<Integer> without) throws Exception {
+        var ring = new FakeRing();
+        var memory = new CountMemory();
+        var engines = new ArrayList<VotequorumEngine>();
+        for (int id = 1; id <= nodes; id++) {
+            engines.add(new VotequorumEngine(
+                    Nodes.configuration(id, nodes, "provider: corosync_votequorum"),
+                    Nodes.home(Files.createTempDirectory(folder, "node"))));
+            ring.attach(id, engines.getLast());
+        }
+        engines.getFirst().addListener(memory);
+        ring.form();
+        var explainer = new Explainer(Nodes.configuration(1, nodes, "provider: corosync_votequorum"), memory);
+        explainer.addImpairments(() -> full.stream().collect(Collectors.toMap(id -> id, _ -> "the disk is full")));
+        var explanation = explainer.explain(without);
+        engines.forEach(VotequorumEngine::close);
+        return explanation;
+    }
+
+    @Test
     void beforeAnythingIsCountedItSaysSo() throws Exception {
         var explainer = new Explainer(Nodes.configuration(1, 3, "provider: corosync_votequorum"), new CountMemory());
         var explanation = explainer.explain(Set.of());

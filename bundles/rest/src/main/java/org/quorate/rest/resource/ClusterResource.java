@@ -7,6 +7,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,8 @@ import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 import org.quorate.status.ClusterLog;
 import org.quorate.status.LogRecord;
+import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TreeProblem;
 
 /** {@code /cluster}: how it is. */
 @Component(service = ClusterResource.class)
@@ -50,6 +53,12 @@ public final class ClusterResource {
             policy = ReferencePolicy.DYNAMIC,
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable QuorumExplainer explainer;
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable ClusterTree tree;
 
     /** Shows what these know. */
     @Activate
@@ -98,8 +107,10 @@ public final class ClusterResource {
                         "version", cluster.configVersion(),
                         "nodes", members.nodes().size(),
                         "quorate", count.quorate())));
+        var files = tree;
+        var problems = files == null ? List.<TreeProblem>of() : files.problems();
         for (var node : members.nodes()) {
-            status.add(Map.of(
+            var fields = new HashMap<String, Object>(Map.of(
                     "type",
                     "node",
                     "id",
@@ -116,6 +127,20 @@ public final class ClusterResource {
                     isOnline(node, count),
                     "level",
                     ""));
+            var own = problems.stream()
+                    .filter(problem -> problem.nodeId() == node.nodeId())
+                    .map(problem -> Map.of(
+                            "kind",
+                            problem.kind(),
+                            "message",
+                            problem.message(),
+                            "blocks_writes",
+                            problem.blocksWrites()))
+                    .toList();
+            if (!own.isEmpty()) {
+                fields.put("problems", own);
+            }
+            status.add(fields);
         }
         return status;
     }

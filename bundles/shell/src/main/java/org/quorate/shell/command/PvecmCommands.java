@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZonedDateTime;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.felix.service.command.Descriptor;
@@ -27,6 +28,7 @@ import org.quorate.quorum.QuorumRefusedException;
 import org.quorate.shell.result.ClusterReport;
 import org.quorate.shell.result.ClusterReport.ClusterInformation;
 import org.quorate.shell.result.MembershipReport;
+import org.quorate.tree.ClusterTree;
 
 /** Those commands of {@code pvecm} that there are. */
 @Component(service = PvecmCommands.class)
@@ -54,10 +56,18 @@ public final class PvecmCommands {
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable ActiveConfiguration configuration;
 
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable ClusterTree tree;
+
     /** The whole report. */
     @Descriptor("Shows cluster, votes and members, as Proxmox VE does")
     public ClusterReport status() throws CommandFailedException {
-        return new ClusterReport(information(), quorum().status(), ZonedDateTime.now());
+        var files = tree;
+        return new ClusterReport(
+                information(), quorum().status(), ZonedDateTime.now(), files == null ? List.of() : files.problems());
     }
 
     /** Members only. */

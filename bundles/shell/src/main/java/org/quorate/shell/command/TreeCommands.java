@@ -20,11 +20,12 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
+import org.quorate.node.NodeIdentity;
+import org.quorate.shell.result.TreeReport;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeException;
 import org.quorate.tree.TreeLock;
-import org.quorate.tree.TreeStatus;
 
 /** The files that all nodes share. Paths may begin with a slash, for the root of the tree. */
 @Component(service = TreeCommands.class)
@@ -44,10 +45,17 @@ public final class TreeCommands {
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable ClusterTree tree;
 
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable NodeIdentity identity;
+
     /** State of the replica. */
     @Descriptor("Shows the state of this node's replica of the tree")
-    public TreeStatus status() throws CommandFailedException {
-        return tree().status();
+    public TreeReport status() throws CommandFailedException {
+        var self = identity;
+        return TreeReport.of(tree().status(), tree().problems(), self == null ? 0 : self.nodeId());
     }
 
     /** The root. */

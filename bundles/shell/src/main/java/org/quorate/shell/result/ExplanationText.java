@@ -50,6 +50,11 @@ final class ExplanationText {
                     ? "One more node may fail, whichever it is."
                     : explanation.tolerated() + " more nodes may fail, whichever they are.";
         }
+        if (!explanation.blocked().isEmpty()) {
+            return explanation.fatal().isEmpty()
+                    ? "Too few members can store changes."
+                    : "Changes stop on all nodes if " + String.join(" or ", explanation.fatal()) + " fails.";
+        }
         return "The quorum ends if " + String.join(" or ", explanation.fatal()) + " fails.";
     }
 

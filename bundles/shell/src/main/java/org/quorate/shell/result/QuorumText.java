@@ -37,6 +37,10 @@ public final class QuorumText {
         report.cluster().ifPresent(cluster -> cluster(text, cluster));
         quorum(text, report.quorum(), report.at(), true);
         membership(text, report.quorum(), ADDRESSES);
+        if (!report.problems().isEmpty()) {
+            title(text.append('\n'), "Cluster file system problems");
+            report.problems().forEach(problem -> text.append(problem.node() + ": " + problem.message() + "\n"));
+        }
         return text.toString();
     }
 

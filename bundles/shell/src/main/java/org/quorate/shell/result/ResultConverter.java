@@ -59,7 +59,8 @@ public final class ResultConverter implements Converter {
                 netcheck.json() ? NetcheckJson.of(netcheck.report()) : NetcheckText.of(netcheck.report());
             case Invitation invitation -> ResultText.invitation(invitation);
             case Plan plan -> ResultText.plan(plan);
-            case TreeStatus status -> ResultText.tree(status);
+            case TreeReport report -> ResultText.tree(report);
+            case TreeStatus status -> ResultText.tree(TreeReport.of(status, List.of(), 0));
             case TreeEntry entry -> ResultText.entries(List.of(entry));
             case FenceOutcome outcome -> FenceText.outcome(outcome);
             case HaStatus status -> HaText.status(status);

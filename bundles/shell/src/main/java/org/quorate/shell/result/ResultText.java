@@ -13,7 +13,6 @@ import org.quorate.config.plan.Plan;
 import org.quorate.ring.LinkQuality;
 import org.quorate.ring.RingStatus;
 import org.quorate.tree.TreeEntry;
-import org.quorate.tree.TreeStatus;
 
 /** Text for everything that has no layout of its own to keep. */
 final class ResultText {
@@ -161,16 +160,27 @@ final class ResultText {
         return table.toString();
     }
 
-    static String tree(TreeStatus status) {
+    static String tree(TreeReport status) {
         var text = new StringBuilder();
         line(text, "Phase:", status.phase());
         line(text, "Version:", Long.toString(status.version()));
         line(text, "Entries:", status.entries() + " of " + status.maxEntries());
         line(text, "Bytes:", status.bytes() + " of " + status.maxBytes());
-        line(text, "Writable:", status.quorate() ? "yes" : "no, not quorate");
+        line(text, "Writable:", writable(status));
         line(text, "Members:", ids(status.members(), " "));
         line(text, "Checksum:", status.checksum());
+        status.problems().forEach(problem -> line(text, "Problem:", problem.node() + ": " + problem.message()));
         return text.toString();
+    }
+
+    private static String writable(TreeReport status) {
+        if (status.writable()) {
+            return "yes";
+        }
+        if (!status.quorate()) {
+            return "no, not quorate";
+        }
+        return status.problems().isEmpty() ? "no, see Phase" : "no, see Problem";
     }
 
     static String node(NodeState state) {

@@ -14,6 +14,7 @@ import org.quorate.quorum.QuorumStatus;
 import org.quorate.quorum.QuorumStatus.Flag;
 import org.quorate.ring.RingId;
 import org.quorate.shell.result.ClusterReport.ClusterInformation;
+import org.quorate.tree.TreeProblem;
 
 /** The golden texts end lines with blanks where the programs do; {@code ~} stands for such a blank. */
 class QuorumTextTest {
@@ -21,6 +22,14 @@ class QuorumTextTest {
             LocalDateTime.of(2021, 9, 4, 11, 6, 47).atZone(ZoneOffset.UTC);
     private static final Optional<ClusterInformation> DEMO =
             Optional.of(new ClusterInformation("demo", 3, "udpu", false));
+
+    @Test
+    void problemsFollowTheUnchangedStatus() {
+        var problems = List.of(new TreeProblem(2, "n2", TreeProblem.STORE_FAILED, "the disk is full", true));
+        assertThat(QuorumText.status(new ClusterReport(DEMO, quorate(), AT, problems)))
+                .isEqualTo(QuorumText.status(new ClusterReport(DEMO, quorate(), AT))
+                        + "\nCluster file system problems\n----------------------------\nn2: the disk is full\n");
+    }
 
     @Test
     void statusOfAQuorateClusterIsThatOfPvecm() {

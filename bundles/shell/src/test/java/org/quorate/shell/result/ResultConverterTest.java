@@ -21,6 +21,7 @@ import org.quorate.status.LogRecord;
 import org.quorate.status.NodeValues;
 import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeLock;
+import org.quorate.tree.TreeProblem;
 import org.quorate.tree.TreeStatus;
 
 class ResultConverterTest {
@@ -92,6 +93,15 @@ class ResultConverterTest {
     void theReplicaSaysWhyItCannotBeWritten() {
         var status = new TreeStatus(41, 3, 12, 1000, 4096, false, "synced", List.of(1), "abc");
         assertThat(ResultConverter.text(status)).contains("Entries:          3 of 1000\n", "no, not quorate\n");
+    }
+
+    @Test
+    void aFailedStoreIsShownOnAllNodesAndOnlyItsNodeIsNotWritable() {
+        var status = new TreeStatus(41, 3, 12, 1000, 4096, true, "synced", List.of(1), "abc");
+        var problems = List.of(new TreeProblem(2, "n2", TreeProblem.STORE_FAILED, "the disk is full", true));
+        var line = "Problem:          n2: the disk is full\n";
+        assertThat(ResultConverter.text(TreeReport.of(status, problems, 2))).contains("no, see Problem\n", line);
+        assertThat(ResultConverter.text(TreeReport.of(status, problems, 1))).contains("Writable:         yes\n", line);
     }
 
     @Test

@@ -10,4 +10,12 @@ import org.osgi.annotation.versioning.ConsumerType;
 public interface TreeRecorder {
     /** Called on the apply thread in order of the steps; must return at once. */
     void recorded(TreeStep step);
+
+    /**
+     * Called before the first step; must return at once.
+     *
+     * @param requestTree requests another {@link TreeStep.Found}, for a recorder that has lost its data. Any thread may
+     *     run it, and it does not block.
+     */
+    default void attached(Runnable requestTree) {}
 }

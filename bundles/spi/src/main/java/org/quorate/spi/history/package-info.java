@@ -5,7 +5,7 @@
  * Files that exist only while a replacement is on its way are left out of everything.
  */
 @Export
-@Version("2.0.0")
+@Version("2.1.0")
 @NullMarked
 package org.quorate.spi.history;
 

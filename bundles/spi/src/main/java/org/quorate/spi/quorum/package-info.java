@@ -4,7 +4,7 @@
  * <p>Services of this package are looked for by whoever counts; they may come and go at any time.
  */
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 @NullMarked
 package org.quorate.spi.quorum;
 

@@ -1,0 +1,124 @@
+package org.quorate.clusterfs.service;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.replica.RingVotes;
+import org.quorate.clusterfs.tree.Tree;
+import org.quorate.node.NodeIdentity;
+import org.quorate.tree.TreeProblem;
+
+/** Finds the problems that no event announces, publishes this node's problems, and collects those of all ring members. */
+final class HealthMonitor {
+    /** Time between two calls of {@link #poll}. */
+    static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    /** A commit that takes longer is reported. */
+    private static final Duration STALLED = Duration.ofSeconds(5);
+
+    /** A voter may be outside the group for this many polls, as while it starts or joins again. */
+    static final int ABSENT_POLLS = 15;
+
+    private final Health health;
+    private final ReplicaHost host;
+    private final StatusFiles.Services services;
+    private final Supplier<RingVotes> votes;
+    private volatile @Nullable NodeIdentity identity;
+
+    /** For how many polls in a row each voter has been outside the group. */
+    private volatile Map<Integer, Integer> absent = Map.of();
+
+    HealthMonitor(Health health, ReplicaHost host, StatusFiles.Services services, Supplier<RingVotes> votes) {
+        this.health = health;
+        this.host = host;
+        this.services = services;
+        this.votes = votes;
+    }
+
+    void identify(NodeIdentity self) {
+        identity = self;
+    }
+
+    synchronized void poll() {
+        checkStore();
+        countAbsent();
+        var self = identity;
+        if (self != null) {
+            health.publish(self.nodeId(), services.status(), services.log());
+        }
+    }
+
+    private void checkStore() {
+        if (health.has(TreeProblem.STORE_FAILED)) {
+            health.resolve(TreeProblem.STORE_STALLED, null);
+        } else if (host.storeBusyFor().compareTo(STALLED) > 0) {
+            health.report(
+                    TreeProblem.STORE_STALLED,
+                    "a write to the database has been waiting for more than " + STALLED.toSeconds()
+                            + " s; check the disk, and whether another program has locked the database",
+                    true);
+        } else {
+            health.resolve(TreeProblem.STORE_STALLED, "the database responds again");
+        }
+        var damage = host.damage();
+        if (damage == null) {
+            health.resolve(TreeProblem.STORE_DAMAGED, "the damaged database is replaced by a copy from the others");
+        } else {
+            health.report(TreeProblem.STORE_DAMAGED, damage, true);
+        }
+    }
+
+    /** Until a majority has confirmed the tree, voters may be plain corosync nodes, and writes do not wait for them. */
+    private void countAbsent() {
+        var members = host.members();
+        var next = new HashMap<Integer, Integer>();
+        if (!members.isEmpty() && Tree.ring(host.tree().version()) > 0) {
+            votes.get().cast().forEach((id, cast) -> {
+                if (cast > 0 && members.stream().noneMatch(member -> member.nodeId() == id)) {
+                    next.put(id, Math.min(absent.getOrDefault(id, 0) + 1, ABSENT_POLLS));
+                }
+            });
+        }
+        absent = Map.copyOf(next);
+    }
+
+    /** Returns the problems of all ring members, ordered by node id. */
+    List<TreeProblem> problems() {
+        var known = identity;
+        var self = known == null ? new NodeIdentity(0, "localhost") : known;
+        var problems = new ArrayList<>(health.own(self.nodeId(), self.name()));
+        var names = new HashMap<Integer, String>();
+        var status = services.status();
+        if (status != null) {
+            for (var node : status.nodes()) {
+                names.put(node.nodeId(), node.name());
+                if (node.online() && node.nodeId() != self.nodeId()) {
+                    problems.addAll(Health.published(status, node.nodeId(), node.name()));
+                }
+            }
+        }
+        Set<Integer> explained = problems.stream()
+                .filter(TreeProblem::blocksWrites)
+                .map(TreeProblem::nodeId)
+                .collect(Collectors.toSet());
+        absent.forEach((id, polls) -> {
+            if (polls == ABSENT_POLLS && !explained.contains(id)) {
+                problems.add(new TreeProblem(
+                        id,
+                        names.getOrDefault(id, Integer.toUnsignedString(id)),
+                        TreeProblem.REPLICA_ABSENT,
+                        "the node votes, but its cluster file system is not running; see the log on that node",
+                        true));
+            }
+        });
+        problems.sort(Comparator.comparing(TreeProblem::nodeId, Integer::compareUnsigned));
+        return List.copyOf(problems);
+    }
+}
