@@ -16,7 +16,8 @@ public interface AccessControl {
      *
      * @param user with its realm, {@code root@pam}
      * @param from where the attempt comes from; after several that failed, more from there are refused for a while
-     * @throws AccessRefusedException the same for a wrong password and an unknown user
+     * @throws AccessRefusedException the same for a wrong password and an unknown user; also if the account or its realm has a second
+     *     factor
      */
     Ticket login(String user, String password, String from) throws AccessRefusedException, InterruptedException;
 
@@ -33,6 +34,25 @@ public interface AccessControl {
      */
     Caller ofToken(String token) throws AccessRefusedException;
 
-    /** Sets the password that the cluster has for a user. Returns when all nodes know it. */
+    /**
+     * Returns a user whom the calling code has authenticated without a password, for example by an SSH key.
+     *
+     * @throws AccessRefusedException if the user does not exist, is disabled or has expired
+     */
+    Caller ofUser(String user) throws AccessRefusedException;
+
+    /**
+     * Returns the same caller with its current privileges. Sessions and streams that outlast a request call this regularly. It does not block.
+     *
+     * @param caller a result of this service
+     * @throws AccessRefusedException if the user or token was removed or disabled, has expired, or its credential is no longer sufficient
+     */
+    Caller revalidate(Caller caller) throws AccessRefusedException;
+
+    /**
+     * Sets the password that the cluster stores for a user. Returns when all nodes have it.
+     *
+     * @throws AccessRefusedException also if the user's realm keeps its own passwords, as a directory does
+     */
     void setPassword(String user, String password) throws AccessRefusedException, InterruptedException;
 }

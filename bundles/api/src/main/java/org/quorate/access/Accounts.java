@@ -1,6 +1,7 @@
 package org.quorate.access;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -25,6 +26,29 @@ public interface Accounts {
      * @param token {@code joe@pve!monitor}
      */
     String renewSecret(String token) throws AccessRefusedException, InterruptedException;
+
+    /** Returns whether the cluster can store a password for the user: only in realms of the types {@code pve} and {@code pam}. */
+    boolean acceptsPassword(String user);
+
+    /** Returns whether the cluster stores a password for the user. */
+    boolean hasPassword(String user);
+
+    /**
+     * Finds an administrative privilege that a user has and the caller lacks. The caller must not control such an account. Administrative
+     * privileges are those that begin with {@code Sys.} (except {@code Sys.Audit}), {@code User.}, {@code Group.}, {@code Realm.} or {@code
+     * Permissions.}.
+     *
+     * @return a sentence that names the privilege and its path; empty if there is none
+     */
+    Optional<String> findPrivilegeBeyond(Caller caller, UserConfig config, String user);
+
+    /**
+     * Finds a privilege that a change would hand out although the caller neither has it nor may grant it: any privilege for the caller's own
+     * user and tokens, or an administrative privilege for others. Taking away an administrative privilege that the caller lacks counts as well.
+     *
+     * @return a sentence that names the user or token, the privilege and its path; empty if there is none
+     */
+    Optional<String> findEscalation(Caller caller, UserConfig before, UserConfig after);
 
     /** Makes the next file of the present one. */
     @FunctionalInterface

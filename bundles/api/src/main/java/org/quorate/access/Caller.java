@@ -10,10 +10,18 @@ public interface Caller extends Principal {
     boolean isRoot();
 
     /**
-     * Whether an ACL of the present {@code user.cfg} allows it.
+     * Returns whether the ACL granted the privilege when the caller was identified; see {@link AccessControl#revalidate}.
      *
      * @param privilege {@code Sys.Audit}
      * @param path {@code /}, {@code /nodes/n1}
      */
     boolean may(String privilege, String path);
+
+    /**
+     * Returns whether the caller is {@code root@pam} or has {@code Permissions.Modify} on {@code /}, with which it can grant itself every
+     * privilege. Anything that runs a program of the caller's choice on a node must require this.
+     */
+    default boolean isRootEquivalent() {
+        return isRoot() || may("Permissions.Modify", "/");
+    }
 }

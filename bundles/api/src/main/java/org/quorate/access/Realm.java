@@ -16,8 +16,8 @@ public record Realm(String type, String name, Map<String, String> properties) {
     /** The file of all nodes. */
     public static final String FILE = "domains.cfg";
 
-    private static final Pattern START = Pattern.compile("([a-z]+): *([A-Za-z0-9._-]+) *");
-    private static final Pattern PROPERTY = Pattern.compile("\\s+([a-z0-9_-]+)(?: +(.*?))? *");
+    private static final Pattern START = Pattern.compile("([a-z]+):\\s*([A-Za-z0-9._-]+)\\s*");
+    private static final Pattern PROPERTY = Pattern.compile("\\s+([a-z0-9_-]+)(?:\\s+(.*))?", Pattern.DOTALL);
 
     /** Made as it is given. */
     public Realm {
@@ -29,7 +29,10 @@ public record Realm(String type, String name, Map<String, String> properties) {
         return Optional.ofNullable(properties.get(property)).filter(value -> !value.isEmpty());
     }
 
-    /** All sections of a file by name, and those of every cluster, which need none. Lines that are no section's are passed over. */
+    /**
+     * Returns the sections of a file by name, and the built-in realms. Only an empty line or the next header ends a section. Comments and
+     * lines that cannot be read are ignored, and do not hide the keys after them. Of a repeated key the first counts.
+     */
     public static Map<String, Realm> all(String file) {
         var realms = new TreeMap<String, Realm>();
         realms.put("pam", new Realm("pam", "pam", Map.of()));
@@ -37,18 +40,18 @@ public record Realm(String type, String name, Map<String, String> properties) {
         var type = "";
         var name = "";
         var properties = new TreeMap<String, String>();
-        for (var line : file.lines().toList()) {
+        for (var line : file.replaceFirst("^\uFEFF", "").lines().toList()) {
             var start = START.matcher(line);
-            var property = PROPERTY.matcher(line);
+            var property = PROPERTY.matcher(line.stripTrailing());
             if (start.matches()) {
                 type = start.group(1);
                 name = start.group(2);
                 properties.clear();
             } else if (!name.isEmpty() && property.matches()) {
-                properties.put(
+                properties.putIfAbsent(
                         property.group(1),
                         Optional.ofNullable(property.group(2)).orElse(""));
-            } else {
+            } else if (line.isBlank()) {
                 name = "";
             }
             if (!name.isEmpty()) {

@@ -37,6 +37,9 @@ public final class UserConfig {
     /** The same for the id of a user. */
     public static final String USER_ID = NAME + "@" + NAME;
 
+    /** The same, where the name may itself contain {@code @}, as in {@code ann@example.org@pve}. The realm follows the last one. */
+    public static final String ANY_USER_ID = "(?!@)[^\\s\\p{Z}\\p{C}:/!,;=]{1,64}@" + NAME;
+
     private static final String RULE = "acl";
     private static final Map<String, String> FIELDS_OF_ROOT = Map.of("enable", "1", "expire", "0");
 
@@ -72,7 +75,29 @@ public final class UserConfig {
      * @param propagates to what is below the path
      * @param subject a user, a token, or a group with an {@code @} before
      */
-    public record Rule(boolean propagates, String path, String subject, String role) {}
+    public record Rule(boolean propagates, String path, String subject, String role) {
+        /** Normalizes the path. */
+        public Rule {
+            path = normalize(path);
+        }
+    }
+
+    /** Returns an ACL path without doubled and trailing slashes. */
+    public static String normalize(String path) {
+        var single = path.contains("//") ? path.replaceAll("/+", "/") : path;
+        return single.length() > 1 && single.endsWith("/") ? single.substring(0, single.length() - 1) : single;
+    }
+
+    /** Returns the user to whom a token belongs; for a user, the user itself. */
+    public static String userOf(String userOrToken) {
+        int mark = userOrToken.indexOf(TOKEN);
+        return mark < 0 ? userOrToken : userOrToken.substring(0, mark);
+    }
+
+    /** Returns the name of a user's realm. */
+    public static String realmOf(String user) {
+        return user.substring(user.lastIndexOf('@') + 1);
+    }
 
     private UserConfig(List<String> lines) {
         this.lines = List.copyOf(lines);
@@ -80,7 +105,7 @@ public final class UserConfig {
 
     /** Reads any text; what cannot be read gives nobody anything. */
     public static UserConfig parse(String text) {
-        return new UserConfig(text.lines().toList());
+        return new UserConfig(text.replaceFirst("^\uFEFF", "").lines().toList());
     }
 
     /** As it is written. */

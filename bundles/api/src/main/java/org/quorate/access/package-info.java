@@ -3,7 +3,7 @@
  * join, and the certificates of the nodes. All of it is in files of the tree, named and written as in Proxmox VE.
  */
 @Export
-@Version("1.0.0")
+@Version("1.1.0")
 @NullMarked
 package org.quorate.access;
 

@@ -203,6 +203,7 @@ class RestApiTest {
         expect(401, "was used by n2", api.call("DELETE", "cluster/config/nodes/n1", ""));
         start(2, "--rest", address(2) + ":0");
         Await.until("n2 has come", () -> ask("pvecm:nodes").output().contains("n2"));
+        expect(401, "was used by n2", api.call("PUT", "cluster/config/nodes/n2", ""));
         expect(409, "still to come", api.call("DELETE", "cluster/config/nodes/n2", ""));
         api.headers = known;
         Await.until(
@@ -359,7 +360,10 @@ class RestApiTest {
         expect(200, "\"quorate\":1", api.call("GET", "cluster/status", ""));
         expect(403, "User.Modify", api.call("PUT", "access/password", "userid=root@pam&password=secret6"));
         expect(403, "Permissions.Modify", api.call("PUT", "access/acl", "path=/&users=joe@pve&roles=Administrator"));
-        expect(200, "null", api.call("PUT", "access/password", "userid=joe@pve&password=secret6"));
+        expect(
+                200,
+                "null",
+                api.call("PUT", "access/password", "userid=joe@pve&password=secret6&confirmation-password=secret5"));
         var made = api.call("POST", "access/users/joe@pve/token/watch", "privsep=0")
                 .body();
         var secret = made.replaceFirst("(?s).*\"value\":\"([^\"]+)\".*", "$1");

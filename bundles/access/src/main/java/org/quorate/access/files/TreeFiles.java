@@ -25,10 +25,11 @@ public final class TreeFiles {
         }
     }
 
-    /** The same as text; empty if it is not there. */
+    /** Returns the content as text, without a byte order mark; empty if the file does not exist. */
     public String text(String path) {
         return content(path)
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+                .map(text -> text.startsWith("\uFEFF") ? text.substring(1) : text)
                 .orElse("");
     }
 

@@ -11,7 +11,8 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
+import java.util.Locale;
+import java.util.function.Predicate;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -23,8 +24,9 @@ import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
 /**
- * {@code priv/join-tokens}: a line for each that is valid, {@code HASH SECONDS NODE}: SHA-256 of the token, its end since the epoch, and
- * the node that has used it, or {@code -}.
+ * Keeps join tokens in {@code priv/join-tokens}, one line {@code HASH SECONDS USE} for each: the SHA-256 of the token, its expiry since the
+ * epoch, and {@code -} or {@code NODE:STEP} with the last step taken. Release 0.1.0 writes a bare {@code NODE}, which permits no further step.
+ * That release reads {@code NODE:STEP} as the name of another node, so it refuses the token too.
  */
 @Component
 public final class JoinTokenFiles implements JoinTokens {
@@ -35,7 +37,7 @@ public final class JoinTokenFiles implements JoinTokens {
     private static final String NODE = "[A-Za-z0-9][A-Za-z0-9.-]{0,254}";
     private static final int BYTES = 20;
 
-    private record Line(String hash, long expires, String node) {
+    private record Line(String hash, long expires, String use) {
         static Line of(String text) {
             var words = text.split(" ");
             return words.length == 3 && words[1].matches("[0-9]{1,12}")
@@ -45,7 +47,11 @@ public final class JoinTokenFiles implements JoinTokens {
 
         @Override
         public String toString() {
-            return hash + " " + expires + " " + node + "\n";
+            return hash + " " + expires + " " + use + "\n";
+        }
+
+        Line with(String next) {
+            return new Line(hash, expires, next);
         }
     }
 
@@ -71,42 +77,108 @@ public final class JoinTokenFiles implements JoinTokens {
         new SecureRandom().nextBytes(random);
         var text = HexFormat.of().formatHex(random);
         var expires = Instant.ofEpochSecond(clock.instant().plus(validity).getEpochSecond());
-        try (var _ = tree.lock(LOCK, PATIENCE)) {
-            var lines = valid();
-            lines.add(new Line(hash(text), expires.getEpochSecond(), NOBODY));
-            write(lines);
-            return new JoinToken(text, expires);
-        } catch (TreeException e) {
-            throw new AccessRefusedException(String.valueOf(e.getMessage()));
+        update(lines -> lines.add(new Line(hash(text), expires.getEpochSecond(), NOBODY)));
+        return new JoinToken(text, expires);
+    }
+
+    @Override
+    @Deprecated(since = "0.2.0")
+    public void redeem(String token, String node) throws AccessRefusedException, InterruptedException {
+        var hash = find(valid(), token, node).hash();
+        update(lines -> {
+            var line = find(lines, token, node);
+            if (!line.use().equals(NOBODY) && !line.use().equals(node)) {
+                throw used(line);
+            }
+            lines.replaceAll(other -> other.hash().equals(hash) ? other.with(node) : other);
+        });
+    }
+
+    @Override
+    public void verify(String token, String node, Step step) throws AccessRefusedException {
+        check(find(valid(), token, node), node, step);
+    }
+
+    private static void check(Line line, String node, Step step) throws AccessRefusedException {
+        var permitted = switch (step) {
+            case CHECK, ADD -> List.of(NOBODY);
+            case CONFIRM -> List.of(mark(node, Step.ADD));
+            case CANCEL -> List.of(mark(node, Step.ADD), mark(node, Step.CONFIRM));
+        };
+        if (!permitted.contains(line.use())) {
+            throw line.use().equals(NOBODY)
+                    ? new AccessRefusedException("this token has not added " + node + "; join with 'pvecm add'")
+                    : used(line);
         }
     }
 
     @Override
-    public void redeem(String token, String node) throws AccessRefusedException, InterruptedException {
+    public void use(String token, String node, Step step) throws AccessRefusedException, InterruptedException {
+        verify(token, node, step); // an invalid token must not occupy the lock
+        if (step != Step.CHECK) {
+            update(lines -> {
+                var line = find(lines, token, node);
+                check(line, node, step);
+                lines.set(lines.indexOf(line), line.with(mark(node, step)));
+            });
+        }
+    }
+
+    @Override
+    public void release(String token, String node) throws AccessRefusedException, InterruptedException {
+        var hash = hash(token);
+        update(lines -> lines.replaceAll(line ->
+                line.hash().equals(hash) && line.use().equals(mark(node, Step.ADD)) ? line.with(NOBODY) : line));
+    }
+
+    @Override
+    public void supersede(String token, String node) throws AccessRefusedException, InterruptedException {
+        var hash = hash(token);
+        Predicate<Line> isEarlier = line ->
+                !line.hash().equals(hash) && line.use().split(":", -1)[0].equals(node);
+        if (valid().stream().anyMatch(isEarlier)) {
+            update(lines -> lines.replaceAll(line -> isEarlier.test(line) ? line.with(mark(node, Step.CANCEL)) : line));
+        }
+    }
+
+    private static String mark(String node, Step step) {
+        return node + ":" + step.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static AccessRefusedException used(Line line) {
+        return new AccessRefusedException(
+                "this token was used by " + line.use().split(":", -1)[0]
+                        + "; create a new one with 'pvecm token'. To complete an interrupted join, repeat 'pvecm add' with the new token");
+    }
+
+    private static Line find(List<Line> lines, String token, String node) throws AccessRefusedException {
         if (!node.matches(NODE)) {
             throw new AccessRefusedException("a node cannot have the name " + node);
         }
         var hash = hash(token);
-        if (find(valid(), hash).isEmpty()) {
-            throw new AccessRefusedException(
-                    "there is no such token, or it has expired; make a new one with 'pvecm token'");
-        }
+        return lines.stream()
+                .filter(line -> line.hash().equals(hash))
+                .findFirst()
+                .orElseThrow(() -> new AccessRefusedException(
+                        "there is no such token, or it has expired; create a new one with 'pvecm token'"));
+    }
+
+    private interface Edit {
+        void apply(List<Line> lines) throws AccessRefusedException;
+    }
+
+    /** Edits the file under the cluster-wide lock. */
+    private void update(Edit edit) throws AccessRefusedException, InterruptedException {
         try (var _ = tree.lock(LOCK, PATIENCE)) {
             var lines = valid();
-            var user = find(lines, hash).map(Line::node).orElse(node);
-            if (user.equals(NOBODY)) {
-                lines.replaceAll(line -> line.hash().equals(hash) ? new Line(hash, line.expires(), node) : line);
+            var before = List.copyOf(lines);
+            edit.apply(lines);
+            if (!lines.equals(before)) {
                 write(lines);
-            } else if (!user.equals(node)) {
-                throw new AccessRefusedException("this token was used by " + user + "; make a new one");
             }
         } catch (TreeException e) {
             throw new AccessRefusedException(String.valueOf(e.getMessage()));
         }
-    }
-
-    private static Optional<Line> find(List<Line> lines, String hash) {
-        return lines.stream().filter(line -> line.hash().equals(hash)).findFirst();
     }
 
     private List<Line> valid() {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -12,6 +13,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.access.AccessRefusedException;
 import org.quorate.access.Accounts;
+import org.quorate.access.Caller;
 import org.quorate.access.UserConfig;
 import org.quorate.access.UserConfig.Kind;
 import org.quorate.access.files.TreeFiles;
@@ -30,6 +32,7 @@ public final class AccountFiles implements Accounts {
 
     private final ClusterTree tree;
     private final TreeFiles files;
+    private final Realms realms;
     private final Passwords passwords;
     private final Secrets secrets;
 
@@ -38,7 +41,8 @@ public final class AccountFiles implements Accounts {
     public AccountFiles(@Reference ClusterTree tree) {
         this.tree = tree;
         this.files = new TreeFiles(tree);
-        this.passwords = new Passwords(files);
+        this.realms = new Realms(files);
+        this.passwords = new Passwords(files, realms);
         this.secrets = new Secrets(files);
     }
 
@@ -70,7 +74,12 @@ public final class AccountFiles implements Accounts {
     private void forget(UserConfig before, UserConfig after) throws TreeException, InterruptedException {
         for (var user : different(
                 before.entries(Kind.USER).keySet(), after.entries(Kind.USER).keySet())) {
-            passwords.forget(user);
+            // ann@example.org, of a realm that does not exist, has the line name of ann@example.org@pve
+            var other = user + "@pve";
+            if (!after.entries(Kind.USER).containsKey(other)
+                    || !passwords.name(other).equals(user)) {
+                passwords.forget(user);
+            }
         }
         for (var token : different(
                 before.entries(Kind.TOKEN).keySet(), after.entries(Kind.TOKEN).keySet())) {
@@ -98,5 +107,29 @@ public final class AccountFiles implements Accounts {
         } catch (TreeException e) {
             throw new AccessRefusedException(String.valueOf(e.getMessage()));
         }
+    }
+
+    @Override
+    public boolean acceptsPassword(String user) {
+        return realms.isLocal(user);
+    }
+
+    @Override
+    public boolean hasPassword(String user) {
+        return realms.isLocal(user) && passwords.hasHash(user);
+    }
+
+    @Override
+    public Optional<String> findPrivilegeBeyond(Caller caller, UserConfig config, String user) {
+        return caller.isRoot()
+                ? Optional.empty()
+                : new Delegation(caller.getName(), new Permissions(config)).privilegeBeyond(user);
+    }
+
+    @Override
+    public Optional<String> findEscalation(Caller caller, UserConfig before, UserConfig after) {
+        return caller.isRoot()
+                ? Optional.empty()
+                : new Delegation(caller.getName(), new Permissions(before)).escalation(new Permissions(after));
     }
 }

@@ -4,12 +4,34 @@ import org.quorate.access.Caller;
 import org.quorate.access.UserConfig;
 
 /**
- * A user, or a token of one.
+ * An authenticated user, or a token of one.
  *
- * @param user to whom it belongs
+ * @param user the user, or the token's owner
  * @param token the id of the token; the user itself if there is none
+ * @param credential what the caller has presented
  */
-record KnownCaller(String user, String token, Permissions permissions) implements Caller {
+record KnownCaller(String user, String token, Permissions permissions, Credential credential) implements Caller {
+    /** What must stay valid for a session to continue, in addition to the account. */
+    sealed interface Credential {}
+
+    /** A password, or a ticket issued for one. */
+    record Password() implements Credential {}
+
+    /** Something that the calling code has verified, such as an SSH key. */
+    record External() implements Credential {}
+
+    /** The secret of an API token. */
+    record Secret(String value) implements Credential {
+        @Override
+        public String toString() {
+            return "secret";
+        }
+    }
+
+    KnownCaller(String user, String token, Permissions permissions) {
+        this(user, token, permissions, new Password());
+    }
+
     @Override
     public String getName() {
         return token;
@@ -17,17 +39,11 @@ record KnownCaller(String user, String token, Permissions permissions) implement
 
     @Override
     public boolean isRoot() {
-        return user.equals(UserConfig.ROOT) && !hasOwnPermissions();
-    }
-
-    private boolean hasOwnPermissions() {
-        var entry = permissions.tokens().get(token);
-        return entry != null && entry.separate();
+        return user.equals(UserConfig.ROOT) && !permissions.isSeparate(token);
     }
 
     @Override
     public boolean may(String privilege, String path) {
-        boolean ofUser = user.equals(UserConfig.ROOT) || permissions.allow(user, privilege, path);
-        return ofUser && (!hasOwnPermissions() || permissions.allow(token, privilege, path));
+        return permissions.holds(token, privilege, path);
     }
 }

@@ -22,8 +22,10 @@ final class Passwords {
     private static final String NOBODY = "$5$nobody$";
 
     private final TreeFiles files;
+    private final Realms realms;
 
-    Passwords(TreeFiles files) {
+    Passwords(TreeFiles files, Realms realms) {
+        this.realms = realms;
         this.files = files;
     }
 
@@ -31,6 +33,11 @@ final class Passwords {
     boolean has(String user) {
         var start = name(user) + ":";
         return files.text(FILE).lines().anyMatch(line -> line.startsWith(start));
+    }
+
+    /** Returns whether the user's line holds a password hash, rather than a lock such as {@code !}. */
+    boolean hasHash(String user) {
+        return hash(user).isPresent();
     }
 
     boolean isRight(String user, String password) {
@@ -66,7 +73,9 @@ final class Passwords {
         files.removeLine(FILE, name(user) + ":");
     }
 
-    private static String name(String user) {
-        return user.endsWith(REALM) ? user.substring(0, user.length() - REALM.length()) : user;
+    /** Returns the name of the user's line. {@code root@pam@pve} keeps its realm, or it would share the line of {@code root@pam}. */
+    String name(String user) {
+        var bare = user.endsWith(REALM) ? user.substring(0, user.length() - REALM.length()) : user;
+        return bare.contains("@") && realms.of(bare).isPresent() ? user : bare;
     }
 }

@@ -6,32 +6,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.access.UserConfig;
 import org.quorate.access.UserConfig.Kind;
 import org.quorate.access.UserConfig.Rule;
 
-/**
- * What {@code user.cfg} gives to whom.
- *
- * @param users by id, {@code joe@pve}
- * @param groups members by name of the group
- * @param roles privileges by name of the role
- * @param rules in the order of the file
- * @param tokens by id, {@code joe@pve!monitor}
- */
-record Permissions(
-        Map<String, Account> users,
-        Map<String, Set<String>> groups,
-        Map<String, Set<String>> roles,
-        List<Rule> rules,
-        Map<String, Token> tokens) {
+/** Evaluates the ACL of one version of {@code user.cfg}. Immutable. */
+final class Permissions {
+    private final Map<String, Account> users = new HashMap<>();
+    private final Map<String, Token> tokens = new HashMap<>();
+    private final Map<String, Set<String>> roles;
+    private final Map<String, List<Rule>> rulesBySubject;
+
+    /** The groups of each user, as ACL entries name them. */
+    private final Map<String, List<String>> groupsByUser = new HashMap<>();
+
     /**
      * Whoever may log in.
      *
      * @param expires seconds since the epoch; 0: never
+     * @param keys second factors; empty if there are none
      */
-    record Account(boolean enabled, long expires) {
+    record Account(boolean enabled, long expires, String keys) {
         boolean isActive(long nowSeconds) {
             return enabled && (expires == 0 || nowSeconds < expires);
         }
@@ -48,22 +45,42 @@ record Permissions(
         }
     }
 
-    static Permissions of(String file) {
-        var config = UserConfig.parse(file);
-        var users = new HashMap<String, Account>();
+    Permissions(UserConfig config) {
         config.entries(Kind.USER)
-                .forEach((id, fields) ->
-                        users.put(id, new Account("1".equals(fields.get("enable")), seconds(fields.get("expire")))));
-        var tokens = new HashMap<String, Token>();
+                .forEach((id, fields) -> users.put(
+                        id,
+                        new Account(
+                                "1".equals(fields.get("enable")),
+                                seconds(fields.get("expire")),
+                                fields.getOrDefault("keys", ""))));
         config.entries(Kind.TOKEN)
                 .forEach((id, fields) ->
                         tokens.put(id, new Token(seconds(fields.get("expire")), !"0".equals(fields.get("privsep")))));
-        return new Permissions(
-                users,
-                lists(config.entries(Kind.GROUP), "users"),
-                lists(config.entries(Kind.ROLE), "privs"),
-                config.rules(),
-                tokens);
+        lists(config.entries(Kind.GROUP), "users")
+                .forEach((group, members) -> members.forEach(user -> groupsByUser
+                        .computeIfAbsent(user, _ -> new ArrayList<>())
+                        .add(UserConfig.GROUP + group)));
+        roles = lists(config.entries(Kind.ROLE), "privs");
+        rulesBySubject = config.rules().stream().collect(Collectors.groupingBy(Rule::subject));
+    }
+
+    static Permissions of(String file) {
+        return new Permissions(UserConfig.parse(file));
+    }
+
+    /** Returns the users by id, such as {@code joe@pve}. */
+    Map<String, Account> users() {
+        return users;
+    }
+
+    /** Returns the tokens by id, such as {@code joe@pve!monitor}. */
+    Map<String, Token> tokens() {
+        return tokens;
+    }
+
+    /** Returns the privileges of the roles that the file defines. */
+    Map<String, Set<String>> roles() {
+        return roles;
     }
 
     private static Map<String, Set<String>> lists(Map<String, Map<String, String>> entries, String field) {
@@ -81,16 +98,52 @@ record Permissions(
         }
     }
 
-    /** Whether this user may, by the rule that is nearest to the path: one for a user counts more than one for a group. */
-    boolean allow(String user, String privilege, String path) {
-        return rolesAt(user, path).stream().anyMatch(role -> Roles.has(role, roles, privilege));
+    boolean exists(String principal) {
+        return users.containsKey(UserConfig.userOf(principal))
+                && (users.containsKey(principal) || tokens.containsKey(principal));
     }
 
-    private Set<String> rolesAt(String user, String path) {
+    /** Returns whether the principal is a token that is limited to its own ACL entries. */
+    boolean isSeparate(String principal) {
+        var token = tokens.get(principal);
+        return token != null && token.separate();
+    }
+
+    /** Returns whether a user or token has a privilege. A token never has more than its user. */
+    boolean holds(String principal, String privilege, String path) {
+        var user = UserConfig.userOf(principal);
+        return exists(principal)
+                && (user.equals(UserConfig.ROOT) || allow(user, privilege, path))
+                && (!isSeparate(principal) || allow(principal, privilege, path));
+    }
+
+    /** Returns the groups of a user, as ACL entries name them. A token has none. */
+    List<String> groupsOf(String user) {
+        return groupsByUser.getOrDefault(user, List.of());
+    }
+
+    /** Returns the ACL entries that determine the privileges of a user or token. */
+    List<Rule> rulesFor(String principal) {
+        var user = UserConfig.userOf(principal);
+        var subjects = new TreeSet<>(groupsOf(user));
+        subjects.add(user);
+        subjects.add(principal);
+        return subjects.stream()
+                .flatMap(subject -> rulesBySubject.getOrDefault(subject, List.of()).stream())
+                .toList();
+    }
+
+    /** Returns whether the entries nearest to the path grant the privilege. A subject's own entries beat those of its groups. */
+    boolean allow(String subject, String privilege, String path) {
+        return rolesAt(subject, UserConfig.normalize(path)).stream()
+                .anyMatch(role -> Roles.has(role, roles, privilege));
+    }
+
+    private Set<String> rolesAt(String subject, String path) {
         var present = Set.<String>of();
         for (var above : withThoseAbove(path)) {
-            var own = roles(Set.of(user), above, above.equals(path));
-            var shared = own.isEmpty() ? roles(groupsOf(user), above, above.equals(path)) : own;
+            var own = roles(List.of(subject), above, above.equals(path));
+            var shared = own.isEmpty() ? roles(groupsOf(subject), above, above.equals(path)) : own;
             if (!shared.isEmpty()) {
                 present = shared;
             }
@@ -98,28 +151,20 @@ record Permissions(
         return present.contains(Roles.NO_ACCESS) ? Set.of() : present;
     }
 
-    private Set<String> roles(Set<String> subjects, String path, boolean itself) {
+    private Set<String> roles(List<String> subjects, String path, boolean itself) {
         var found = new TreeSet<String>();
-        for (var rule : rules) {
-            if (rule.path().equals(path) && (rule.propagates() || itself) && subjects.contains(rule.subject())) {
-                found.add(rule.role());
+        for (var subject : subjects) {
+            for (var rule : rulesBySubject.getOrDefault(subject, List.of())) {
+                if (rule.path().equals(path) && (rule.propagates() || itself)) {
+                    found.add(rule.role());
+                }
             }
         }
         return found;
     }
 
-    private Set<String> groupsOf(String user) {
-        var found = new TreeSet<String>();
-        groups.forEach((name, members) -> {
-            if (members.contains(user)) {
-                found.add(UserConfig.GROUP + name);
-            }
-        });
-        return found;
-    }
-
     /** {@code /}, {@code /nodes}, {@code /nodes/n1}. */
-    private static List<String> withThoseAbove(String path) {
+    static List<String> withThoseAbove(String path) {
         var paths = new ArrayList<>(List.of("/"));
         for (int slash = path.indexOf('/', 1); slash > 0; slash = path.indexOf('/', slash + 1)) {
             paths.add(path.substring(0, slash));

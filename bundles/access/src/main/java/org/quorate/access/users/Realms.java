@@ -4,9 +4,12 @@ import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.access.AccessRefusedException;
 import org.quorate.access.Realm;
+import org.quorate.access.UserConfig;
 import org.quorate.access.files.TreeFiles;
 import org.quorate.spi.access.RealmException;
 import org.quorate.spi.access.RealmPasswords;
@@ -14,12 +17,25 @@ import org.quorate.spi.access.RealmPasswords;
 /** Who knows the passwords that are not in the tree. Thread safe. */
 final class Realms {
     private static final System.Logger LOG = System.getLogger(Realms.class.getName());
+    private static final Set<String> LOCAL_TYPES = Set.of("pve", "pam");
 
     private final TreeFiles files;
+    private final ParsedFile<Map<String, Realm>> realms;
     private final Map<String, RealmPasswords> services = new ConcurrentHashMap<>();
 
     Realms(TreeFiles files) {
         this.files = files;
+        this.realms = new ParsedFile<>(files, Realm.FILE, Realm::all);
+    }
+
+    /** Returns the realm of a user; empty if it is not configured. */
+    Optional<Realm> of(String user) {
+        return Optional.ofNullable(realms.current().get(UserConfig.realmOf(user)));
+    }
+
+    /** Returns whether the cluster may store the user's password. Elsewhere it would outlive the account in the directory. */
+    boolean isLocal(String user) {
+        return of(user).filter(realm -> LOCAL_TYPES.contains(realm.type())).isPresent();
     }
 
     void add(RealmPasswords service, Map<String, ?> properties) {
@@ -36,7 +52,7 @@ final class Realms {
     /** Of a user of any realm. */
     boolean isRight(String user, String password) throws AccessRefusedException, InterruptedException {
         int at = user.lastIndexOf('@');
-        var realm = Realm.all(files.text(Realm.FILE)).get(user.substring(at + 1));
+        var realm = of(user).orElse(null);
         var service = realm == null ? null : services.get(realm.type());
         if (realm == null || service == null) {
             return false;

@@ -18,7 +18,15 @@ final class Roles {
 
     private static final String AUDIT = ".Audit";
     private static final Set<String> OF_SYSTEM = Set.of("Sys.Audit", "Sys.Console", "Sys.Syslog");
-    private static final Set<String> OF_USERS = Set.of("Group.Allocate", "User.Modify");
+    private static final Set<String> OF_USERS = Set.of("Group.Allocate", "Realm.AllocateUser", "User.Modify");
+    private static final Set<String> OF_AUDITORS = Set.of(
+            "Datastore.Audit",
+            "Mapping.Audit",
+            "Pool.Audit",
+            "SDN.Audit",
+            "Sys.Audit",
+            "VM.Audit",
+            "VM.GuestAgent.Audit");
 
     static final Map<String, Set<String>> KNOWN = known();
 
@@ -27,11 +35,11 @@ final class Roles {
     private static Map<String, Set<String>> known() {
         var known = new TreeMap<String, Set<String>>();
         known.put(NO_ACCESS, Set.of());
-        known.put(AUDITOR, Set.of("Sys.Audit"));
+        known.put(AUDITOR, OF_AUDITORS);
         known.put("PVESysAdmin", OF_SYSTEM);
         known.put("PVEUserAdmin", OF_USERS);
         known.put("PVEAdmin", union(OF_SYSTEM, OF_USERS));
-        known.put(ALL, union(union(OF_SYSTEM, OF_USERS), Set.of("Permissions.Modify", "Sys.Modify")));
+        known.put(ALL, union(union(OF_SYSTEM, OF_USERS), Set.of("Permissions.Modify", "Realm.Allocate", "Sys.Modify")));
         return known;
     }
 

@@ -23,7 +23,7 @@ final class Tickets {
     private static final Duration TOLERANCE = Duration.ofMinutes(5);
 
     private static final Pattern FORM =
-            Pattern.compile("(PVE:([^:\\s]{1,128}):([0-9A-F]{8}))::([A-Za-z0-9+/=]{1,1024})");
+            Pattern.compile("(PVE:([^:\\s]{1,129}):([0-9A-F]{8}))::([A-Za-z0-9+/=]{1,1024})");
     private static final String ALGORITHM = "SHA256withRSA";
 
     private Tickets() {}

@@ -30,12 +30,13 @@ public final class UserDirectory implements AccessControl {
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final String FAILURE = "authentication failure";
-    private static final Pattern USER = Pattern.compile(UserConfig.USER_ID);
+    private static final Pattern USER = Pattern.compile(UserConfig.ANY_USER_ID);
     private static final Pattern TOKEN =
-            Pattern.compile("((" + UserConfig.USER_ID + ")!" + UserConfig.NAME + ")=([!-~]{1,128})");
+            Pattern.compile("((" + UserConfig.ANY_USER_ID + ")!" + UserConfig.NAME + ")=([!-~]{1,128})");
 
     private final ClusterTree tree;
-    private final TreeFiles files;
+    private final ParsedFile<Permissions> permissions;
+    private final ParsedFile<SecondFactors> factors;
     private final Passwords passwords;
     private final Realms realms;
     private final Secrets secrets;
@@ -53,9 +54,11 @@ public final class UserDirectory implements AccessControl {
     UserDirectory(ClusterTree tree, InstantSource clock) {
         this.tree = tree;
         this.clock = clock;
-        this.files = new TreeFiles(tree);
-        this.passwords = new Passwords(files);
+        var files = new TreeFiles(tree);
         this.realms = new Realms(files);
+        this.passwords = new Passwords(files, realms);
+        this.permissions = new ParsedFile<>(files, AccountFiles.USERS, Permissions::of);
+        this.factors = new ParsedFile<>(files, SecondFactors.FILE, SecondFactors::of);
         this.secrets = new Secrets(files);
         this.origins = new KnownOrigins(files);
         this.keys = new TicketKeys(tree);
@@ -86,6 +89,7 @@ public final class UserDirectory implements AccessControl {
             attempts.failed(origin, now);
             throw new AccessRefusedException(FAILURE);
         }
+        refuseSecondFactor(user);
         attempts.succeeded(origin);
         origins.add(origin);
         return ticket(user, now);
@@ -97,7 +101,21 @@ public final class UserDirectory implements AccessControl {
         if (!user.equals(userOf(ticket, now)) || !isActive(user, now)) {
             throw new AccessRefusedException(FAILURE);
         }
+        refuseSecondFactor(user);
         return ticket(user, now);
+    }
+
+    /** Applies to tickets as well, because every ticket was issued for a password alone. */
+    private void refuseSecondFactor(String user) throws AccessRefusedException {
+        var account = permissions().users().get(user);
+        var realm = realms.of(user);
+        if (account == null || realm.isEmpty()) {
+            throw new AccessRefusedException(FAILURE);
+        }
+        var obstacle = factors.current().obstacle(user, account.keys(), realm.get());
+        if (obstacle.isPresent()) {
+            throw new AccessRefusedException(FAILURE + ": " + obstacle.get());
+        }
     }
 
     private Ticket ticket(String user, Instant now) throws AccessRefusedException, InterruptedException {
@@ -112,7 +130,15 @@ public final class UserDirectory implements AccessControl {
     /** Who is not known is not asked for elsewhere, and takes as long as who has another password. */
     private boolean isRight(String user, boolean known, String password)
             throws AccessRefusedException, InterruptedException {
-        return known && !passwords.has(user) ? realms.isRight(user, password) : passwords.isRight(user, password);
+        if (!known) {
+            return passwords.isRight(user, password);
+        }
+        if (realms.isLocal(user)) {
+            return passwords.has(user) ? passwords.isRight(user, password) : realms.isRight(user, password);
+        }
+        // Only the directory knows whether the account still exists. A stored password is ignored; a lock is not.
+        boolean locked = passwords.has(user) && !passwords.hasHash(user);
+        return !locked && realms.isRight(user, password);
     }
 
     private boolean isActive(String user, Instant now) {
@@ -121,7 +147,7 @@ public final class UserDirectory implements AccessControl {
     }
 
     private Permissions permissions() {
-        return Permissions.of(files.text(AccountFiles.USERS));
+        return permissions.current();
     }
 
     /** Empty if the ticket is not good. */
@@ -141,7 +167,36 @@ public final class UserDirectory implements AccessControl {
         if (user.isEmpty() || !isActive(user, now)) {
             throw new AccessRefusedException("invalid ticket");
         }
+        refuseSecondFactor(user);
         return new KnownCaller(user, user, permissions());
+    }
+
+    @Override
+    public Caller ofUser(String user) throws AccessRefusedException {
+        return active(user, new KnownCaller.External());
+    }
+
+    private Caller active(String user, KnownCaller.Credential credential) throws AccessRefusedException {
+        if (!isActive(user, clock.instant())) {
+            throw new AccessRefusedException(user + " is disabled, has expired or does not exist");
+        }
+        return new KnownCaller(user, user, permissions(), credential);
+    }
+
+    @Override
+    public Caller revalidate(Caller caller) throws AccessRefusedException {
+        if (!(caller instanceof KnownCaller known)) {
+            throw new AccessRefusedException(caller.getName() + " was not authenticated by this service");
+        }
+        return switch (known.credential()) {
+            case KnownCaller.Secret(var secret) -> ofToken(known.token() + "=" + secret);
+            case KnownCaller.External _ -> ofUser(known.user());
+            case KnownCaller.Password password -> {
+                var current = active(known.user(), password);
+                refuseSecondFactor(known.user());
+                yield current;
+            }
+        };
     }
 
     @Override
@@ -154,14 +209,14 @@ public final class UserDirectory implements AccessControl {
         var now = clock.instant();
         var parts = TOKEN.matcher(token);
         if (parts.matches()) {
-            var permissions = permissions();
+            var current = permissions();
             var id = parts.group(1);
-            var entry = permissions.tokens().get(id);
+            var entry = current.tokens().get(id);
             if (entry != null
                     && entry.isActive(now.getEpochSecond())
                     && isActive(parts.group(2), now)
                     && secrets.isRight(id, parts.group(3))) {
-                return new KnownCaller(parts.group(2), id, permissions);
+                return new KnownCaller(parts.group(2), id, current, new KnownCaller.Secret(parts.group(3)));
             }
         }
         throw new AccessRefusedException("invalid token");
@@ -172,6 +227,10 @@ public final class UserDirectory implements AccessControl {
         if (!USER.matcher(user).matches() || !permissions().users().containsKey(user)) {
             throw new AccessRefusedException(
                     "there is no user " + user + "; add 'user:" + user + ":1:0::::::' to user.cfg first");
+        }
+        if (!realms.isLocal(user)) {
+            throw new AccessRefusedException("the cluster stores no passwords for realm " + UserConfig.realmOf(user)
+                    + "; change the password of " + user + " in that realm's directory");
         }
         int length = password.getBytes(UTF_8).length;
         if (length < SHORTEST_PASSWORD || length > LONGEST_PASSWORD) {

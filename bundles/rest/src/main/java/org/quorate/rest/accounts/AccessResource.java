@@ -1,5 +1,6 @@
 package org.quorate.rest.accounts;
 
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.FormParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
@@ -10,8 +11,10 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -20,7 +23,7 @@ import org.quorate.access.AccessControl;
 import org.quorate.access.AccessRefusedException;
 import org.quorate.access.Accounts;
 import org.quorate.access.Realm;
-import org.quorate.access.UserConfig;
+import org.quorate.access.Ticket;
 import org.quorate.access.UserConfig.Kind;
 import org.quorate.rest.response.Refused;
 import org.quorate.spi.rest.Allowed;
@@ -34,6 +37,10 @@ import org.quorate.tree.TreeException;
 @Path("access")
 public final class AccessResource {
     private static final int FORBIDDEN = 403;
+    private static final String CONFIRMATION = "confirmation-password";
+
+    /** Keys of a realm that hold a secret. */
+    private static final Set<String> SECRETS = Set.of("password", "client-key");
 
     private final AccessControl access;
     private final Accounts accounts;
@@ -64,17 +71,24 @@ public final class AccessResource {
         return Realm.all(domains()).values().stream().map(AccessResource::shown).toList();
     }
 
-    /** All that its section says; passwords are elsewhere. */
+    /** Returns the section of a realm, without secrets. */
     @GET
     @Path("domains/{realm}")
-    @Allowed(value = "Sys.Audit", path = "/access/realm")
+    @Allowed(Allowed.USERS)
     public Map<String, String> realm(
-            @PathParam("realm") @Field(value = "which", pattern = Names.PLAIN, rule = Names.PLAIN_RULE) String name) {
+            @PathParam("realm") @Field(value = "which", pattern = Names.PLAIN, rule = Names.PLAIN_RULE) String name,
+            @Context SecurityContext context) {
+        var caller = Rights.of(accounts, context).caller();
+        if (!caller.may("Sys.Audit", "/access/realm") && !caller.may("Realm.Allocate", "/access/realm")) {
+            throw Refused.forbidden("Sys.Audit or Realm.Allocate on /access/realm");
+        }
         var realm = Realm.all(domains()).get(name);
         if (realm == null) {
             throw Refused.wrong("realm", "there is no realm " + name);
         }
         var shown = new TreeMap<>(realm.properties());
+        shown.keySet().removeAll(SECRETS);
+        shown.computeIfPresent("tfa", (_, factor) -> factor.replaceAll(",\\s*key=[^,]*|^key=[^,]*,?", ""));
         shown.put("type", realm.type());
         return shown;
     }
@@ -95,27 +109,53 @@ public final class AccessResource {
         }
     }
 
-    /** Each its own, and who may change users. A token cannot: whoever has stolen one would stay when it is revoked. */
+    /** Sets the caller's password, or that of a user whom the caller may delete. Closed to tokens: a password would outlive the token. */
     @PUT
     @Path("password")
     @Allowed(Allowed.USERS)
     public void password(
             @FormParam("userid") @Field(value = "whose", pattern = Names.USER, rule = Names.USER_RULE) String user,
             @FormParam("password") @Field(value = "the new one", longest = 128) String password,
-            @Context SecurityContext context)
+            @FormParam(CONFIRMATION)
+                    @Field(value = "the caller's own password; root@pam can omit it", longest = 4096, optional = true)
+                    @Nullable
+                    String confirmation,
+            @Context SecurityContext context,
+            @Context HttpServletRequest request)
             throws InterruptedException {
-        Edits.mustBeAllowed(context, user);
-        if (context.getUserPrincipal().getName().contains(UserConfig.TOKEN)) {
+        var rights = Rights.of(accounts, context);
+        if (rights.isToken()) {
             throw new Refused(FORBIDDEN, "a token cannot change passwords; log in as its user");
         }
-        if (!accounts.present().entries(Kind.USER).containsKey(user)) {
+        var file = accounts.present();
+        if (!rights.is(user)) {
+            rights.requireManage(file, user);
+            rights.requireRealm(user);
+        }
+        if (!file.entries(Kind.USER).containsKey(user)) {
             throw Refused.wrong("userid", "there is no user " + user);
         }
+        rights.requireStoredPassword(user);
         Edits.checkPassword(password);
+        if (!rights.caller().isRoot()) {
+            confirm(rights.caller().getName(), confirmation, request.getRemoteAddr());
+        }
         try {
             access.setPassword(user, password);
         } catch (AccessRefusedException e) {
             throw Refused.conflict(e.getMessage());
+        }
+    }
+
+    /** A wrong password counts as a failed login. A ticket, which a login accepts, confirms nothing. */
+    private void confirm(String caller, @Nullable String password, String from) throws InterruptedException {
+        if (password == null || password.startsWith(Ticket.START)) {
+            throw Refused.wrong(CONFIRMATION, "must be the current password of " + caller);
+        }
+        try {
+            access.login(caller, password, from);
+        } catch (AccessRefusedException e) {
+            throw Refused.forbidden(CONFIRMATION + " of " + caller + ": " + e.getMessage());
         }
     }
 }

@@ -2,7 +2,7 @@ package org.quorate.rest.accounts;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -10,21 +10,18 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.access.AccessControl;
 import org.quorate.access.AccessRefusedException;
 import org.quorate.access.Accounts;
-import org.quorate.access.Caller;
 import org.quorate.access.UserConfig;
 import org.quorate.rest.response.Refused;
 
 /** What the changes of accounts have in common. */
 final class Edits {
-    static final String MODIFY = "User.Modify";
     static final String PLACE = "/access";
 
     private static final Set<String> NUMBERS = Set.of("enable", "expire", "privsep");
-    private static final int FORBIDDEN = 403;
 
     private Edits() {}
 
-    /** Writes the next file; who changed it is in the cluster log, as for each call. */
+    /** Writes the next file without checking privileges; routes call {@link Rights#change}, except to roll back. */
     static void change(Accounts accounts, Accounts.Change change) throws InterruptedException {
         try {
             accounts.change(change);
@@ -44,15 +41,12 @@ final class Edits {
         }
     }
 
-    /** Each of its own accord, and who may change users; what is {@code root@pam}'s, only {@code root@pam}. */
-    static void mustBeAllowed(SecurityContext context, String user) {
-        boolean may = context.getUserPrincipal() instanceof Caller caller
-                && (caller.isRoot()
-                        || !user.equals(UserConfig.ROOT)
-                                && (caller.getName().equals(user) || caller.may(MODIFY, PLACE)));
-        if (!may) {
-            throw new Refused(FORBIDDEN, "Permission check failed (" + MODIFY + " on " + PLACE + ")");
-        }
+    static List<String> groupsOf(UserConfig file, String user) {
+        return file.entries(UserConfig.Kind.GROUP).entrySet().stream()
+                .filter(group -> UserConfig.words(group.getValue().getOrDefault("users", ""))
+                        .contains(user))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** What is given takes the place of what was there. */
@@ -71,6 +65,7 @@ final class Edits {
                 shown.put(name, isNumber ? Long.valueOf(value) : value);
             }
         });
+        shown.replace("keys", UserFields.ENROLLED); // old-style keys are secrets
         return shown;
     }
 }

@@ -7,6 +7,8 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.SecurityContext;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,28 +40,32 @@ public final class GroupsResource {
         this.accounts = accounts;
     }
 
-    /** All, with their members. */
+    /** Lists the groups that the caller manages or audits, with their members. */
     @GET
-    @Allowed(value = "Sys.Audit", path = Edits.PLACE)
-    public List<Map<String, Object>> list() {
+    @Allowed(Allowed.USERS)
+    public List<Map<String, Object>> list(@Context SecurityContext context) {
+        var rights = Rights.of(accounts, context);
         var groups = new ArrayList<Map<String, Object>>();
         accounts.present().entries(Kind.GROUP).forEach((id, fields) -> {
-            var group = Edits.shown(fields);
-            group.put("groupid", id);
-            groups.add(group);
+            if (rights.mayReadGroup(id)) {
+                var group = Edits.shown(fields);
+                group.put("groupid", id);
+                groups.add(group);
+            }
         });
         return groups;
     }
 
     /** A new one, without members. */
     @POST
-    @Allowed(value = ALLOCATE, path = Edits.PLACE)
+    @Allowed(value = ALLOCATE, path = Rights.GROUPS)
     public void add(
             @FormParam("groupid") @Field(value = "its name", pattern = Names.PLAIN, rule = Names.PLAIN_RULE)
                     String group,
-            @FormParam("comment") @Field(value = "a comment", longest = 2048, optional = true) @Nullable String comment)
+            @FormParam("comment") @Field(value = "a comment", longest = 2048, optional = true) @Nullable String comment,
+            @Context SecurityContext context)
             throws InterruptedException {
-        Edits.change(accounts, present -> {
+        Rights.of(accounts, context).change(present -> {
             if (present.entries(Kind.GROUP).containsKey(group)) {
                 throw Refused.wrong("groupid", "is there already");
             }
@@ -78,10 +84,13 @@ public final class GroupsResource {
     /** One. */
     @GET
     @Path("{groupid}")
-    @Allowed(value = "Sys.Audit", path = Edits.PLACE)
+    @Allowed(Allowed.USERS)
     public Map<String, Object> group(
-            @PathParam("groupid") @Field(value = "which", pattern = Names.PLAIN, rule = Names.PLAIN_RULE)
-                    String group) {
+            @PathParam("groupid") @Field(value = "which", pattern = Names.PLAIN, rule = Names.PLAIN_RULE) String group,
+            @Context SecurityContext context) {
+        if (!Rights.of(accounts, context).mayReadGroup(group)) {
+            throw Refused.forbidden("Sys.Audit, User.Modify or Group.Allocate on " + Rights.GROUPS + "/" + group);
+        }
         var fields = fields(accounts.present(), group);
         return Map.of(
                 "members",
@@ -93,12 +102,13 @@ public final class GroupsResource {
     /** Another comment. */
     @PUT
     @Path("{groupid}")
-    @Allowed(value = ALLOCATE, path = Edits.PLACE)
+    @Allowed(value = ALLOCATE, path = Rights.GROUPS)
     public void change(
             @PathParam("groupid") @Field(value = "which", pattern = Names.PLAIN, rule = Names.PLAIN_RULE) String group,
-            @FormParam("comment") @Field(value = "a comment", longest = 2048, optional = true) @Nullable String comment)
+            @FormParam("comment") @Field(value = "a comment", longest = 2048, optional = true) @Nullable String comment,
+            @Context SecurityContext context)
             throws InterruptedException {
-        Edits.change(accounts, present -> {
+        Rights.of(accounts, context).change(present -> {
             var fields = new LinkedHashMap<>(fields(present, group));
             Edits.put(fields, "comment", comment);
             return present.with(Kind.GROUP, group, fields);
@@ -108,11 +118,12 @@ public final class GroupsResource {
     /** With its rules; its members stay. */
     @DELETE
     @Path("{groupid}")
-    @Allowed(value = ALLOCATE, path = Edits.PLACE)
+    @Allowed(value = ALLOCATE, path = Rights.GROUPS)
     public void remove(
-            @PathParam("groupid") @Field(value = "which", pattern = Names.PLAIN, rule = Names.PLAIN_RULE) String group)
+            @PathParam("groupid") @Field(value = "which", pattern = Names.PLAIN, rule = Names.PLAIN_RULE) String group,
+            @Context SecurityContext context)
             throws InterruptedException {
-        Edits.change(accounts, present -> {
+        Rights.of(accounts, context).change(present -> {
             fields(present, group);
             return present.without(Kind.GROUP, group);
         });

@@ -7,6 +7,8 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.SecurityContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,9 +65,10 @@ public final class RolesResource {
             @FormParam(PRIVILEGES)
                     @Field(value = WHAT, pattern = Names.LIST, rule = Names.LIST_RULE, longest = 2048, optional = true)
                     @Nullable
-                    String privileges)
+                    String privileges,
+            @Context SecurityContext context)
             throws InterruptedException {
-        Edits.change(accounts, present -> {
+        Rights.of(accounts, context).change(present -> {
             if (accounts.knownRoles().containsKey(role)
                     || present.entries(Kind.ROLE).containsKey(role)) {
                 throw Refused.wrong("roleid", "is there already");
@@ -108,9 +111,10 @@ public final class RolesResource {
             @FormParam(PRIVILEGES) @Field(value = WHAT, pattern = Names.LIST, rule = Names.LIST_RULE, longest = 2048)
                     String privileges,
             @FormParam("append") @Field(value = "whether it keeps the others", optional = true) @Nullable
-                    Boolean append)
+                    Boolean append,
+            @Context SecurityContext context)
             throws InterruptedException {
-        Edits.change(accounts, present -> {
+        Rights.of(accounts, context).change(present -> {
             var next = new TreeSet<>(UserConfig.words(privileges));
             var before = mustHave(present, role).entries(Kind.ROLE).getOrDefault(role, Map.of());
             if (Boolean.TRUE.equals(append)) {
@@ -125,8 +129,9 @@ public final class RolesResource {
     @Path("{roleid}")
     @Allowed(value = "Sys.Modify", path = Edits.PLACE)
     public void remove(
-            @PathParam("roleid") @Field(value = "which", pattern = Names.PLAIN, rule = Names.PLAIN_RULE) String role)
+            @PathParam("roleid") @Field(value = "which", pattern = Names.PLAIN, rule = Names.PLAIN_RULE) String role,
+            @Context SecurityContext context)
             throws InterruptedException {
-        Edits.change(accounts, present -> mustHave(present, role).without(Kind.ROLE, role));
+        Rights.of(accounts, context).change(present -> mustHave(present, role).without(Kind.ROLE, role));
     }
 }

@@ -30,7 +30,10 @@ import org.quorate.spi.rest.Field;
 @Path("access/acl")
 public final class RulesResource {
     private static final String MODIFY = "Permissions.Modify";
-    private static final int FORBIDDEN = 403;
+
+    /** The privilege that substitutes for {@link #MODIFY} below each of these paths. */
+    private static final Map<String, String> SUBSTITUTES =
+            Map.of("/vms/", "VM.Allocate", "/storage/", "Datastore.Allocate", "/pool/", "Pool.Allocate");
 
     private final Accounts accounts;
 
@@ -82,10 +85,14 @@ public final class RulesResource {
             @FormParam("delete") @Field(value = "whether to take them away", optional = true) @Nullable Boolean delete,
             @Context SecurityContext context)
             throws InterruptedException {
-        if (!(context.getUserPrincipal() instanceof Caller caller) || !caller.isRoot() && !caller.may(MODIFY, path)) {
-            throw new Refused(FORBIDDEN, "Permission check failed (" + MODIFY + " on " + path + ")");
-        }
-        Edits.change(accounts, present -> {
+        var rights = Rights.of(accounts, context);
+        rights.change(present -> {
+            requireGrant(
+                    rights.caller(),
+                    present,
+                    UserConfig.normalize(path),
+                    UserConfig.words(roles),
+                    !Boolean.FALSE.equals(propagates));
             var subjects = new ArrayList<String>();
             add(subjects, "users", users, "", present.entries(Kind.USER).keySet());
             add(subjects, "tokens", tokens, "", present.entries(Kind.TOKEN).keySet());
@@ -108,6 +115,29 @@ public final class RulesResource {
             }
             return next;
         });
+    }
+
+    /** With a substitute privilege, the caller can only pass on what it has itself. */
+    private void requireGrant(Caller caller, UserConfig file, String path, Set<String> roles, boolean propagates) {
+        if (caller.may(MODIFY, path)) {
+            return;
+        }
+        if (SUBSTITUTES.entrySet().stream()
+                .noneMatch(area -> path.startsWith(area.getKey()) && caller.may(area.getValue(), path))) {
+            throw Refused.forbidden(MODIFY + " on " + path);
+        }
+        for (var role : roles) {
+            var defined = file.entries(Kind.ROLE).getOrDefault(role, Map.of()).getOrDefault("privs", "");
+            var privileges = accounts.knownRoles().getOrDefault(role, UserConfig.words(defined));
+            // A role without privileges takes inherited ones away, as NoAccess does.
+            if (privileges.isEmpty()
+                    || !privileges.stream()
+                            .allMatch(privilege -> caller.may(privilege, path)
+                                    && (!propagates || caller.may(privilege, path + "/*")))) {
+                throw Refused.forbidden(
+                        MODIFY + " on " + path + " for role " + role + ", which is not within your own privileges");
+            }
+        }
     }
 
     private static void add(

@@ -43,7 +43,7 @@ public final class TokensResource {
     public List<Map<String, Object>> list(
             @PathParam("userid") @Field(value = "whose", pattern = Names.USER, rule = Names.USER_RULE) String user,
             @Context SecurityContext context) {
-        Edits.mustBeAllowed(context, user);
+        Rights.of(accounts, context).requireSelfOrManage(accounts.present(), user);
         var tokens = new ArrayList<Map<String, Object>>();
         var start = user + UserConfig.TOKEN;
         accounts.present().entries(Kind.TOKEN).forEach((id, fields) -> {
@@ -72,7 +72,7 @@ public final class TokensResource {
             @PathParam("userid") @Field(value = "whose", pattern = Names.USER, rule = Names.USER_RULE) String user,
             @PathParam("tokenid") @Field(value = "which", pattern = Names.TOKEN, rule = Names.TOKEN_RULE) String token,
             @Context SecurityContext context) {
-        Edits.mustBeAllowed(context, user);
+        Rights.of(accounts, context).requireSelfOrManage(accounts.present(), user);
         return Edits.shown(fields(accounts.present(), user + UserConfig.TOKEN + token));
     }
 
@@ -87,10 +87,11 @@ public final class TokensResource {
             @BeanParam TokenFields given,
             @Context SecurityContext context)
             throws InterruptedException {
-        Edits.mustBeAllowed(context, user);
+        var rights = Rights.of(accounts, context);
         var id = user + UserConfig.TOKEN + token;
         var fields = given.over(Map.of("expire", "0", "privsep", "1"));
-        Edits.change(accounts, present -> {
+        rights.change(present -> {
+            rights.requireIssue(present, id);
             if (!present.entries(Kind.USER).containsKey(user)) {
                 throw Refused.wrong("userid", "there is no user " + user);
             }
@@ -117,9 +118,12 @@ public final class TokensResource {
             @BeanParam TokenFields given,
             @Context SecurityContext context)
             throws InterruptedException {
-        Edits.mustBeAllowed(context, user);
+        var rights = Rights.of(accounts, context);
         var id = user + UserConfig.TOKEN + token;
-        Edits.change(accounts, present -> present.with(Kind.TOKEN, id, given.over(fields(present, id))));
+        rights.change(present -> {
+            rights.requireIssue(present, id);
+            return present.with(Kind.TOKEN, id, given.over(fields(present, id)));
+        });
         return Edits.shown(fields(accounts.present(), id));
     }
 
@@ -132,9 +136,10 @@ public final class TokensResource {
             @PathParam("tokenid") @Field(value = "which", pattern = Names.TOKEN, rule = Names.TOKEN_RULE) String token,
             @Context SecurityContext context)
             throws InterruptedException {
-        Edits.mustBeAllowed(context, user);
+        var rights = Rights.of(accounts, context);
         var id = user + UserConfig.TOKEN + token;
-        Edits.change(accounts, present -> {
+        rights.change(present -> {
+            rights.requireSelfOrManage(present, user);
             fields(present, id);
             return present.without(Kind.TOKEN, id);
         });

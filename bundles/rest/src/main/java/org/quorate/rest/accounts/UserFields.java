@@ -8,6 +8,9 @@ import org.quorate.spi.rest.Field;
 
 /** What is known of a user. */
 public final class UserFields {
+    /** Stands for any value of {@code keys} in responses. */
+    static final String ENROLLED = "x";
+
     @FormParam("enable")
     @Field(value = "whether it may log in", optional = true)
     private @Nullable Boolean enable;
@@ -33,7 +36,7 @@ public final class UserFields {
     private @Nullable String comment;
 
     @FormParam("keys")
-    @Field(value = "of second factors, which are not asked for yet", longest = 2048, optional = true)
+    @Field(value = "second factors; a user who has any cannot log in with a password", longest = 2048, optional = true)
     private @Nullable String keys;
 
     /** Those of before, with what is given in their place. */
@@ -45,7 +48,10 @@ public final class UserFields {
         Edits.put(fields, "lastname", lastName);
         Edits.put(fields, "email", email);
         Edits.put(fields, "comment", comment);
-        Edits.put(fields, "keys", keys);
+        if (!ENROLLED.equals(keys)
+                || before.getOrDefault("keys", "").isEmpty()) { // clients send back what they have read
+            Edits.put(fields, "keys", keys);
+        }
         return fields;
     }
 }

@@ -14,6 +14,7 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,6 @@ import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.AccessControl;
 import org.quorate.access.AccessRefusedException;
 import org.quorate.access.Accounts;
-import org.quorate.access.Caller;
 import org.quorate.access.UserConfig;
 import org.quorate.access.UserConfig.Kind;
 import org.quorate.rest.response.Refused;
@@ -46,7 +46,7 @@ public final class UsersResource {
         this.access = access;
     }
 
-    /** All, for who may see them; each sees itself. */
+    /** Lists the users that the caller manages or audits, and the caller. */
     @GET
     @Allowed(Allowed.USERS)
     public List<Map<String, Object>> list(
@@ -54,17 +54,16 @@ public final class UsersResource {
                     Boolean enabled,
             @QueryParam("full") @Field(value = "with groups and tokens", optional = true) @Nullable Boolean full,
             @Context SecurityContext context) {
-        var caller = (Caller) context.getUserPrincipal();
-        boolean all = caller.isRoot() || caller.may("Sys.Audit", Edits.PLACE) || caller.may(Edits.MODIFY, Edits.PLACE);
+        var rights = Rights.of(accounts, context);
         var users = new ArrayList<Map<String, Object>>();
         var file = accounts.present();
         file.entries(Kind.USER).forEach((id, fields) -> {
             boolean wanted = enabled == null || enabled != "0".equals(fields.get("enable"));
-            if (wanted && (all || id.equals(caller.getName()))) {
+            if (wanted && (rights.is(id) || rights.mayRead(file, id))) {
                 var user = Edits.shown(fields);
                 user.put("userid", id);
                 if (Boolean.TRUE.equals(full)) {
-                    user.put("groups", String.join(",", groupsOf(file, id)));
+                    user.put("groups", String.join(",", Edits.groupsOf(file, id)));
                     var tokens = tokensOf(file, id);
                     tokens.forEach((name, token) -> token.put("tokenid", name));
                     user.put("tokens", tokens.values());
@@ -77,7 +76,7 @@ public final class UsersResource {
 
     /** A new one. */
     @POST
-    @Allowed(value = Edits.MODIFY, path = Edits.PLACE)
+    @Allowed(Allowed.USERS)
     public void add(
             @FormParam("userid") @Field(value = "its name", pattern = Names.USER, rule = Names.USER_RULE) String user,
             @FormParam("password") @Field(value = "its password", longest = 128, optional = true) @Nullable
@@ -86,12 +85,17 @@ public final class UsersResource {
                     @Field(value = "its groups", pattern = Names.LIST, rule = Names.LIST_RULE, optional = true)
                     @Nullable
                     String groups,
-            @BeanParam UserFields fields)
+            @BeanParam UserFields fields,
+            @Context SecurityContext context)
             throws InterruptedException {
+        var rights = Rights.of(accounts, context);
+        rights.requireRealm(user);
+        rights.requireGroups(UserConfig.words(groups == null ? "" : groups));
         if (password != null) {
+            rights.requireStoredPassword(user);
             Edits.checkPassword(password);
         }
-        Edits.change(accounts, present -> {
+        rights.change(present -> {
             if (present.entries(Kind.USER).containsKey(user)) {
                 throw Refused.wrong("userid", "is there already");
             }
@@ -117,17 +121,9 @@ public final class UsersResource {
             }
         }
         if (also) {
-            groups.addAll(groupsOf(file, user));
+            groups.addAll(Edits.groupsOf(file, user));
         }
         return file.inGroups(user, groups);
-    }
-
-    private static List<String> groupsOf(UserConfig file, String user) {
-        return file.entries(Kind.GROUP).entrySet().stream()
-                .filter(group -> UserConfig.words(group.getValue().getOrDefault("users", ""))
-                        .contains(user))
-                .map(Map.Entry::getKey)
-                .toList();
     }
 
     private static Map<String, String> fields(UserConfig file, String user) {
@@ -141,12 +137,14 @@ public final class UsersResource {
     /** One, with its groups and tokens. */
     @GET
     @Path("{userid}")
-    @Allowed(value = "Sys.Audit", path = Edits.PLACE)
+    @Allowed(Allowed.USERS)
     public Map<String, Object> user(
-            @PathParam("userid") @Field(value = "which", pattern = Names.USER, rule = Names.USER_RULE) String user) {
+            @PathParam("userid") @Field(value = "which", pattern = Names.USER, rule = Names.USER_RULE) String user,
+            @Context SecurityContext context) {
         var file = accounts.present();
+        Rights.of(accounts, context).requireRead(file, user);
         var shown = Edits.shown(fields(file, user));
-        shown.put("groups", groupsOf(file, user));
+        shown.put("groups", Edits.groupsOf(file, user));
         shown.put("tokens", tokensOf(file, user));
         return shown;
     }
@@ -165,7 +163,7 @@ public final class UsersResource {
     /** What is not given stays as it is. */
     @PUT
     @Path("{userid}")
-    @Allowed(value = Edits.MODIFY, path = Edits.PLACE)
+    @Allowed(Allowed.USERS)
     public void change(
             @PathParam("userid") @Field(value = "which", pattern = Names.USER, rule = Names.USER_RULE) String user,
             @FormParam("groups")
@@ -177,24 +175,47 @@ public final class UsersResource {
             @BeanParam UserFields fields,
             @Context SecurityContext context)
             throws InterruptedException {
-        Edits.mustBeAllowed(context, user);
-        Edits.change(accounts, present -> {
-            var next = present.with(Kind.USER, user, fields.over(fields(present, user)));
-            return groups == null ? next : inGroups(next, user, groups, Boolean.TRUE.equals(append));
+        var rights = Rights.of(accounts, context);
+        rights.change(present -> {
+            rights.requireManage(present, user);
+            rights.requireGroups(UserConfig.words(groups == null ? "" : groups));
+            var before = fields(present, user);
+            var after = fields.over(before);
+            protectFactors(rights, before.getOrDefault("keys", ""), after.getOrDefault("keys", ""));
+            var next = present.with(Kind.USER, user, after);
+            if (groups != null) {
+                next = inGroups(next, user, groups, Boolean.TRUE.equals(append));
+                var left = new TreeSet<>(Edits.groupsOf(present, user));
+                left.removeAll(Set.copyOf(Edits.groupsOf(next, user)));
+                if (!left.isEmpty()) {
+                    rights.requireGroups(left);
+                }
+            }
+            return next;
         });
+    }
+
+    private static void protectFactors(Rights rights, String before, String after) {
+        if (!before.equals(after) && (rights.isToken() || !rights.caller().isRootEquivalent())) {
+            throw Refused.forbidden("changing 'keys' needs Permissions.Modify on /, and is closed to tokens");
+        }
     }
 
     /** With its tokens, rules and password. */
     @DELETE
     @Path("{userid}")
-    @Allowed(value = Edits.MODIFY, path = Edits.PLACE)
+    @Allowed(Allowed.USERS)
     public void remove(
-            @PathParam("userid") @Field(value = "which", pattern = Names.USER, rule = Names.USER_RULE) String user)
+            @PathParam("userid") @Field(value = "which", pattern = Names.USER, rule = Names.USER_RULE) String user,
+            @Context SecurityContext context)
             throws InterruptedException {
+        var rights = Rights.of(accounts, context);
+        rights.requireRealm(user);
         if (user.equals(UserConfig.ROOT)) {
             throw Refused.wrong("userid", UserConfig.ROOT + " cannot be removed");
         }
-        Edits.change(accounts, present -> {
+        rights.change(present -> {
+            rights.requireManage(present, user);
             fields(present, user);
             return present.without(Kind.USER, user);
         });

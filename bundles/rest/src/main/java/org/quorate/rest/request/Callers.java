@@ -26,7 +26,7 @@ public final class Callers {
     private static final String TOKEN = "PVEAPIToken=";
 
     /** What comes before the secret. */
-    private static final Pattern TOKEN_NAME = Pattern.compile("([^@!=:]+@[^@!=:]+![^@!=:]+)[=:]");
+    private static final Pattern TOKEN_NAME = Pattern.compile("([^@!=:]+@[^!=:]+![^@!=:]+)[=:]");
 
     private static final String COOKIE = "PVEAuthCookie";
     private static final String CSRF = "CSRFPreventionToken";
@@ -100,33 +100,16 @@ public final class Callers {
         return header != null && header.startsWith(JOINER);
     }
 
-    /** A machine that may add and remove this one node. */
-    Caller joiner(ContainerRequestContext request, String node) {
+    /** Identifies a machine whose token permits this step for this node. The token is not used up here. */
+    Caller joiner(ContainerRequestContext request, String node, JoinTokens.Step step) {
+        var token = request.getHeaderString(HttpHeaders.AUTHORIZATION).substring(JOINER.length());
+        var joiner = new Joiner(tokens, token, node);
         try {
-            tokens.redeem(request.getHeaderString(HttpHeaders.AUTHORIZATION).substring(JOINER.length()), node);
-            return new JoiningNode(node);
+            tokens.verify(token, node, step);
+            return joiner;
         } catch (AccessRefusedException e) {
+            audit.refused(Audit.PROGRAM, joiner.getName(), Origin.of(request), String.valueOf(e.getMessage()));
             throw new Refused(UNKNOWN, String.valueOf(e.getMessage()));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Refused(UNKNOWN, "the node stops");
-        }
-    }
-
-    private record JoiningNode(String node) implements Caller {
-        @Override
-        public String getName() {
-            return "joining " + node;
-        }
-
-        @Override
-        public boolean isRoot() {
-            return false;
-        }
-
-        @Override
-        public boolean may(String privilege, String path) {
-            return false;
         }
     }
 }

@@ -18,9 +18,9 @@ import org.quorate.spi.rest.Field;
  *
  * @param parameters all it has, by name
  * @param allowed who may call it; absent: {@code root@pam}
- * @param byJoiner whether who joins may call it, too
+ * @param byJoiner present if a join token may call it, too
  */
-record Declaration(Map<String, Rule> parameters, Optional<Allowed> allowed, boolean byJoiner) {
+record Declaration(Map<String, Rule> parameters, Optional<Allowed> allowed, Optional<ByJoiner> byJoiner) {
     static Declaration of(Method method) {
         var parameters = new TreeMap<String, Rule>();
         for (var parameter : method.getParameters()) {
@@ -35,7 +35,7 @@ record Declaration(Map<String, Rule> parameters, Optional<Allowed> allowed, bool
         return new Declaration(
                 parameters,
                 Optional.ofNullable(method.getAnnotation(Allowed.class)),
-                method.isAnnotationPresent(ByJoiner.class));
+                Optional.ofNullable(method.getAnnotation(ByJoiner.class)));
     }
 
     private static void add(AnnotatedElement element, Class<?> type, Map<String, Rule> parameters) {

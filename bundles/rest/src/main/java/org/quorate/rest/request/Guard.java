@@ -66,9 +66,10 @@ final class Guard implements ContainerRequestFilter {
 
     /** Who calls is known from here on, also if it is refused. */
     private void checkCaller(ContainerRequestContext request, MultivaluedMap<String, String> path) {
-        if (declaration.byJoiner() && Callers.isJoiner(request)) {
+        if (declaration.byJoiner().isPresent() && Callers.isJoiner(request)) {
             checkPath(path);
-            request.setSecurityContext(new Identified(callers.joiner(request, path.getFirst(NODE))));
+            request.setSecurityContext(new Identified(callers.joiner(
+                    request, path.getFirst(NODE), declaration.byJoiner().get().value())));
             return;
         }
         var caller = callers.identify(request);

@@ -88,7 +88,7 @@ public final class Changes implements QuorumListener, TreeListener {
         tell(ALL);
     }
 
-    private static JsonObject file(String path) {
+    static JsonObject file(String path) {
         return Json.createObjectBuilder().add("path", path).build();
     }
 }

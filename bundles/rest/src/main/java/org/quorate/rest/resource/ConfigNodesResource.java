@@ -8,6 +8,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
+import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -22,18 +23,23 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
-import org.quorate.access.Caller;
+import org.quorate.access.AccessRefusedException;
+import org.quorate.access.JoinTokens;
+import org.quorate.access.JoinTokens.Step;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.AuthKey;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterNodes;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.NodeEntry;
+import org.quorate.config.NodelistEdit;
 import org.quorate.config.Problem;
 import org.quorate.netcheck.CheckException;
 import org.quorate.netcheck.NetworkCheck;
 import org.quorate.node.NodeHome;
+import org.quorate.quorum.Quorum;
 import org.quorate.rest.request.ByJoiner;
+import org.quorate.rest.request.Joiner;
 import org.quorate.rest.response.Refused;
 import org.quorate.spi.rest.Field;
 
@@ -44,11 +50,16 @@ import org.quorate.spi.rest.Field;
 public final class ConfigNodesResource {
     private static final Pattern RING_ADDRESS = Pattern.compile("ring([0-7])_addr");
 
+    private static final System.Logger LOG = System.getLogger(ConfigNodesResource.class.getName());
+
     private static final int BAD = 400;
+    private static final int UNAUTHORIZED = 401;
 
     private final ClusterNodes nodes;
     private final ActiveConfiguration configuration;
     private final NodeHome home;
+    private final JoinTokens tokens;
+    private final Quorum quorum;
 
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
@@ -59,7 +70,13 @@ public final class ConfigNodesResource {
     /** Changes the nodes. */
     @Activate
     public ConfigNodesResource(
-            @Reference ClusterNodes nodes, @Reference ActiveConfiguration configuration, @Reference NodeHome home) {
+            @Reference ClusterNodes nodes,
+            @Reference ActiveConfiguration configuration,
+            @Reference NodeHome home,
+            @Reference JoinTokens tokens,
+            @Reference Quorum quorum) {
+        this.tokens = tokens;
+        this.quorum = quorum;
         this.nodes = nodes;
         this.configuration = configuration;
         this.home = home;
@@ -70,12 +87,34 @@ public final class ConfigNodesResource {
      * neither comes nor says that it will.
      */
     @POST
-    @ByJoiner
+    @ByJoiner(Step.ADD)
     public Map<String, Object> add(
             @PathParam("node") @Field(value = "its name", pattern = NodeName.PATTERN, rule = NodeName.RULE) String node,
             @BeanParam Newcomer newcomer,
-            @BeanParam Links links)
+            @BeanParam Links links,
+            @Context SecurityContext caller)
             throws InterruptedException {
+        var token = "";
+        if (caller.getUserPrincipal() instanceof Joiner joiner) {
+            joiner.use(Step.ADD);
+            token = joiner.token();
+        }
+        Map<String, Object> files;
+        try {
+            files = invite(node, newcomer, links);
+        } catch (Refused e) {
+            release(token, node);
+            throw e;
+        }
+        try {
+            tokens.supersede(token, node);
+        } catch (AccessRefusedException e) {
+            LOG.log(Level.WARNING, "earlier join tokens of {0} stay open until they expire: {1}", node, e.getMessage());
+        }
+        return files;
+    }
+
+    private Map<String, Object> invite(String node, Newcomer newcomer, Links links) throws InterruptedException {
         try {
             var key = key();
             return files(nodes.invite(newcomer.entry(node, links)), key);
@@ -83,6 +122,17 @@ public final class ConfigNodesResource {
             throw refused(e);
         } catch (IllegalArgumentException e) {
             throw Refused.wrong("link0", String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** A refused machine has received nothing, so its token stays usable. */
+    private void release(String token, String node) throws InterruptedException {
+        try {
+            if (!token.isEmpty()) {
+                tokens.release(token, node);
+            }
+        } catch (AccessRefusedException e) {
+            LOG.log(Level.WARNING, "the join token of {0} stays used: {1}; create a new one", node, e.getMessage());
         }
     }
 
@@ -110,10 +160,20 @@ public final class ConfigNodesResource {
 
     /** It has what it needs, and comes however late; the answer has that as it is now. */
     @PUT
-    @ByJoiner
+    @ByJoiner(Step.CONFIRM)
     public Map<String, Object> expect(
-            @PathParam("node") @Field(value = "its name", pattern = NodeName.PATTERN, rule = NodeName.RULE) String node)
+            @PathParam("node") @Field(value = "its name", pattern = NodeName.PATTERN, rule = NodeName.RULE) String node,
+            @Context SecurityContext caller)
             throws InterruptedException {
+        if (caller.getUserPrincipal() instanceof Joiner joiner) {
+            if (!isJoining(node)) {
+                throw new Refused(
+                        UNAUTHORIZED,
+                        "this token was used by " + node
+                                + ", whose join has ended; create a new one with 'pvecm token'");
+            }
+            joiner.use(Step.CONFIRM);
+        }
         try {
             var key = key();
             return files(nodes.expect(node), key);
@@ -122,13 +182,20 @@ public final class ConfigNodesResource {
         }
     }
 
+    /** Returns whether a node was invited, and has neither confirmed nor become a member. */
+    private boolean isJoining(String node) {
+        return NodelistEdit.ends(configuration.cluster().document()).containsKey(node)
+                && quorum.status().nodes().stream()
+                        .noneMatch(member -> member.name().equals(node));
+    }
+
     /**
      * All that would keep the node out, without a change; the clock of this node in milliseconds; and where it listens for the new one
      * meanwhile, if it can, so that the network between them is measured.
      */
     @POST
     @Path("check")
-    @ByJoiner
+    @ByJoiner(Step.CHECK)
     public Map<String, Object> check(
             @PathParam("node") @Field(value = "its name", pattern = NodeName.PATTERN, rule = NodeName.RULE) String node,
             @BeanParam Newcomer newcomer,
@@ -168,10 +235,6 @@ public final class ConfigNodesResource {
         return text;
     }
 
-    private static boolean isRoot(SecurityContext caller) {
-        return caller.getUserPrincipal() instanceof Caller known && known.isRoot();
-    }
-
     private String key() throws ConfigurationException {
         var key = AuthKey.read(configuration.cluster(), home.configFile());
         return key.map(present -> new String(present.bytes(), StandardCharsets.ISO_8859_1))
@@ -180,16 +243,17 @@ public final class ConfigNodesResource {
 
     /** For good, whether it runs or not. Who joins takes back only what has not come. */
     @DELETE
-    @ByJoiner
+    @ByJoiner(Step.CANCEL)
     public void remove(
             @PathParam("node") @Field(value = "its name", pattern = NodeName.PATTERN, rule = NodeName.RULE) String node,
             @Context SecurityContext caller)
             throws InterruptedException {
         try {
-            if (isRoot(caller)) {
-                nodes.remove(node);
-            } else {
+            if (caller.getUserPrincipal() instanceof Joiner joiner) {
+                joiner.use(Step.CANCEL);
                 nodes.takeBack(node);
+            } else {
+                nodes.remove(node);
             }
         } catch (ConfigurationException e) {
             throw refused(e);

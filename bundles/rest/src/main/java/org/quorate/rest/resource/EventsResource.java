@@ -2,18 +2,25 @@ package org.quorate.rest.resource;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import jakarta.json.JsonObject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.StreamingOutput;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
+import org.quorate.access.AccessControl;
+import org.quorate.access.AccessRefusedException;
+import org.quorate.access.Caller;
 import org.quorate.rest.response.Refused;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.tree.ClusterTree;
@@ -27,6 +34,8 @@ import org.quorate.tree.ClusterTree;
 @JakartarsResource
 @Path("cluster/events")
 public final class EventsResource {
+    private static final String AUDIT = "Sys.Audit";
+    private static final Pattern PRIVATE = Pattern.compile("((?:nodes/[^/]+/)?priv)/");
     private static final int MOST_CLIENTS = 200;
     private static final int TOO_MANY = 503;
 
@@ -40,11 +49,13 @@ public final class EventsResource {
 
     private final Changes changes;
     private final ClusterTree tree;
+    private final AccessControl access;
     private volatile boolean ended;
 
     /** Tells what is heard, with the paths of the tree. */
     @Activate
-    public EventsResource(@Reference Changes changes, @Reference ClusterTree tree) {
+    public EventsResource(@Reference Changes changes, @Reference ClusterTree tree, @Reference AccessControl access) {
+        this.access = access;
         this.changes = changes;
         this.tree = tree;
     }
@@ -55,27 +66,34 @@ public final class EventsResource {
         changes.allChanged(); // wakes whoever waits
     }
 
-    /** Until the client goes, or this node stops. */
+    /** Streams until the client disconnects, loses its account or privilege, or this node stops. */
     @GET
     @Produces("text/event-stream")
-    @Allowed("Sys.Audit")
-    public StreamingOutput events() {
+    @Allowed(AUDIT)
+    public StreamingOutput events(@Context SecurityContext context) {
         if (changes.clients() >= MOST_CLIENTS) {
             throw new Refused(TOO_MANY, MOST_CLIENTS + " clients listen already");
         }
-        return this::send;
+        var caller = (Caller) context.getUserPrincipal();
+        return out -> send(out, caller);
     }
 
-    private void send(OutputStream out) throws IOException {
+    private void send(OutputStream out, Caller caller) throws IOException {
         var waiting = changes.listen();
         try {
             out.write(FIRST);
             out.flush();
             while (!ended) {
                 var change = waiting.poll(SILENCE_SECONDS, TimeUnit.SECONDS);
-                out.write(change == null ? NOTHING_NEW : text(change));
+                var current = access.revalidate(caller);
+                if (!current.may(AUDIT, "/")) {
+                    return;
+                }
+                out.write(change == null ? NOTHING_NEW : text(change, current));
                 out.flush();
             }
+        } catch (AccessRefusedException _) {
+            // the stream ends; the client learns the reason when it reconnects
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -83,10 +101,17 @@ public final class EventsResource {
         }
     }
 
-    private byte[] text(Changes.Change change) {
+    private byte[] text(Changes.Change change, Caller caller) {
         return change.data()
                 .apply(tree)
+                .map(data -> visible(data, caller))
                 .map(data -> ("event: " + change.name() + "\ndata: " + data + "\n\n").getBytes(UTF_8))
                 .orElse(NOTHING_NEW);
+    }
+
+    /** Hides the names below {@code priv} and {@code nodes/NODE/priv} from callers that cannot list these directories. */
+    private static JsonObject visible(JsonObject data, Caller caller) {
+        var inPrivate = PRIVATE.matcher(data.getString("path", ""));
+        return inPrivate.lookingAt() && !caller.isRootEquivalent() ? Changes.file(inPrivate.group(1)) : data;
     }
 }

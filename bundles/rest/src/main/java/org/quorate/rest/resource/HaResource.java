@@ -8,6 +8,8 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.SecurityContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +24,7 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
+import org.quorate.access.Caller;
 import org.quorate.ha.HaNode;
 import org.quorate.ha.HaRefusedException;
 import org.quorate.ha.HaService;
@@ -192,8 +195,10 @@ public final class HaResource {
     @Allowed(CONSOLE)
     public void add(
             @FormParam("sid") @Field(value = "its id", pattern = SERVICE, rule = SERVICE_RULE) String service,
-            @BeanParam HaValues values)
+            @BeanParam HaValues values,
+            @Context SecurityContext context)
             throws InterruptedException {
+        HaValues.authorize(values.given().keySet(), (Caller) context.getUserPrincipal());
         order(present -> present.configure(service, values.given(), true));
     }
 
@@ -210,12 +215,14 @@ public final class HaResource {
                             pattern = "[A-Za-z0-9_, -]*",
                             optional = true)
                     @Nullable
-                    String deleted)
+                    String deleted,
+            @Context SecurityContext context)
             throws InterruptedException {
         var next = values.given();
         if (deleted != null) {
-            Stream.of(deleted.split("[, ]+")).forEach(key -> next.put(key, ""));
+            Stream.of(deleted.split("[, ]+")).filter(key -> !key.isEmpty()).forEach(key -> next.put(key, ""));
         }
+        HaValues.authorize(next.keySet(), (Caller) context.getUserPrincipal());
         order(present -> present.configure(service, next, false));
     }
 

@@ -3,11 +3,17 @@ package org.quorate.rest.resource;
 import jakarta.ws.rs.FormParam;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.quorate.access.Caller;
+import org.quorate.rest.response.Refused;
 import org.quorate.spi.rest.Field;
 
 /** What can be said of a service. */
 public final class HaValues {
+    /** Keys that only the resource manager reads. All others reach a runtime. */
+    private static final Set<String> OF_MANAGER = Set.of("state", "max_restart", "max_relocate", "failback", "comment");
+
     @FormParam("state")
     @Field(
             value = "what is wanted",
@@ -35,12 +41,21 @@ public final class HaValues {
     /** Not in the original, whose guests have theirs elsewhere. */
     @FormParam("options")
     @Field(
-            value = "what its runtime needs, as agent=heartbeat:apache; each on a line",
+            value = "what its runtime needs, as agent=heartbeat:apache; each on a line; needs Permissions.Modify on /",
             pattern = "([A-Za-z][A-Za-z0-9_-]*=[^\\n]*(\\n|$))*",
             rule = "KEY=VALUE on each line",
             longest = 65536,
             optional = true)
     private @Nullable String options;
+
+    /** Refuses to set or delete a runtime's keys unless the caller is root-equivalent: they decide what runs as root on the nodes. */
+    static void authorize(Set<String> keys, Caller caller) {
+        for (var key : keys) {
+            if (!OF_MANAGER.contains(key) && !caller.isRootEquivalent()) {
+                throw Refused.forbidden("Permissions.Modify on / to change '" + key + "', because agents run as root");
+            }
+        }
+    }
 
     /** By key of the file. */
     Map<String, String> given() {

@@ -14,14 +14,14 @@ import java.util.regex.Pattern;
  * @param properties of a word without a value it is empty
  */
 record Section(String type, String name, Map<String, String> properties) {
-    private static final Pattern START = Pattern.compile("([a-z][a-z0-9_-]*): *([^\\s/]+) *");
-    private static final Pattern PROPERTY = Pattern.compile("\\s+([A-Za-z0-9_-]+)(?: +(.*?))? *");
+    private static final Pattern START = Pattern.compile("([a-z][a-z0-9_-]*):\\s*([^\\s/]+)\\s*");
+    private static final Pattern PROPERTY = Pattern.compile("\\s+([A-Za-z0-9_-]+)(?:\\s+(.*?))?\\s*");
 
-    /** All of a file; lines that are no section's are passed over. */
+    /** Returns the sections of a file. Comments and unreadable lines are ignored, and do not end a section. */
     static List<Section> all(String file) {
         var sections = new ArrayList<Section>();
         boolean isInside = false;
-        for (var line : file.lines().toList()) {
+        for (var line : file.replaceFirst("^\uFEFF", "").lines().toList()) {
             var start = START.matcher(line);
             var property = PROPERTY.matcher(line);
             if (start.matches()) {
@@ -33,7 +33,7 @@ record Section(String type, String name, Map<String, String> properties) {
                         .put(
                                 property.group(1),
                                 Optional.ofNullable(property.group(2)).orElse(""));
-            } else {
+            } else if (line.isBlank()) {
                 isInside = false;
             }
         }

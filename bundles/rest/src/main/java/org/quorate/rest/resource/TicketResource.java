@@ -15,8 +15,10 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.AccessControl;
 import org.quorate.access.AccessRefusedException;
+import org.quorate.access.Accounts;
 import org.quorate.access.AuditLog;
 import org.quorate.access.Ticket;
+import org.quorate.access.UserConfig;
 import org.quorate.config.KnownNodes;
 import org.quorate.rest.response.Refused;
 import org.quorate.spi.rest.Allowed;
@@ -33,10 +35,16 @@ public final class TicketResource {
     private final AccessControl access;
     private final AuditLog audit;
     private final KnownNodes nodes;
+    private final Accounts accounts;
 
     /** Asks the first, tells the second, and names the cluster of the third. */
     @Activate
-    public TicketResource(@Reference AccessControl access, @Reference AuditLog audit, @Reference KnownNodes nodes) {
+    public TicketResource(
+            @Reference AccessControl access,
+            @Reference AuditLog audit,
+            @Reference KnownNodes nodes,
+            @Reference Accounts accounts) {
+        this.accounts = accounts;
         this.access = access;
         this.audit = audit;
         this.nodes = nodes;
@@ -59,7 +67,7 @@ public final class TicketResource {
             @FormParam("realm") @Field(value = "realm of the user", optional = true) @Nullable String realm,
             @Context HttpServletRequest request)
             throws InterruptedException {
-        var user = realm == null || username.contains("@") ? username : username + "@" + realm;
+        var user = realm == null || hasRealm(username, realm) ? username : username + "@" + realm;
         var from = request.getRemoteAddr();
         try {
             var ticket = access.login(user, password, from);
@@ -78,5 +86,14 @@ public final class TicketResource {
             audit.refused(PROGRAM, user, from, why);
             throw new Refused(REFUSED, why);
         }
+    }
+
+    /** An {@code @} begins the realm, unless it is part of a name in the given realm, as in {@code ann@example.org}. */
+    private boolean hasRealm(String username, String realm) {
+        if (!username.contains("@")) {
+            return false;
+        }
+        var users = accounts.present().entries(UserConfig.Kind.USER);
+        return users.containsKey(username) || !users.containsKey(username + "@" + realm);
     }
 }

@@ -10,6 +10,7 @@ public final class Refused extends WebApplicationException {
     private static final long serialVersionUID = 1L;
 
     private static final int WRONG = 400;
+    private static final int FORBIDDEN = 403;
     private static final int CONFLICT = 409;
 
     /** Nothing is wrong with a parameter. */
@@ -34,6 +35,11 @@ public final class Refused extends WebApplicationException {
     /** The same with one. */
     public static Refused wrong(String parameter, String why) {
         return wrong(Map.of(parameter, why));
+    }
+
+    /** Refuses a caller that lacks a privilege. */
+    public static Refused forbidden(String needed) {
+        return new Refused(FORBIDDEN, "Permission check failed (" + needed + ")");
     }
 
     /** Nothing is wrong with the request; the cluster is not in a state for it. Proxmox VE has 500 for that, as for its own faults. */

@@ -15,6 +15,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
+import org.quorate.access.Caller;
 import org.quorate.rest.response.Refused;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
@@ -34,7 +35,7 @@ public final class NodeTasksResource {
         this.tasks = tasks;
     }
 
-    /** The newest; who may not see the log of the system sees only their own. */
+    /** Lists the newest tasks. Without {@code Sys.Audit} on the node, callers see only their own. */
     @GET
     @Allowed(Allowed.USERS)
     public List<Map<String, Object>> tasks(
@@ -44,15 +45,16 @@ public final class NodeTasksResource {
             @QueryParam("limit") @DefaultValue("50") @Field(value = "so many at most", optional = true) int limit,
             @Context SecurityContext caller) {
         return tasks.newest().stream()
-                .filter(task -> isVisible(task, caller))
+                .filter(task -> isVisible(task, node, caller))
                 .skip(start)
                 .limit(limit)
                 .map(Task::entry)
                 .toList();
     }
 
-    private static boolean isVisible(Task task, SecurityContext caller) {
-        return task.name().user().equals(caller.getUserPrincipal().getName()) || caller.isUserInRole("Sys.Audit");
+    private static boolean isVisible(Task task, String node, SecurityContext caller) {
+        return task.name().user().equals(caller.getUserPrincipal().getName())
+                || ((Caller) caller.getUserPrincipal()).may("Sys.Audit", "/nodes/" + node);
     }
 
     /** Whether it runs, and how it has ended. */
@@ -63,7 +65,7 @@ public final class NodeTasksResource {
             @PathParam("node") @Field("its name") String node,
             @PathParam("upid") @Field(value = "name of the task", pattern = Upid.PATTERN, rule = RULE) String upid,
             @Context SecurityContext caller) {
-        return task(upid, caller).status();
+        return task(upid, node, caller).status();
     }
 
     /** What it has said. */
@@ -78,7 +80,7 @@ public final class NodeTasksResource {
             @QueryParam("limit") @DefaultValue("50") @Field(value = "so many lines at most", optional = true) int limit,
             @Context SecurityContext caller)
             throws IOException {
-        var lines = tasks.lines(task(upid, caller).name());
+        var lines = tasks.lines(task(upid, node, caller).name());
         var log = new ArrayList<Map<String, Object>>();
         for (int line = start; line < Math.min((long) start + limit, lines.size()); line++) {
             log.add(Map.of("n", line + 1, "t", lines.get(line)));
@@ -86,10 +88,10 @@ public final class NodeTasksResource {
         return log;
     }
 
-    private Task task(String upid, SecurityContext caller) {
+    private Task task(String upid, String node, SecurityContext caller) {
         return Upid.of(upid)
                 .flatMap(tasks::task)
-                .filter(task -> isVisible(task, caller))
+                .filter(task -> isVisible(task, node, caller))
                 .orElseThrow(() -> Refused.wrong("upid", "there is no such task"));
     }
 }

@@ -1,0 +1,124 @@
+package org.quorate.access.users;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.quorate.access.UserConfig;
+
+/**
+ * Limits what a caller can hand out by changing accounts. It compares effective privileges, so the kind of change does not matter: joining or
+ * leaving a group, editing a role, lifting {@code privsep}, or creating an account for which an ACL entry was left behind.
+ *
+ * @param caller id of the user or token that makes the change
+ * @param before the permissions before the change
+ */
+record Delegation(String caller, Permissions before) {
+    private static final String GRANT = "Permissions.Modify";
+    private static final Pattern ADMINISTRATIVE =
+            Pattern.compile("(?!Sys\\.Audit$)(Sys|User|Group|Realm|Permissions)\\..*");
+
+    /** Stands for the paths below an ACL entry that have no entry of their own. */
+    private static final String BELOW = "/*";
+
+    /** Returns an administrative privilege of the user that the caller lacks. */
+    Optional<String> privilegeBeyond(String user) {
+        return firstLacking(
+                        user,
+                        before,
+                        (privilege, path) -> isAdministrative(privilege) && before.holds(user, privilege, path))
+                .map(found -> user + " has " + found + ", which " + caller + " lacks");
+    }
+
+    /** Returns a privilege that the change hands out or takes away beyond the caller's own. */
+    Optional<String> escalation(Permissions after) {
+        return Stream.concat(
+                        after.users().keySet().stream().sorted(),
+                        after.tokens().keySet().stream().sorted())
+                .filter(principal -> isAffected(principal, after))
+                .flatMap(principal -> gain(principal, after).or(() -> loss(principal, after)).stream())
+                .findFirst();
+    }
+
+    private boolean isAffected(String principal, Permissions after) {
+        var rules = after.rulesFor(principal);
+        return before.exists(principal) != after.exists(principal)
+                || before.isSeparate(principal) != after.isSeparate(principal)
+                || !before.rulesFor(principal).equals(rules)
+                || rules.stream()
+                        .anyMatch(rule -> !Objects.equals(
+                                before.roles().get(rule.role()), after.roles().get(rule.role())));
+    }
+
+    private Optional<String> gain(String principal, Permissions after) {
+        boolean isOwn = UserConfig.userOf(principal).equals(UserConfig.userOf(caller));
+        // A group counts in full, even where the member's own ACL entries override it for now.
+        var joined = new TreeSet<>(after.groupsOf(principal));
+        if (before.exists(principal)) {
+            before.groupsOf(principal).forEach(joined::remove);
+        }
+        return firstLacking(
+                        principal,
+                        after,
+                        (privilege, path) -> (isOwn || isAdministrative(privilege))
+                                && (after.holds(principal, privilege, path)
+                                        || joined.stream().anyMatch(group -> after.allow(group, privilege, path)))
+                                && !before.holds(principal, privilege, path))
+                .map(found -> principal + " would gain " + found + ", which " + caller + " lacks");
+    }
+
+    /** Demoting an administrator would also remove the protection of that account. */
+    private Optional<String> loss(String principal, Permissions after) {
+        return firstLacking(
+                        principal,
+                        after,
+                        (privilege, path) -> isAdministrative(privilege)
+                                && before.holds(principal, privilege, path)
+                                && !after.holds(principal, privilege, path))
+                .map(found -> principal + " would lose " + found + ", which " + caller + " lacks");
+    }
+
+    private Optional<String> firstLacking(String principal, Permissions after, BiPredicate<String, String> counts) {
+        var privileges = privileges(after);
+        for (var path : paths(principal, after)) {
+            for (var privilege : privileges) {
+                if (counts.test(privilege, path) && !mayHandOut(privilege, path)) {
+                    return Optional.of(privilege + " on " + path);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean mayHandOut(String privilege, String path) {
+        return before.holds(caller, privilege, path)
+                || Permissions.withThoseAbove(path).stream().anyMatch(above -> before.holds(caller, GRANT, above));
+    }
+
+    /** Privileges change only at the paths of ACL entries and directly below them. */
+    private Set<String> paths(String principal, Permissions after) {
+        var paths = new TreeSet<>(List.of("/", BELOW));
+        Stream.of(before.rulesFor(caller), before.rulesFor(principal), after.rulesFor(principal))
+                .flatMap(List::stream)
+                .forEach(rule -> {
+                    paths.add(rule.path());
+                    paths.add(UserConfig.normalize(rule.path() + BELOW));
+                });
+        return paths;
+    }
+
+    private Set<String> privileges(Permissions after) {
+        var all = new TreeSet<String>();
+        Stream.of(Roles.KNOWN, before.roles(), after.roles())
+                .forEach(roles -> roles.values().forEach(all::addAll));
+        return all;
+    }
+
+    private static boolean isAdministrative(String privilege) {
+        return ADMINISTRATIVE.matcher(privilege).matches();
+    }
+}

@@ -1,0 +1,133 @@
+package org.quorate.rest.accounts;
+
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.Collection;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.quorate.access.Accounts;
+import org.quorate.access.Caller;
+import org.quorate.access.UserConfig;
+import org.quorate.rest.response.Refused;
+
+/** Decides what the caller of one request may do with accounts. Each {@code require} method refuses with status 403. */
+record Rights(Accounts accounts, Caller caller) {
+    static final String GROUPS = "/access/groups";
+
+    private static final String MODIFY = "User.Modify";
+    private static final String AUDIT = "Sys.Audit";
+
+    static Rights of(Accounts accounts, SecurityContext context) {
+        return new Rights(accounts, (Caller) context.getUserPrincipal());
+    }
+
+    /**
+     * Changes {@code user.cfg}, unless the result hands out privileges beyond the caller's own. All routes change the file this way. The change
+     * is tried once without the cluster-wide lock, so that refused requests do not occupy it.
+     */
+    void change(UnaryOperator<UserConfig> change) throws InterruptedException {
+        checked(change, accounts.present());
+        Edits.change(accounts, present -> checked(change, present));
+    }
+
+    private UserConfig checked(UnaryOperator<UserConfig> change, UserConfig present) {
+        var next = change.apply(present);
+        accounts.findEscalation(caller, present, next).ifPresent(Rights::refuse);
+        return next;
+    }
+
+    private static void refuse(String reason) {
+        throw Refused.forbidden(reason);
+    }
+
+    boolean isToken() {
+        return caller.getName().contains(UserConfig.TOKEN);
+    }
+
+    /** A token is not its user. */
+    boolean is(String user) {
+        return caller.getName().equals(user);
+    }
+
+    private void require(String privilege, String path) {
+        if (!caller.may(privilege, path)) {
+            refuse(privilege + " on " + path);
+        }
+    }
+
+    private boolean holdsOver(UserConfig file, String user, String privilege) {
+        return caller.may(privilege, GROUPS)
+                || Edits.groupsOf(file, user).stream().anyMatch(group -> caller.may(privilege, GROUPS + "/" + group));
+    }
+
+    boolean mayRead(UserConfig file, String user) {
+        return holdsOver(file, user, MODIFY) || holdsOver(file, user, AUDIT);
+    }
+
+    void requireRead(UserConfig file, String user) {
+        if (!mayRead(file, user)) {
+            refuse(MODIFY + " or " + AUDIT + " on " + GROUPS + " or on a group of " + user);
+        }
+    }
+
+    boolean mayReadGroup(String group) {
+        return Stream.of(AUDIT, MODIFY, "Group.Allocate")
+                .anyMatch(privilege -> caller.may(privilege, GROUPS + "/" + group));
+    }
+
+    /** Requires that the caller manages the user, and that the account would give the caller no further administrative privilege. */
+    void requireManage(UserConfig file, String user) {
+        if (!holdsOver(file, user, MODIFY)) {
+            refuse(MODIFY + " on " + GROUPS + " or on a group of " + user);
+        }
+        if (user.equals(UserConfig.ROOT) && !caller.isRoot()) {
+            refuse(MODIFY + " does not cover " + user + ", which only " + user + " may manage");
+        }
+        accounts.findPrivilegeBeyond(caller, file, user).ifPresent(Rights::refuse);
+    }
+
+    void requireSelfOrManage(UserConfig file, String user) {
+        if (!is(user)) {
+            requireManage(file, user);
+        }
+    }
+
+    void requireRealm(String user) {
+        require("Realm.AllocateUser", "/access/realm/" + UserConfig.realmOf(user));
+    }
+
+    /** Requires {@code User.Modify} on each group, or on all groups if none is named. */
+    void requireGroups(Collection<String> groups) {
+        if (groups.isEmpty() && !caller.may(MODIFY, GROUPS)) {
+            refuse(MODIFY + " on " + GROUPS + "; or name groups that you manage in 'groups'");
+        }
+        groups.forEach(group -> require(MODIFY, GROUPS + "/" + group));
+    }
+
+    /** Requires the right to create or change a token. A token must not widen its own limits, neither directly nor through a sibling. */
+    void requireIssue(UserConfig file, String token) {
+        var user = UserConfig.userOf(token);
+        if (isToken() && UserConfig.userOf(caller.getName()).equals(user)) {
+            var own = file.entries(UserConfig.Kind.TOKEN).get(caller.getName());
+            if (is(token) || own == null || !"0".equals(own.get("privsep"))) {
+                refuse("a token cannot change itself, nor with privsep other tokens of its user; log in as " + user);
+            }
+        }
+        requireSelfOrManage(file, user);
+    }
+
+    /**
+     * Requires that a password may be stored for the user. For a machine account that password replaces the machine's own and outlives the
+     * account, so only {@code root@pam} may introduce one.
+     */
+    void requireStoredPassword(String user) {
+        if (!accounts.acceptsPassword(user)) {
+            throw Refused.wrong(
+                    "password",
+                    "cannot be stored for users of realm " + UserConfig.realmOf(user)
+                            + "; set it in that realm's directory");
+        }
+        if (UserConfig.realmOf(user).equals("pam") && !caller.isRoot() && !(is(user) && accounts.hasPassword(user))) {
+            refuse("only root@pam may store a password for " + user + "; change the machine's password with passwd");
+        }
+    }
+}
