@@ -13,6 +13,7 @@ import org.apache.sshd.common.session.Session;
 import org.apache.sshd.common.util.net.SshdSocketAddress;
 import org.apache.sshd.core.CoreModuleProperties;
 import org.apache.sshd.server.SshServer;
+import org.apache.sshd.server.channel.ChannelSession;
 import org.apache.sshd.server.forward.ForwardingFilter;
 import org.apache.sshd.server.keyprovider.SimpleGeneratorHostKeyProvider;
 import org.osgi.framework.BundleContext;
@@ -47,6 +48,7 @@ public final class SshShell {
 
     private final ClusterStatus status;
     private final SshServer server = SshServer.setUpDefaultServer();
+    private final SessionGuard guard;
 
     /** Listens from now on. */
     @Activate
@@ -58,6 +60,7 @@ public final class SshShell {
             @Reference Users users)
             throws IOException {
         this.status = status;
+        this.guard = new SessionGuard(server, users);
         var listen = context.getProperty(LISTEN);
         if (listen == null) {
             return;
@@ -74,19 +77,26 @@ public final class SshShell {
         server.setPasswordAuthenticator(users);
         server.setPublickeyAuthenticator(users);
         server.addSessionListener(users);
-        server.setShellFactory(_ -> new NodeCommand(home.run(), ""));
-        server.setCommandFactory((_, command) -> new NodeCommand(home.run(), command));
+        server.setShellFactory(channel -> command(channel, home, ""));
+        server.setCommandFactory((channel, command) -> command(channel, home, command));
         server.setForwardingFilter(new OnlyToNodes(status));
         CoreModuleProperties.IDLE_TIMEOUT.set(server, IDLE);
         server.start();
+        guard.start();
         boolean everywhere = InetAddress.getByName(server.getHost()).isAnyLocalAddress();
         var host = everywhere ? local.getHostAddress() : server.getHost();
         status.put(PLACE, (host + ":" + server.getPort()).getBytes(UTF_8));
         LOG.log(Level.INFO, "ssh: the shell of this node is at {0}:{1}", host, Integer.toString(server.getPort()));
     }
 
+    private NodeCommand command(ChannelSession channel, NodeHome home, String command) throws IOException {
+        guard.admit(channel.getSession());
+        return new NodeCommand(home.run(), command);
+    }
+
     @Deactivate
     void close() throws IOException {
+        guard.close();
         if (server.isStarted()) {
             status.put(PLACE, new byte[0]);
             server.stop(true);

@@ -23,6 +23,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.quorate.access.AccessControl;
 import org.quorate.access.AccessRefusedException;
 import org.quorate.access.AuditLog;
+import org.quorate.access.Caller;
 import org.quorate.access.UserConfig;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
@@ -41,7 +42,12 @@ public final class Users implements PasswordAuthenticator, PublickeyAuthenticato
     private static final Set<String> HEEDED = Set.of("from", "expiry-time");
 
     /** Of a session: whose keys were refused. A client offers all it has, and may come in with the last one. */
-    private static final AttributeKey<String> REFUSED = new AttributeKey<>();
+    private static final AttributeKey<Refusal> REFUSED = new AttributeKey<>();
+
+    private record Refusal(String user, String reason) {}
+
+    /** Of a session: the user whose password or key was accepted last. */
+    private static final AttributeKey<Caller> CALLER = new AttributeKey<>();
 
     private final AccessControl access;
     private final ClusterTree tree;
@@ -72,10 +78,7 @@ public final class Users implements PasswordAuthenticator, PublickeyAuthenticato
         try {
             var caller =
                     access.ofTicket(access.login(user, password, from(session)).text());
-            if (!caller.isRoot() && !caller.may(NEEDED, "/")) {
-                audit.refused(PROGRAM, user, from(session), "the shell needs " + NEEDED + " on /");
-                return false;
-            }
+            session.setAttribute(CALLER, requireShell(caller));
         } catch (AccessRefusedException e) {
             audit.refused(PROGRAM, user, from(session), String.valueOf(e.getMessage()));
             return false;
@@ -91,9 +94,43 @@ public final class Users implements PasswordAuthenticator, PublickeyAuthenticato
         var user = withRealm(name);
         boolean isKnown = user.equals(UserConfig.ROOT) && isKnown(key, session);
         if (!isKnown) {
-            session.setAttribute(REFUSED, user);
+            session.setAttribute(REFUSED, new Refusal(user, "none of its keys opens the shell"));
+            return false;
         }
-        return isKnown;
+        try {
+            session.setAttribute(CALLER, access.ofUser(user));
+            return true;
+        } catch (AccessRefusedException e) {
+            session.setAttribute(REFUSED, new Refusal(user, String.valueOf(e.getMessage())));
+            return false;
+        }
+    }
+
+    private static Caller requireShell(Caller caller) throws AccessRefusedException {
+        if (!caller.isRootEquivalent()) {
+            throw new AccessRefusedException("the shell needs " + NEEDED + " on /");
+        }
+        return caller;
+    }
+
+    /**
+     * Closes an authenticated session, with all its channels, if its user may no longer use the shell.
+     *
+     * @return whether the session may continue
+     */
+    boolean revalidate(Session session) {
+        var caller = session.getAttribute(CALLER);
+        if (caller == null || !session.isOpen()) {
+            return false;
+        }
+        try {
+            requireShell(access.revalidate(caller));
+            return true;
+        } catch (AccessRefusedException e) {
+            session.close(true);
+            audit.refused(PROGRAM, caller.getName(), from(session), "session closed: " + e.getMessage());
+            return false;
+        }
     }
 
     private boolean isKnown(PublicKey key, ServerSession session) {
@@ -143,9 +180,9 @@ public final class Users implements PasswordAuthenticator, PublickeyAuthenticato
 
     @Override
     public void sessionClosed(Session session) {
-        var user = session.getAttribute(REFUSED);
-        if (user != null && !session.isAuthenticated()) {
-            audit.refused(PROGRAM, user, from(session), "none of its keys opens the shell");
+        var refusal = session.getAttribute(REFUSED);
+        if (refusal != null && !session.isAuthenticated()) {
+            audit.refused(PROGRAM, refusal.user(), from(session), refusal.reason());
         }
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.apache.sshd.client.channel.ClientChannelEvent;
 import org.apache.sshd.client.config.hosts.HostConfigEntryResolver;
 import org.apache.sshd.client.keyverifier.AcceptAllServerKeyVerifier;
 import org.apache.sshd.client.session.ClientSession;
+import org.apache.sshd.client.session.ClientSession.ClientSessionEvent;
 import org.apache.sshd.common.SshException;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
@@ -47,6 +49,8 @@ class SshShellTest {
     private final SshClient client = SshClient.setUpDefaultClient();
     private volatile String keys = "";
     private volatile String locked = "";
+    private volatile String disabled = "";
+    private volatile String administrator = "admin@pve";
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -60,6 +64,8 @@ class SshShellTest {
         var access = Fakes.fake(AccessControl.class, (method, words) -> switch (method) {
             case "login" -> login((String) words[0], (String) words[1], (String) words[2]);
             case "ofTicket" -> caller((String) words[0]);
+            case "ofUser" -> active((String) words[0]);
+            case "revalidate" -> active(((Caller) words[0]).getName());
             default -> throw new UnsupportedOperationException(method);
         });
         var tree = Fakes.fake(ClusterTree.class, (_, _) -> {
@@ -108,12 +114,31 @@ class SshShellTest {
         return new Ticket(user, user, "");
     }
 
-    private static Caller caller(String user) {
-        return Fakes.fake(Caller.class, (method, words) -> switch (method) {
-            case "isRoot" -> user.equals("root@pam");
-            case "may" -> user.equals("admin@pve") && List.of(words).equals(List.of("Permissions.Modify", "/"));
-            default -> user;
-        });
+    private Caller caller(String user) {
+        boolean isAdministrator = user.equals(administrator);
+        return new Caller() {
+            @Override
+            public String getName() {
+                return user;
+            }
+
+            @Override
+            public boolean isRoot() {
+                return user.equals("root@pam");
+            }
+
+            @Override
+            public boolean may(String privilege, String path) {
+                return isAdministrator && privilege.equals("Permissions.Modify") && path.equals("/");
+            }
+        };
+    }
+
+    private Caller active(String user) throws AccessRefusedException {
+        if (user.equals(disabled)) {
+            throw new AccessRefusedException(user + " is disabled");
+        }
+        return caller(user);
     }
 
     private ClientSession connect(String user) throws IOException {
@@ -211,6 +236,39 @@ class SshShellTest {
                     session.createDirectTcpipChannel(null, new SshdSocketAddress("127.0.0.1", shell.port()))) {
                 assertThatThrownBy(() -> channel.open().verify(PATIENCE)).isInstanceOf(SshException.class);
             }
+        }
+    }
+
+    @Test
+    void disablingRootEndsItsSessionsAndStopsItsKeys() throws Exception {
+        var key = pair();
+        keys = PublicKeyEntry.toString(key.getPublic()) + "\n";
+        try (var session = connect("root")) {
+            session.addPublicKeyIdentity(key);
+            session.auth().verify(PATIENCE);
+            assertThat(nextTold()).contains("accepted");
+            disabled = "root@pam";
+            assertThat(session.waitFor(EnumSet.of(ClientSessionEvent.CLOSED), PATIENCE))
+                    .contains(ClientSessionEvent.CLOSED);
+            assertThat(nextTold()).endsWith("session closed: root@pam is disabled");
+        }
+        assertThatThrownBy(() -> comeIn("root", key)).isInstanceOf(SshException.class);
+        assertThat(nextTold()).isEqualTo("ssh refused root@pam" + HERE + ": root@pam is disabled");
+    }
+
+    @Test
+    void aSessionThatLostThePrivilegeStartsNoCommand() throws Exception {
+        try (var _ = Fakes.shell(Files.createDirectories(folder.resolve("run")));
+                var session = connect("admin@pve")) {
+            session.addPasswordIdentity("admin");
+            session.auth().verify(PATIENCE);
+            assertThat(nextTold()).contains("accepted");
+            administrator = "";
+            var output = new ByteArrayOutputStream();
+            assertThatThrownBy(() -> session.executeRemoteCommand("node:state", output, output, UTF_8))
+                    .isInstanceOfAny(IOException.class, IllegalStateException.class);
+            assertThat(output.size()).isZero();
+            assertThat(nextTold()).endsWith("session closed: the shell needs Permissions.Modify on /");
         }
     }
 }
