@@ -58,6 +58,6 @@ final class NodeProcess {
     }
 
     void signal(String name) {
-        Command.of("kill", name, Long.toString(pid())).output();
+        Command.of("sh", "-c", "kill " + name + " " + pid()).output();
     }
 }

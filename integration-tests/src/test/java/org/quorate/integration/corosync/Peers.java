@@ -18,13 +18,15 @@ public final class Peers {
         if (!Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0)) {
             missing.add("root");
         }
-        for (var program : List.of("corosync", "corosync-quorumtool", "gcc", "ip", "nft", "nsenter")) {
+        for (var program : List.of("corosync", "corosync-quorumtool", "gcc", "ip", "nft", "nsenter", "tc", "unshare")) {
             if (Command.of("sh", "-c", "command -v " + program).run().exitCode() != 0) {
                 missing.add("the program " + program);
             }
         }
-        if (!Files.exists(Path.of("/usr/include/corosync/cpg.h"))) {
-            missing.add("the header corosync/cpg.h");
+        for (var header : List.of("corosync/cpg.h", "stdio.h")) {
+            if (!Files.exists(Path.of("/usr/include", header))) {
+                missing.add("the header " + header);
+            }
         }
         if (!missing.isEmpty()) {
             System.err.println("SKIPPED: tests with real corosync nodes need " + missing + "; see README.md");

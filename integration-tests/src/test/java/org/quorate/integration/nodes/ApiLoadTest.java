@@ -131,6 +131,7 @@ class ApiLoadTest {
 
     @Test
     void eachGetsAnAnswerAndTheRingGoesOn() throws Exception {
+        Requires.programs("curl");
         var started = new Program(Path.of("/usr/bin/env"))
                 .run(
                         "--unset=QUORATE_JAVA_OPTS", // what tests save there costs more than half of the speed

@@ -1,7 +1,6 @@
 package org.quorate.integration.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -135,7 +134,7 @@ class BadSettingsTest {
 
     @Test
     void nodesThatRunChangeNothingAndSayWhy() throws Exception {
-        assumeTrue(Files.isWritable(Path.of("/dev/fuse")), "mounting needs root and /dev/fuse");
+        Requires.mount();
         try (var cluster = TestCluster.start(folder, configuration(1), key(KEY_BYTES))) {
             for (int node = 1; node <= 3; node++) {
                 Files.write(cluster.configuration(node).resolveSibling("short"), key(127));

@@ -15,7 +15,7 @@ import org.quorate.integration.corosync.Command;
 
 /** Machines that become a cluster by commands: each has a home, and an address in each of two networks. */
 final class BareMachines implements AutoCloseable {
-    private final Program program = Program.ofDistribution();
+    private final Map<Integer, Program> installed = new TreeMap<>();
     private final Map<Integer, Process> running = new TreeMap<>();
     private final Path folder;
     private final int network;
@@ -28,6 +28,15 @@ final class BareMachines implements AutoCloseable {
     BareMachines(Path folder, int network) {
         this.folder = folder;
         this.network = network;
+    }
+
+    /** Gives a machine another distribution than the one that was just built. */
+    void install(int node, Program program) {
+        installed.put(node, program);
+    }
+
+    private Program program(int node) {
+        return installed.getOrDefault(node, Program.ofDistribution());
     }
 
     Path home(int node) {
@@ -45,7 +54,7 @@ final class BareMachines implements AutoCloseable {
     Program.Result pvecm(int node, String... words) throws IOException, InterruptedException {
         var all = new ArrayList<>(List.of("pvecm", "--home", home(node).toString()));
         all.addAll(List.of(words));
-        return program.run(all.toArray(String[]::new));
+        return program(node).run(all.toArray(String[]::new));
     }
 
     /** One that must succeed. */
@@ -58,7 +67,8 @@ final class BareMachines implements AutoCloseable {
     }
 
     String shell(int node, String command) throws IOException, InterruptedException {
-        return program.run("shell", "--home", home(node).toString(), "-c", command)
+        return program(node)
+                .run("shell", "--home", home(node).toString(), "-c", command)
                 .output();
     }
 
@@ -72,7 +82,7 @@ final class BareMachines implements AutoCloseable {
     void start(int node, String... options) throws IOException {
         var words = new ArrayList<>(List.of("node", "--home", home(node).toString(), "--name", "n" + node));
         words.addAll(List.of(options));
-        running.put(node, program.start(folder.resolve("output" + node), words.toArray(String[]::new)));
+        running.put(node, program(node).start(folder.resolve("output" + node), words.toArray(String[]::new)));
     }
 
     private Process process(int node) {
@@ -94,7 +104,7 @@ final class BareMachines implements AutoCloseable {
 
     /** {@code STOP} and {@code CONT}: as a machine that hangs for a while. */
     void signal(int node, String signal) {
-        Command.of("kill", "-" + signal, Long.toString(process(node).pid())).output();
+        Command.of("sh", "-c", "kill -" + signal + " " + process(node).pid()).output();
     }
 
     void awaitEnd(int node) {

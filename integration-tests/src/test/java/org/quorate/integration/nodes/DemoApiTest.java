@@ -3,7 +3,6 @@ package org.quorate.integration.nodes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,6 +63,7 @@ class DemoApiTest {
     /** Proxmox VE's documentation has it so. */
     @Test
     void curlWorksWithIt() {
+        Requires.programs("curl");
         var answer = Command.of(
                         "curl",
                         "--silent",
@@ -81,14 +81,7 @@ class DemoApiTest {
     /** Packages from npm, as they are. */
     @Test
     void clientsThatNobodyHereWroteWorkWithIt() throws Exception {
-        boolean canRun = Command.of("sh", "-c", "command -v npm && command -v node")
-                        .run()
-                        .exitCode()
-                == 0;
-        if (!canRun) {
-            System.err.println("SKIPPED: clients of the REST API need nodejs and npm; see README.md");
-        }
-        assumeTrue(canRun, "needs nodejs and npm");
+        Requires.programs("node", "npm");
         for (var name : new String[] {"package.json", "package-lock.json", "clients.js"}) {
             Files.copy(CLIENTS.resolve(name), folder.resolve(name));
         }

@@ -33,7 +33,9 @@ class EverydayToolsTest {
 
     @AfterAll
     static void stop() {
-        node.close();
+        if (node != null) {
+            node.close();
+        }
     }
 
     @Test
@@ -49,6 +51,7 @@ class EverydayToolsTest {
 
     @Test
     void rsyncCopiesWhatChangedAndNothingTwice() throws Exception {
+        Requires.programs("rsync");
         node.sh("rsync -a --inplace " + source + "/ rsync && diff -r " + source + " rsync");
         // A rename sets the time, and the place decides on mode and group: else all would differ each time.
         var again = "rsync -ai --inplace --no-perms --no-group --delete " + source + "/ rsync";
@@ -60,13 +63,20 @@ class EverydayToolsTest {
 
     @Test
     void editorsChangeAFileInPlaceOrByAnother() throws Exception {
+        Requires.programs("vim");
         node.sh("printf 'one\\ntwo\\n' > edited && sed -i s/one/1/ edited");
         node.sh("vim -u NONE -es -c '%s/two/2/' -c wq edited");
         node.sh("vim -u NONE -es -c 'set backup backupcopy=no backupskip=' -c '%s/1/3/' -c wq edited");
         assertThat(node.sh("cat edited edited~; ls -A | grep -c '[.]sw' || true"))
                 .isEqualTo("3\n2\n1\n2\n0");
-        nano("edited", "zero ");
-        assertThat(node.sh("cat edited")).isEqualTo("zero 3\n2");
+    }
+
+    @Test
+    void nanoSavesAFile() throws Exception {
+        Requires.programs("nano", "script");
+        node.sh("printf '3\\n2\\n' > typed");
+        nano("typed", "zero ");
+        assertThat(node.sh("cat typed")).isEqualTo("zero 3\n2");
     }
 
     /** Types at the beginning of the file, saves and leaves: each once nano has shown that it listens. */
@@ -102,6 +112,7 @@ class EverydayToolsTest {
 
     @Test
     void aRepositoryOfGitWorksAsLongAsItsPacksAreSmall() throws Exception {
+        Requires.programs("git");
         node.sh("mkdir git && cd git && git init -q && git config user.name n && git config user.email n@example.org"
                 + " && cp -r " + source + "/* . && git add . && git commit -qm one && echo 2 >> a.conf"
                 + " && git commit -qam two && git gc -q && git fsck --strict");

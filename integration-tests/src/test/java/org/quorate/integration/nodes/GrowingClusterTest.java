@@ -61,6 +61,7 @@ class GrowingClusterTest {
 
     @Test
     void aClusterGrowsFromOneNodeAndLetsGoOfARunningOne() throws Exception {
+        Requires.programs("curl");
         try (var machines = new BareMachines(folder, NETWORK)) {
             machines.done(1, "create", "grow", "--name", "n1", "--link0", machines.address(0, 1));
             assertThat(machines.pvecm(1, "create", "grow", "--link0", machines.address(0, 1))

@@ -1,7 +1,6 @@
 package org.quorate.integration.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,8 +28,8 @@ class LiveConfigurationTest {
     Path folder;
 
     @BeforeAll
-    static void assume() {
-        assumeTrue(Files.isWritable(Path.of("/dev/fuse")), "mounting needs root and /dev/fuse");
+    static void assume() throws Exception {
+        Requires.mount();
     }
 
     /** Links by number, of all nodes. */

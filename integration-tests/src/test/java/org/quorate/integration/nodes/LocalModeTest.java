@@ -32,7 +32,9 @@ class LocalModeTest {
 
     @AfterAll
     static void stop() throws Exception {
-        node.close();
+        if (node != null) {
+            node.close();
+        }
         assertThat(node.output()).isEmpty();
     }
 
@@ -92,6 +94,9 @@ class LocalModeTest {
                 "mv file nodes/hp2/lxc/100.conf                        | File exists"
             })
     void whatIsNotAllowedIsRefusedWithItsErrno(String script, String message) throws Exception {
+        if (script.startsWith("perl ")) {
+            Requires.programs("perl");
+        }
         var ran = node.run(script);
         assertThat(ran.status()).as(script).isNotZero();
         assertThat(ran.output()).as(script).contains(message);

@@ -21,6 +21,7 @@ final class LocalNode implements AutoCloseable {
 
     /** Starts it below a folder of the test; returns when it is mounted and takes changes. */
     static LocalNode start(Path folder, String name) throws IOException {
+        Requires.mount();
         var node = new LocalNode(
                 folder,
                 PROGRAM.start(
@@ -61,6 +62,8 @@ final class LocalNode implements AutoCloseable {
                 .directory(mount().toFile())
                 .redirectErrorStream(true);
         builder.environment().put("LC_ALL", "C");
+        builder.environment().put("GIT_CONFIG_GLOBAL", "/dev/null"); // no hooks or signing keys of the user
+        builder.environment().put("GIT_CONFIG_NOSYSTEM", "1");
         var running = builder.start();
         running.getOutputStream().close();
         var output = new String(running.getInputStream().readAllBytes(), UTF_8);

@@ -21,7 +21,9 @@ class MountRulesTest extends TreeRules {
 
     @AfterAll
     static void stop() {
-        node.close();
+        if (node != null) {
+            node.close();
+        }
     }
 
     @Override

@@ -2,7 +2,6 @@ package org.quorate.integration.nodes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.Socket;
@@ -29,9 +28,9 @@ class OperatorProceduresTest {
     private BareMachines machines;
 
     @BeforeEach
-    void build() {
+    void build() throws Exception {
         machines = new BareMachines(folder, NETWORK);
-        assumeTrue(Files.isWritable(Path.of("/dev/fuse")), "mounting needs root and /dev/fuse");
+        Requires.mount();
     }
 
     @AfterEach

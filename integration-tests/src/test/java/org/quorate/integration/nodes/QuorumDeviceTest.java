@@ -1,9 +1,10 @@
 package org.quorate.integration.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -18,6 +19,7 @@ class QuorumDeviceTest {
     private static final String NETWORK = "127.97." + ProcessHandle.current().pid() % 250;
 
     private static final String ADDRESS = NETWORK + ".9";
+    private static final int DEFAULT_PORT = 5403;
 
     private static final String NODES = """
             totem {
@@ -54,6 +56,7 @@ class QuorumDeviceTest {
                 votes: 1
                 net {
                   host: %s
+                  port: PORT
                   tls: off
                 }
               }
@@ -70,10 +73,11 @@ class QuorumDeviceTest {
     @TempDir
     Path folder;
 
-    private Process arbiter(String tls) throws IOException {
+    private Process arbiter(String tls, int port) throws IOException {
         Files.createDirectories(folder.resolve("qnetd/nssdb"));
         var places = "nss_db_dir=%1$s/qnetd/nssdb,lock_file=%1$s/lock,local_socket_file=%1$s/socket".formatted(folder);
-        return new ProcessBuilder(ARBITER.toString(), "-f", "-s", tls, "-l", ADDRESS, "-S", places)
+        return new ProcessBuilder(
+                        ARBITER.toString(), "-f", "-s", tls, "-l", ADDRESS, "-p", Integer.toString(port), "-S", places)
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("arbiter.log").toFile())
                 .start();
@@ -83,19 +87,21 @@ class QuorumDeviceTest {
         Await.until(votes + " votes", () -> cluster.status(1, "Total votes").equals(votes));
     }
 
-    private static void checkPackage() {
-        boolean installed = Files.isExecutable(ARBITER);
-        if (!installed) {
-            System.err.println("SKIPPED: two nodes with an arbiter need the package corosync-qnetd");
+    /** An installed corosync-qnetd service has the default port on all addresses. */
+    private static int freePort() throws IOException {
+        try (var probe = new ServerSocket(0, 1, InetAddress.getByName(ADDRESS))) {
+            return probe.getLocalPort();
         }
-        assumeTrue(installed, "the package corosync-qnetd is not installed");
     }
 
     @Test
     void theVoteOfTheArbiterReplacesThatOfADeadNode() throws Exception {
-        checkPackage();
-        var arbiter = arbiter("off");
-        try (var cluster = TestCluster.start(folder.resolve("cluster"), WITH_DEVICE, new byte[0])) {
+        Requires.programs(ARBITER.toString());
+        Requires.mount();
+        int port = freePort();
+        var arbiter = arbiter("off", port);
+        try (var cluster = TestCluster.start(
+                folder.resolve("cluster"), WITH_DEVICE.replace("PORT", Integer.toString(port)), new byte[0])) {
             awaitVotes(cluster, "3");
             assertThat(cluster.pvecm(1, "status").output())
                     .contains("Flags:            Quorate Qdevice", "0x00000000          1            Qdevice")
@@ -110,7 +116,7 @@ class QuorumDeviceTest {
             awaitVotes(cluster, "1");
             assertThat(cluster.status(1, "Quorate")).isEqualTo("No");
             assertThat(cluster.pvecm(1, "status").output()).contains("NA,NV,NMW", "0            Qdevice (votes 1)");
-            arbiter = arbiter("off");
+            arbiter = arbiter("off", port);
             awaitVotes(cluster, "2");
         } finally {
             arbiter.destroyForcibly().waitFor();
@@ -120,7 +126,8 @@ class QuorumDeviceTest {
     /** As an administrator does it who knows the address and may log in there. */
     @Test
     void oneCommandAddsItAndOneRemovesIt() throws Exception {
-        checkPackage();
+        Requires.programs(ARBITER.toString(), "corosync-qnetd-certutil", "certutil", "unshare");
+        Requires.freePort(ADDRESS, DEFAULT_PORT); // pvecm qdevice setup has no option for the port
         Files.createDirectories(folder.resolve("qnetd"));
         var programs = Files.createDirectories(folder.resolve("bin"));
         script(programs.resolve("ssh"), SSH.formatted(ADDRESS, folder));
@@ -130,7 +137,7 @@ class QuorumDeviceTest {
             awaitVotes(cluster, "2");
             assertThat(setUp(cluster, "10.0.0.1")).contains("has not signed", "exit status 9", "nothing was changed");
             assertThat(setUp(cluster, ADDRESS)).contains("All nodes ask " + ADDRESS);
-            arbiter = arbiter("req");
+            arbiter = arbiter("req", DEFAULT_PORT);
             awaitVotes(cluster, "3");
             assertThat(cluster.pvecm(2, "status").output()).contains("Qdevice");
             assertThat(setUp(cluster, ADDRESS)).contains("has a quorum device; remove it first");

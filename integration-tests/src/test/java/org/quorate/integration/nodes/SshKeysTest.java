@@ -1,7 +1,6 @@
 package org.quorate.integration.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,11 +67,8 @@ class SshKeysTest {
 
     @Test
     void eachMachineKnowsTheOthersAndTheirUsers() throws Exception {
-        boolean canRun = Files.isExecutable(Path.of("/usr/sbin/sshd")) && Files.isWritable(Path.of("/dev/fuse"));
-        if (!canRun) {
-            System.err.println("SKIPPED: the exchange of SSH keys needs openssh-server, root and /dev/fuse");
-        }
-        assumeTrue(canRun, "needs openssh-server, root and /dev/fuse");
+        Requires.programs("/usr/sbin/sshd", "ssh", "ssh-keygen");
+        Requires.mount();
         Files.createDirectories(Path.of("/run/sshd")); // where the server locks itself in
         try (var machines = new BareMachines(folder, NETWORK)) {
             machines.done(1, "create", "keys", "--name", "n1", "--link0", machines.address(0, 1));

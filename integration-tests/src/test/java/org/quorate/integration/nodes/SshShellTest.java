@@ -1,7 +1,6 @@
 package org.quorate.integration.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -29,14 +28,7 @@ class SshShellTest {
 
     @BeforeEach
     void start() throws IOException {
-        boolean canRun = Command.of("sh", "-c", "command -v ssh && command -v ssh-keygen")
-                        .run()
-                        .exitCode()
-                == 0;
-        if (!canRun) {
-            System.err.println("SKIPPED: the shell over SSH is tested with OpenSSH's client; see README.md");
-        }
-        assumeTrue(canRun, "needs ssh and ssh-keygen");
+        Requires.programs("ssh", "ssh-keygen");
         var configuration = Files.writeString(
                 folder.resolve("corosync.conf"), LoneNode.configuration("udpu", NETWORK + 1, NETWORK + 2));
         for (int node = 1; node <= 2; node++) {

@@ -102,6 +102,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     void startAll() throws IOException, InterruptedException {
+        Requires.mount();
         var result = program.run("demo", "--dir", folder.toString(), "--no-rest", "--detach");
         assertThat(result.exitCode()).as(result.toString()).isZero();
     }

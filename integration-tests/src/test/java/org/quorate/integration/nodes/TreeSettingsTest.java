@@ -42,7 +42,9 @@ class TreeSettingsTest {
 
     @AfterAll
     static void stop() {
-        node.close();
+        if (node != null) {
+            node.close();
+        }
     }
 
     @BeforeEach

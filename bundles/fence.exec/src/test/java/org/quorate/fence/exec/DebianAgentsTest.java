@@ -21,8 +21,11 @@ class DebianAgentsTest {
     private static final Path PROGRAMS = Path.of("/usr/sbin");
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    /** A shell script for people, which wants to be told that one is absolutely certain. */
-    private static final String BY_HAND = "fence_ack_manual";
+    /**
+     * The agents of fence-agents 4.12, except the interactive {@code fence_ack_manual}. Other packages install programs
+     * named {@code fence_*} too, such as Pacemaker's {@code fence_legacy}; the tests do not run those.
+     */
+    private static final Path NAMES = Path.of("src/test/resources/fence-agents-4.12.txt");
 
     private final ProgramAgent dummy = new ProgramAgent(PROGRAMS.resolve("fence_dummy"));
 
@@ -31,25 +34,26 @@ class DebianAgentsTest {
 
     @BeforeAll
     static void areInstalled() {
-        boolean installed = Files.exists(PROGRAMS.resolve("fence_dummy"));
-        if (!installed) {
-            System.err.println("SKIPPED: the tests of real fence agents need the package fence-agents");
+        var missing = Stream.of("fence_dummy", "fence_ipmilan", "fence_scsi")
+                .filter(name -> !Files.exists(PROGRAMS.resolve(name)))
+                .toList();
+        if (!missing.isEmpty()) {
+            System.err.println("SKIPPED: the tests of real fence agents need " + missing + " (package fence-agents)");
         }
-        assumeTrue(installed, "the package fence-agents is not installed");
+        assumeTrue(missing.isEmpty(), "not installed: " + missing);
     }
 
     private static List<Path> programs() throws IOException {
-        try (Stream<Path> files = Files.list(PROGRAMS)) {
-            return files.filter(file -> file.getFileName().toString().startsWith("fence_"))
-                    .filter(file -> !file.endsWith(BY_HAND))
-                    .toList();
-        }
+        return Files.readAllLines(NAMES).stream()
+                .map(PROGRAMS::resolve)
+                .filter(Files::exists)
+                .toList();
     }
 
     @Test
     void allSayWhatTheyUnderstand() throws Exception {
         var programs = programs();
-        assertThat(programs).hasSizeGreaterThan(80);
+        assertThat(programs).contains(PROGRAMS.resolve("fence_dummy"), PROGRAMS.resolve("fence_ipmilan"));
         var failures = programs.parallelStream()
                 .filter(program -> !isUnderstood(program))
                 .toList();

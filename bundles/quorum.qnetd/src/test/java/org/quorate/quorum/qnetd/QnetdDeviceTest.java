@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +45,7 @@ class QnetdDeviceTest {
 
     private final List<Node> nodes = new ArrayList<>();
     private @Nullable Process arbiter;
+    private int port;
 
     @TempDir
     Path folder;
@@ -60,6 +63,14 @@ class QnetdDeviceTest {
         assumeTrue(installed, "the package corosync-qnetd is not installed");
     }
 
+    /** An installed corosync-qnetd service has the default port on all addresses. */
+    @BeforeEach
+    void choosePort() throws IOException {
+        try (var probe = new ServerSocket(0, 1, InetAddress.getByName(address))) {
+            port = probe.getLocalPort();
+        }
+    }
+
     private void arbitrate(String tls) throws IOException {
         Files.createDirectories(folder.resolve("nssdb"));
         arbiter = new ProcessBuilder(
@@ -69,6 +80,8 @@ class QnetdDeviceTest {
                         tls,
                         "-l",
                         address,
+                        "-p",
+                        Integer.toString(port),
                         "-S",
                         "nss_db_dir=%1$s/nssdb,lock_file=%1$s/lock,local_socket_file=%1$s/socket".formatted(folder))
                 .redirectErrorStream(true)
@@ -84,7 +97,7 @@ class QnetdDeviceTest {
 
     private boolean isHeard() throws IOException {
         try (var socket = new Socket()) {
-            socket.connect(new InetSocketAddress(address, 5403));
+            socket.connect(new InetSocketAddress(address, port));
             return true;
         } catch (ConnectException e) {
             return false;
@@ -180,11 +193,12 @@ class QnetdDeviceTest {
                     timeout: 2000
                     net {
                       host: %s
+                      port: %d
                       tls: %s
                     }
                   }
                 }
-                """.formatted(address, tls), "test");
+                """.formatted(address, port, tls), "test");
         var members = new ClusterMembers(
                 id,
                 List.of(
@@ -233,6 +247,8 @@ class QnetdDeviceTest {
 
     /** What {@code corosync-qnetd-certutil} and {@code corosync-qdevice-net-certutil} do. */
     private void certify(String cluster) throws Exception {
+        var tools = new ProcessBuilder("sh", "-c", "command -v certutil && command -v pk12util").start();
+        assumeTrue(tools.waitFor() == 0, "certutil and pk12util (package libnss3-tools) are not installed");
         var files = Files.createDirectories(folder.resolve("etc/qdevice"));
         run("""
                 set -e
