@@ -24,7 +24,7 @@ import org.quorate.tree.Author;
 import org.quorate.tree.ClusterTree;
 
 /** Answers from the file of this node, and changes the tree of all. */
-@Component
+@Component(immediate = true) // it writes to the cluster log before any command has asked for it
 public final class TreeHistoryService implements TreeHistory {
     private static final System.Logger LOG = System.getLogger(TreeHistoryService.class.getName());
 
