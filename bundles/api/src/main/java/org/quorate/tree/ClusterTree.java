@@ -40,7 +40,7 @@ public interface ClusterTree {
     /** The children of a directory, ordered by name. */
     List<TreeEntry> list(long inode) throws TreeException;
 
-    /** The whole content of a file, or the target of a link. The array belongs to the tree and must not be changed. */
+    /** Returns a copy of the whole content of a file, or of the target of a link. */
     byte[] content(long inode) throws TreeException;
 
     /** The whole content of the file, or the target of the link, at a path: of one moment, even while it is replaced. */
@@ -64,7 +64,7 @@ public interface ClusterTree {
     /**
      * Waits for a change.
      *
-     * @throws TreeException if it was refused
+     * @throws TreeException if it failed; {@link TreeException#mayHaveBeenApplied} tells a refusal from an unknown outcome
      */
     static void await(CompletableFuture<?> change) throws TreeException, InterruptedException {
         try {
@@ -72,7 +72,7 @@ public interface ClusterTree {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof TreeException refused
                     ? refused
-                    : new TreeException(TreeError.EIO, "the tree: " + e.getCause());
+                    : TreeException.outcomeUnknown(TreeError.EIO, "the tree: " + e.getCause());
         }
     }
 
@@ -137,6 +137,7 @@ public interface ClusterTree {
      * Waits until a lock of the cluster is free, and takes it.
      *
      * @param name of its folder, the same for all who exclude each other
+     * @throws InterruptedException if the thread is interrupted; the lock is then not left behind
      * @throws TreeException if it is not free in time ({@link TreeError#EBUSY}), or nothing can be changed
      */
     ClusterLock lock(String name, Duration patience) throws TreeException, InterruptedException;

@@ -27,6 +27,7 @@ final class TreeReads {
     /** Tells the kernel to look the name up itself, if it wants to know more. */
     private static final Response.Entry NO_ENTRY = new Response.Entry(0, 0, 0, new Attributes(0, 0, 0, 0, 0, 0, 0));
 
+    private final LastCopy copies = new LastCopy();
     private final KnownNodes known;
     private final Handles handles;
     private final NodeView view;
@@ -81,10 +82,10 @@ final class TreeReads {
         return new Response.Data(content, (int) offset, Math.min(read.size(), content.length - (int) offset));
     }
 
-    private static byte[] content(ClusterTree tree, OpenFile file) {
+    private byte[] content(ClusterTree tree, OpenFile file) {
         if (!NodeView.isMadeWhenRead(file.entry())) {
             try {
-                file.seen(tree.content(file.entry().inode()));
+                file.seen(copies.content(tree, file.entry().inode()));
             } catch (TreeException removed) {
                 return file.content(); // as on any file system: who has it open still reads it
             }

@@ -30,6 +30,10 @@ final class TreeChannel implements SeekableByteChannel {
     private final boolean removedAtClose;
 
     private byte[] content;
+
+    /** The entry as it was just before {@link #content} was copied. */
+    private TreeEntry copied;
+
     private boolean toBeEmptied;
     private boolean emptiedAtClose = true;
     private long position;
@@ -38,6 +42,7 @@ final class TreeChannel implements SeekableByteChannel {
     TreeChannel(TreePath path, TreeEntry entry, Set<? extends OpenOption> options) throws IOException {
         this.path = path;
         inode = entry.inode();
+        copied = entry;
         appends = options.contains(StandardOpenOption.APPEND);
         writes = appends || options.contains(StandardOpenOption.WRITE);
         reads = !writes || options.contains(StandardOpenOption.READ);
@@ -59,9 +64,11 @@ final class TreeChannel implements SeekableByteChannel {
         if (toBeEmptied) {
             return new byte[0];
         }
-        if (inode >= 0) {
+        var entry = inode >= 0 ? tree().entry(inode).orElse(copied) : copied;
+        if (!entry.equals(copied)) {
             try {
                 content = tree().content(inode);
+                copied = entry;
             } catch (TreeException removed) {
                 return content;
             }

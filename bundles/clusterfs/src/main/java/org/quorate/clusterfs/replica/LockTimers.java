@@ -1,8 +1,10 @@
 package org.quorate.clusterfs.replica;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.quorate.clusterfs.tree.Applied;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Paths;
@@ -25,8 +27,11 @@ final class LockTimers {
     }
 
     void rebuild(Tree tree, long nowNanos) {
-        var entries = entries(tree);
-        byInode.keySet().retainAll(entries.stream().map(Entry::inode).toList());
+        var entries = new ArrayList<>(entries(tree));
+        for (int i = 0; i < entries.size(); i++) { // pmxcfs unlocks at any depth
+            entries.addAll(tree.children(entries.get(i).inode()));
+        }
+        byInode.keySet().retainAll(entries.stream().map(Entry::inode).collect(Collectors.toSet()));
         entries.forEach(entry -> changed(entry, nowNanos));
     }
 
@@ -50,7 +55,7 @@ final class LockTimers {
 
     private void changed(Entry entry, long nowNanos) {
         var known = byInode.get(entry.inode());
-        if (Paths.isLock(entry.path()) && (known == null || known.version() != entry.version())) {
+        if (Paths.isBelowLocks(entry.path()) && (known == null || known.version() != entry.version())) {
             byInode.put(entry.inode(), new Since(entry.version(), nowNanos));
         }
     }

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.DamagedTreeException;
+import org.quorate.clusterfs.tree.Dialect;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.MalformedException;
@@ -332,7 +333,8 @@ public final class Replica {
         }
         switch (operation) {
             case Operation.Make(var change) -> {
-                var applied = tree.apply(change, sender.nodeId(), frame.timeSeconds());
+                var dialect = confirmation.haveSpoken(members) ? Dialect.QUORATE : Dialect.PMXCFS;
+                var applied = tree.apply(change, sender.nodeId(), frame.timeSeconds(), dialect);
                 tree = applied.after();
                 locks.follow(applied, effects.now().nanos());
                 effects.add(new ReplicaEffect.Made(sender.equals(self), frame.count(), applied));
@@ -350,7 +352,7 @@ public final class Replica {
     private void unlockRequested(byte[] checksum, String path, Effects effects) {
         var lock = tree.find(path);
         if (lock != null
-                && Paths.isLock(lock.path())
+                && Paths.isBelowLocks(lock.path())
                 && isLowest()
                 && locks.isExpired(lock, effects.now().nanos())
                 && MessageDigest.isEqual(lock.checksum(), checksum)) {

@@ -43,6 +43,18 @@ record Admission(int maxEntries, long maxBytes, int maxFileBytes) {
         return growth > 0 && tree.bytes() + growth > maxBytes ? Errno.ENOSPC : null;
     }
 
+    /** Refuses the renames of directories that pmxcfs and release 0.1.0 would apply differently. */
+    static @Nullable Errno movedDirectory(Tree tree, String from, String to) {
+        var source = tree.find(from);
+        if (source == null || !source.isDirectory() || from.equals(to)) {
+            return null;
+        }
+        if (Paths.isBelowLocks(source.path())) {
+            return Errno.EACCES;
+        }
+        return tree.hasChildren(source.inode()) && tree.find(to) != null ? Errno.ENOTEMPTY : null;
+    }
+
     /** What the kernel decides before it renames. */
     static @Nullable Errno kinds(Tree tree, String from, String to) {
         var source = tree.find(from);

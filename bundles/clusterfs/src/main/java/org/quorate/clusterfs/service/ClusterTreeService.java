@@ -10,6 +10,9 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -24,7 +27,9 @@ import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 import org.quorate.clusterfs.replica.Member;
 import org.quorate.clusterfs.replica.RingVotes;
+import org.quorate.clusterfs.tree.Applied;
 import org.quorate.clusterfs.tree.Change;
+import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Paths;
 import org.quorate.clusterfs.tree.Tree;
@@ -107,6 +112,7 @@ public final class ClusterTreeService implements ClusterTree {
     private final Promises promises = new Promises(System::nanoTime);
     private final Listeners listeners = new Listeners(observed, promises);
     private final TemporaryNames temporaryNames = new TemporaryNames(System.currentTimeMillis());
+    private final Truncations truncations = new Truncations();
     private final Health health = new Health();
     private final ReplicaHost host;
     private final HealthMonitor monitor;
@@ -415,7 +421,43 @@ public final class ClusterTreeService implements ClusterTree {
 
     @Override
     public ClusterLock lock(String name, Duration patience) throws TreeException, InterruptedException {
-        return LockFolder.take(this, name, patience);
+        return LockDirectory.take(this, lockReplica(System::nanoTime), name, patience);
+    }
+
+    LockDirectory.Replica lockReplica(LongSupplier clock) {
+        return new LockDirectory.Replica() {
+            @Override
+            public @Nullable Entry find(String path) {
+                return host.tree().find(path);
+            }
+
+            @Override
+            public CompletableFuture<Long> mkdir(String path, Consumer<Applied> onDelivery) {
+                var refused = first(Admission.path(path, virtual), admission.newEntry(host.tree(), path));
+                List<Operation> steps = List.of(new Operation.Make(new Change.Mkdir(path)));
+                return submit("mkdir " + path, refused, steps, null, onDelivery);
+            }
+
+            @Override
+            public CompletableFuture<Long> send(String what, Change change) {
+                return change(what, null, change);
+            }
+
+            @Override
+            public boolean isQuorate() {
+                return quorate();
+            }
+
+            @Override
+            public boolean isClosed() {
+                return timer.isShutdown();
+            }
+
+            @Override
+            public long nanos() {
+                return clock.getAsLong();
+            }
+        };
     }
 
     @Override
@@ -455,7 +497,7 @@ public final class ClusterTreeService implements ClusterTree {
 
     @Override
     public CompletableFuture<Long> create(String path) {
-        return add("create", path, new Change.Create(path));
+        return truncations.emptying(path, () -> add("create", path, new Change.Create(path)));
     }
 
     @Override
@@ -501,7 +543,14 @@ public final class ClusterTreeService implements ClusterTree {
             return unchanged(); // what a shell does before it writes
         }
         var refused = first(Admission.path(path, virtual), admission.content(host.tree(), path, 0, length));
-        return change("truncate " + path, refused, new Change.Truncate(path, (int) length));
+        var what = "truncate " + path;
+        if (refused != null) {
+            return refused(what, refused);
+        }
+        if (length == 0) {
+            return truncations.emptying(path, () -> change(what, null, new Change.Truncate(path, 0)));
+        }
+        return submit(what, null, truncations.steps(host::tree, path, (int) length), null);
     }
 
     /** Three messages in a row: make a temporary file, fill it, move it over the target. */
@@ -523,7 +572,9 @@ public final class ClusterTreeService implements ClusterTree {
                 new Operation.Make(new Change.Create(temporary)),
                 new Operation.Make(new Change.Write(temporary, 0, content.clone())),
                 new Operation.Make(new Change.Rename(temporary, path)));
-        return submit(what, refused, List.copyOf(steps), temporary);
+        var error = refused;
+        Supplier<CompletableFuture<Long>> put = () -> submit(what, error, List.copyOf(steps), temporary);
+        return content.length == 0 ? truncations.emptying(path, put) : put.get();
     }
 
     @Override
@@ -534,11 +585,13 @@ public final class ClusterTreeService implements ClusterTree {
                 Admission.path(from, virtual),
                 Admission.path(to, virtual),
                 Admission.kinds(tree, from, to),
+                Admission.movedDirectory(tree, from, to),
                 Admission.longerPaths(tree, to.length() - from.length()));
         if (refused == null && from.equals(to) && tree.find(from) != null && quorate()) {
             return CompletableFuture.completedFuture(tree.version());
         }
-        return change(what, refused, new Change.Rename(from, to));
+        Supplier<CompletableFuture<Long>> rename = () -> change(what, refused, new Change.Rename(from, to));
+        return truncations.mayBeEmpty(host::tree, from) ? truncations.emptying(to, rename) : rename.get();
     }
 
     @Override
@@ -593,13 +646,22 @@ public final class ClusterTreeService implements ClusterTree {
 
     private CompletableFuture<Long> submit(
             String what, @Nullable Errno refused, List<Operation> steps, @Nullable String temporary) {
+        return submit(what, refused, steps, temporary, _ -> {});
+    }
+
+    private CompletableFuture<Long> submit(
+            String what,
+            @Nullable Errno refused,
+            List<Operation> steps,
+            @Nullable String temporary,
+            Consumer<Applied> onDelivery) {
         if (refused != null) {
             return refused(what, refused);
         }
         if (!quorate()) {
             return CompletableFuture.failedFuture(Errors.of(Errno.EACCES, what, Errors.NO_QUORUM));
         }
-        var request = new Request(what, steps, temporary, System.nanoTime() + deadlineNanos);
+        var request = new Request(what, steps, temporary, System.nanoTime() + deadlineNanos).onDelivery(onDelivery);
         deadlines.add(request);
         host.submit(request);
         return request.future();

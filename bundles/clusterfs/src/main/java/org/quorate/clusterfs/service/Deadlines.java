@@ -48,6 +48,6 @@ final class Deadlines {
             }
             arm();
         }
-        expired.forEach(request -> request.refuse(Errno.EBUSY, "no answer in time; it may still be made"));
+        expired.forEach(request -> request.refuse(Errno.EBUSY, "no answer in time"));
     }
 }

@@ -18,7 +18,13 @@ final class Errors {
         return new TreeException(TreeError.valueOf(errno.name()), what + ": " + reason);
     }
 
-    private static String reason(Errno errno) {
+    static TreeException outcomeUnknown(Errno errno, String what, String reason) {
+        return TreeException.outcomeUnknown(
+                TreeError.valueOf(errno.name()),
+                what + ": " + reason.replace("; try again", "") + "; the change may still be applied");
+    }
+
+    static String reason(Errno errno) {
         return switch (errno) {
             case EPERM -> "not allowed";
             case ENOENT -> "no such entry";

@@ -131,7 +131,7 @@ final class Outbox {
         while (request.hasNext()) {
             var errno = request.hasFailed() ? Errno.EBUSY : send(group, request.next(), request, mayWait);
             boolean later = open != group || errno == Errno.EBUSY && !mayWait;
-            if (errno != null && later && refusing == null && !request.hasFailed()) {
+            if (errno != null && later && refusing == null && !request.hasFailed() && !request.isWithdrawn()) {
                 held.addFirst(request);
                 heldBytes += request.bytes();
                 return false;
@@ -146,7 +146,7 @@ final class Outbox {
     }
 
     private @Nullable Errno send(ProcessGroup group, Operation operation, Request request, boolean mayWait) {
-        if (open != group) {
+        if (open != group || !request.beginSend()) {
             return Errno.EBUSY;
         }
         long number = ++count;
@@ -156,6 +156,9 @@ final class Outbox {
         }
         var errno = trySend(
                 group, operation, number, request.urgency(), mayWait ? request.deadlineNanos() : System.nanoTime());
+        if (errno != null) {
+            request.sendFailed();
+        }
         if (errno == null || !answered || pending.remove(number) != null) {
             return errno;
         }
@@ -298,7 +301,7 @@ final class Outbox {
 
     private void decide(Request request) {
         if (!quorate.getAsBoolean()) {
-            request.refuse(Errno.EBUSY, "quorum is lost, and others may have it or not; it may still be made");
+            request.refuse(Errno.EBUSY, "quorum is lost");
         }
         request.confirm();
     }

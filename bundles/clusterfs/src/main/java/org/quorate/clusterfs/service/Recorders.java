@@ -83,8 +83,8 @@ final class Recorders {
 
     void made(Applied applied, boolean alone, @Nullable Request request) {
         if (list.isEmpty()) {
-            untold |= alone && applied.error() == null;
-        } else if (applied.error() == null) {
+            untold |= alone && applied.isChange();
+        } else if (applied.isChange()) {
             var put = placed(applied.put());
             var removed = left(applied.before(), applied.after(), applied.put(), applied.removed());
             var author = request == null ? Optional.<Author>empty() : request.author();
@@ -134,13 +134,13 @@ final class Recorders {
     }
 
     private static List<PlacedEntry> placed(List<Entry> entries) {
-        var placed = new ArrayList<PlacedEntry>(entries.size());
+        var placed = new ArrayList<Entry>(entries.size());
         for (var entry : entries) { // no stream: twice for each change, while the ring waits
             if (isTold(entry)) {
-                placed.add(placed(entry));
+                placed.add(entry);
             }
         }
-        return List.copyOf(placed);
+        return new MappedList<>(placed, Recorders::placed);
     }
 
     private static boolean isTold(Entry entry) {

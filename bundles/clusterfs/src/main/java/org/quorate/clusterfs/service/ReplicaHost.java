@@ -484,7 +484,7 @@ final class ReplicaHost {
 
     private void made(Session of, ReplicaEffect.Made made) {
         var applied = made.applied();
-        if (applied.error() == null) {
+        if (applied.isChange()) {
             tree = applied.after();
             listeners.applied(applied);
             store(applied.after(), applied.put(), applied.removed());

@@ -3,6 +3,7 @@ package org.quorate.clusterfs.service;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.tree.Applied;
 import org.quorate.clusterfs.tree.Change;
@@ -31,6 +32,16 @@ final class Request {
     private boolean temporaryExists;
     private long version;
     private @Nullable Errno error;
+    private Consumer<Applied> onDelivery = _ -> {};
+
+    /** Messages that can change the target and that the group may have accepted. */
+    private int exposed;
+
+    /** Whether {@link #error} is a decision of all members that changed nothing. */
+    private boolean rejected;
+
+    /** Whether the caller was told that the change will never be applied. */
+    private boolean withdrawn;
 
     /**
      * One request, of whoever is bound as author to the calling thread.
@@ -44,6 +55,12 @@ final class Request {
         this.temporary = temporary;
         this.deadlineNanos = deadlineNanos;
         this.unanswered = (int) operations.stream().filter(Request::isAnswered).count();
+    }
+
+    /** Sets a non-blocking receiver for each delivered message, also after the deadline. Call it before the request is submitted. */
+    Request onDelivery(Consumer<Applied> receiver) {
+        onDelivery = receiver;
+        return this;
     }
 
     /** Whether an operation has a result of its own. */
@@ -68,6 +85,30 @@ final class Request {
 
     Operation next() {
         return operations.get(sent);
+    }
+
+    /** Returns whether the next message may be sent. From then on, a failure has an unknown outcome. */
+    synchronized boolean beginSend() {
+        if (!withdrawn && changesTarget()) {
+            exposed++;
+        }
+        return !withdrawn;
+    }
+
+    synchronized boolean isWithdrawn() {
+        return withdrawn;
+    }
+
+    /** Notes that the group has not accepted the message of {@link #beginSend}. */
+    synchronized void sendFailed() {
+        if (changesTarget()) {
+            exposed--;
+        }
+    }
+
+    /** Of a replacement, only the final rename does. */
+    private boolean changesTarget() {
+        return temporary == null ? isAnswered(next()) : sent == operations.size() - 1;
     }
 
     void advance() {
@@ -130,6 +171,10 @@ final class Request {
                 temporaryExists |= entry.path().equals(temporary);
             }
         }
+        if (error == null && applied.error() != null) {
+            rejected = !applied.isChange();
+        }
+        onDelivery.accept(applied);
         return answered(1, applied.error());
     }
 
@@ -181,13 +226,20 @@ final class Request {
     /** Tells the caller that it is refused, unless there is an answer already. */
     void refuse(Errno errno) {
         if (!future.isDone()) {
-            future.completeExceptionally(Errors.of(errno, what));
+            refuse(errno, Errors.reason(errno));
         }
     }
 
     void refuse(Errno errno, String reason) {
-        if (!future.isDone()) {
-            future.completeExceptionally(Errors.of(errno, what, reason));
+        if (future.isDone()) {
+            return;
         }
+        boolean unknown;
+        synchronized (this) {
+            unknown = exposed > 0 && !rejected;
+            withdrawn |= exposed == 0;
+        }
+        future.completeExceptionally(
+                unknown ? Errors.outcomeUnknown(errno, what, reason) : Errors.of(errno, what, reason));
     }
 }

@@ -59,10 +59,10 @@ public final class Rows {
 
     /** Every row of a tree. */
     static List<StoredEntry> all(Tree tree) {
-        var rows = new ArrayList<StoredEntry>(tree.entries());
-        rows.add(version(tree));
-        tree.inodes().forEach(entry -> rows.add(of(entry)));
-        return rows;
+        var entries = new ArrayList<Entry>(tree.entries());
+        entries.add(tree.root());
+        tree.inodes().forEach(entries::add);
+        return new MappedList<>(entries, entry -> entry.isRoot() ? version(tree) : of(entry));
     }
 
     /** Whether a row says what it should. The version's row may be of either type, and without a checksum. */
@@ -77,7 +77,7 @@ public final class Rows {
                 && (Arrays.equals(row.data(), expected.data()) || row.inode() == 0 && row.data().length == 0);
     }
 
-    /** Of any entry but the root. */
+    /** Returns the row of any entry but the root, with a copy of its content: stores and recorders are plugins. */
     public static StoredEntry of(Entry entry) {
         int type = entry.isDirectory() ? StoredEntry.DIRECTORY : StoredEntry.FILE;
         return new StoredEntry(
@@ -88,7 +88,7 @@ public final class Rows {
                 entry.mtimeSeconds(),
                 type,
                 entry.name(),
-                entry.content());
+                entry.content().clone());
     }
 
     /** The root has no row but the one that carries the version of the tree, and the checksum of all rows. */

@@ -181,7 +181,7 @@ final class StoreWriter {
         } finally {
             lock.unlock();
         }
-        request.refuse(Errno.EBUSY, "the service ends; it may still be made");
+        request.refuse(Errno.EBUSY, "the service ends");
     }
 
     /** Returns how long the running commit has taken so far; zero between commits. */
@@ -472,10 +472,16 @@ final class StoreWriter {
     }
 
     private List<StoreChange> changes(Batch batch) {
-        var changes = new ArrayList<StoreChange>(batch.rows.size() + 1);
-        batch.rows.forEach((inode, entry) -> changes.add(
-                entry.isPresent() ? new StoreChange.Put(Rows.of(entry.get())) : new StoreChange.Delete(inode)));
-        changes.add(new StoreChange.Put(Rows.version(stored)));
-        return changes;
+        var version = new StoreChange.Put(Rows.version(stored));
+        var rows = new ArrayList<Map.Entry<Long, Optional<Entry>>>(batch.rows.entrySet());
+        rows.add(Map.entry(0L, Optional.empty())); // inode 0 is the row of the version
+        return new MappedList<>(rows, row -> {
+            if (row.getKey() == 0) {
+                return version;
+            }
+            return row.getValue().isPresent()
+                    ? new StoreChange.Put(Rows.of(row.getValue().get()))
+                    : new StoreChange.Delete(row.getKey());
+        });
     }
 }

@@ -91,7 +91,7 @@ record TreeReader(Tree tree, boolean quorate, VirtualEntries virtual) {
         if (entry.isDirectory()) {
             throw Errors.of(Errno.EISDIR, "read " + entry.path());
         }
-        return entry.content();
+        return entry.content().clone();
     }
 
     /** Every write and truncation gives the entry a new array; a rename or a new time keeps the array. */

@@ -22,8 +22,10 @@ final class Mutation {
     private final long version;
     private final int writer;
     private final int time;
+    private final Dialect dialect;
 
-    Mutation(Tree tree, int writer, int timeSeconds) {
+    Mutation(Tree tree, int writer, int timeSeconds, Dialect dialect) {
+        this.dialect = dialect;
         this.tree = tree;
         this.version = tree.version() + 1;
         this.writer = writer;
@@ -122,17 +124,16 @@ final class Mutation {
         return done(tree.without(entry).with(guestsWithout(entry)), List.of(), List.of(entry));
     }
 
-    /** Both sides are checked before anything is taken away. */
     private Applied rename(String from, String to) {
         var source = tree.find(from);
         if (source == null) {
             return refused(ENOENT);
         }
-        if (source.isRoot() || source.isDirectory() && Paths.isLock(source.path())) {
+        if (source.isRoot() || isLockForRemoval(source)) {
             return refused(EACCES);
         }
         if (tree.hasChildren(source.inode())) {
-            return refused(ENOTEMPTY);
+            return renameOfFullDirectory(to);
         }
         var target = Target.of(to);
         if (!target.isName()) {
@@ -171,6 +172,19 @@ final class Mutation {
         return done(after.with(entry).with(guests), List.of(entry), removed);
     }
 
+    /** pmxcfs removes an empty target directory before it finds that the source cannot be moved. */
+    private Applied renameOfFullDirectory(String to) {
+        var target = tree.find(to);
+        if (dialect == Dialect.QUORATE
+                || target == null
+                || target.isRoot()
+                || !target.isDirectory()
+                || tree.hasChildren(target.inode())) {
+            return refused(ENOTEMPTY);
+        }
+        return new Applied(tree, tree.without(target), ENOTEMPTY, List.of(), List.of(target));
+    }
+
     private Applied setTime(String path, int seconds) {
         var entry = tree.find(path);
         if (entry == null) {
@@ -193,12 +207,17 @@ final class Mutation {
         if (entry == null) {
             return refused(ENOENT);
         }
-        boolean same = isLock(entry) && MessageDigest.isEqual(entry.checksum(), checksum);
+        boolean same = isLockForRemoval(entry) && MessageDigest.isEqual(entry.checksum(), checksum);
         return same ? delete(entry.path()) : refused(EACCES);
     }
 
     private static boolean isLock(Entry entry) {
         return entry.isDirectory() && Paths.isLock(entry.path());
+    }
+
+    /** For rename and unlock. */
+    private boolean isLockForRemoval(Entry entry) {
+        return dialect == Dialect.PMXCFS ? entry.isDirectory() && Paths.isBelowLocks(entry.path()) : isLock(entry);
     }
 
     private Guests guestsWithout(Entry entry) {

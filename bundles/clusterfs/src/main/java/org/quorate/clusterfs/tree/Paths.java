@@ -17,6 +17,11 @@ public final class Paths {
         return path.length() > LOCKS.length() && path.startsWith(LOCKS) && path.indexOf('/', LOCKS.length()) < 0;
     }
 
+    /** Returns whether the path is at any depth below {@code priv/lock}: pmxcfs's test for rename and unlock. */
+    public static boolean isBelowLocks(String path) {
+        return path.length() > LOCKS.length() && path.startsWith(LOCKS);
+    }
+
     /** Whether only root may read what is there: {@code priv} and {@code nodes/NODE/priv}, and all below them. */
     public static boolean isPrivate(String path) {
         if (path.startsWith(NODES)) {

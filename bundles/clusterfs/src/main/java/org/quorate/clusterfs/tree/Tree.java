@@ -162,7 +162,8 @@ public final class Tree {
         return children;
     }
 
-    boolean hasChildren(long parent) {
+    /** Returns whether the entry with that inode is a directory that is not empty. */
+    public boolean hasChildren(long parent) {
         var first = byPlace.valuesFrom(new Place(parent, "")).iterator();
         return first.hasNext() && first.next().parent() == parent;
     }
@@ -204,13 +205,18 @@ public final class Tree {
     }
 
     /**
-     * Applies one change, as every member does it.
+     * Applies one change as pmxcfs does.
      *
      * @param writer node id of the sender
      * @param timeSeconds of the sender, unsigned
      */
     public Applied apply(Change change, int writer, int timeSeconds) {
-        return new Mutation(this, writer, timeSeconds).apply(change);
+        return apply(change, writer, timeSeconds, Dialect.PMXCFS);
+    }
+
+    /** Applies one change by the rules of the given dialect. */
+    public Applied apply(Change change, int writer, int timeSeconds, Dialect dialect) {
+        return new Mutation(this, writer, timeSeconds, dialect).apply(change);
     }
 
     /** The ring whose majority confirmed a tree of that version; 0 for one that no majority has confirmed. */

@@ -5,6 +5,8 @@ import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +25,10 @@ import org.quorate.group.ProcessGroups;
 final class FakeGroups {
     private final List<Member> members = new ArrayList<>();
     private final List<Runnable> unconfirmed = new ArrayList<>();
+
+    /** Each message, in order. */
+    final Queue<ByteBuffer> sent = new ConcurrentLinkedQueue<>();
+
     private boolean full;
     private boolean slow;
 
@@ -134,6 +140,7 @@ final class FakeGroups {
             }
             TimeUnit.NANOSECONDS.timedWait(this, left);
         }
+        sent.add(message.asReadOnlyBuffer().order(ByteOrder.LITTLE_ENDIAN));
         for (var member : members) {
             var copy = message.asReadOnlyBuffer().order(ByteOrder.LITTLE_ENDIAN);
             if (!member.isIdle() || !member.listener.take(sender, copy)) {

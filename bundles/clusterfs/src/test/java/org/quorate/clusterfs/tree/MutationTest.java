@@ -138,10 +138,29 @@ class MutationTest {
     }
 
     @Test
-    void aRefusedRenameOntoAnEmptyDirectoryLeavesTheDirectory() {
-        var applied = tree.apply(new Rename("dir", "empty"), 1, 1);
-        assertThat(applied.error()).isEqualTo(Errno.ENOTEMPTY);
-        assertThat(applied.after().find("empty")).isNotNull();
+    void aRefusedRenameOntoAnEmptyDirectoryRemovesItOnlyBesidePmxcfs() {
+        var rename = new Rename("dir", "empty");
+        var beside = tree.apply(rename, 1, 1, Dialect.PMXCFS);
+        assertThat(beside.error()).isEqualTo(Errno.ENOTEMPTY);
+        assertThat(beside.after().find("empty")).isNull();
+        assertThat(beside.after().find("dir/file")).isNotNull();
+        assertThat(beside.after().root()).isSameAs(tree.root());
+        var without = tree.apply(rename, 1, 1, Dialect.QUORATE);
+        assertThat(without.error()).isEqualTo(Errno.ENOTEMPTY);
+        assertThat(without.after()).isSameAs(tree);
+    }
+
+    @Test
+    void besidePmxcfsANestedDirectoryIsALockForRenameAndUnlockButNotForUtime() {
+        var path = "priv/lock/held/deep";
+        var nested = after(tree, new Mkdir(path));
+        assertThat(nested.apply(new Rename(path, "x"), 1, 1).error()).isEqualTo(Errno.EACCES);
+        assertThat(nested.apply(new Unlock(find(nested, path).checksum(), path), 1, 1)
+                        .error())
+                .isNull();
+        assertThat(nested.apply(new SetTime(path, 0), 2, 1).error()).isNull();
+        assertThat(nested.apply(new Rename(path, "x"), 1, 1, Dialect.QUORATE).error())
+                .isNull();
     }
 
     @Test

@@ -9,10 +9,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
 import org.quorate.history.HistoryException;
 import org.quorate.history.Restored;
 import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TreeException;
 
 /**
  * The way from what is there to what was, in ordinary changes of the tree: directories come, files that were renamed go back
@@ -38,6 +41,9 @@ final class Restoration {
     private int removed;
     private int moved;
     private int made;
+
+    /** Whether a change failed with an unknown outcome. */
+    private boolean uncertain;
 
     /**
      * Nothing is done yet.
@@ -69,16 +75,38 @@ final class Restoration {
             makeDirectories();
             write();
         } catch (ExecutionException | SQLException e) {
+            noteFailure(e.getCause());
+            awaitRest();
             throw broken(Objects.toString(
                     e.getCause() == null ? e.getMessage() : e.getCause().getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+            uncertain = true;
             throw broken("interrupted");
         }
         return new Restored(path, from, before, version, written, removed, moved, made);
     }
 
+    /** Changes that were sent together with the failed one can still succeed. */
+    private void awaitRest() {
+        while (!underWay.isEmpty()) {
+            try {
+                version = Math.max(version, underWay.remove().join());
+            } catch (CompletionException e) {
+                noteFailure(e.getCause());
+            }
+        }
+    }
+
+    private void noteFailure(@Nullable Throwable cause) {
+        uncertain |= cause instanceof TreeException failure && failure.mayHaveBeenApplied();
+    }
+
     private HistoryException broken(String why) {
+        if (uncertain && version == before) {
+            return new HistoryException(
+                    "possibly restored in part: " + why + "; repeat the command, or roll back to version " + before);
+        }
         return new HistoryException(
                 version == before
                         ? "nothing was restored: " + why

@@ -10,7 +10,7 @@ import org.osgi.annotation.versioning.ConsumerType;
  */
 @ConsumerType
 public interface TreeStore {
-    /** All rows, in any order. Empty for a new store. */
+    /** All rows, in any order. Empty for a new store. The caller keeps their arrays, so the store must not reuse them. */
     List<StoredEntry> load() throws StoreException;
 
     /**
