@@ -27,6 +27,8 @@ final class SharedFile {
 
     private static final long USE_NANOS = TimeUnit.SECONDS.toNanos(20);
 
+    private static final long RETRY_MILLIS = 100;
+
     private final ClusterTree tree;
     private final NodeFolders folders;
     private volatile ActiveConfiguration configuration;
@@ -61,30 +63,45 @@ final class SharedFile {
     /** Returns when this node uses the change. */
     ClusterConfig change(Edit edit, Runnable whenWritten) throws ConfigurationException, InterruptedException {
         try (var _ = lock()) {
-            var present = present();
-            var next = edit.of(present);
-            if (next == present) {
-                return configuration.cluster();
-            }
-            long version = ClusterConfig.of(next).configVersion();
-            check(next);
-            write(next);
-            whenWritten.run();
-            await(
-                    "version " + version + " is written, and not in use yet",
-                    () -> Long.compareUnsigned(configuration.cluster().configVersion(), version) >= 0);
+            return changeLocked(edit, whenWritten);
+        }
+    }
+
+    /** As {@link #change}, for a caller that holds the {@link #lock}. */
+    ClusterConfig changeLocked(Edit edit, Runnable whenWritten) throws ConfigurationException, InterruptedException {
+        var present = present();
+        var next = edit.of(present);
+        if (next == present) {
             return configuration.cluster();
         }
+        long version = ClusterConfig.of(next).configVersion();
+        check(next);
+        write(next);
+        whenWritten.run();
+        await(
+                "version " + version + " is written, and not in use yet",
+                () -> Long.compareUnsigned(configuration.cluster().configVersion(), version) >= 0);
+        return configuration.cluster();
     }
 
-    /** Writes a file that this node will not use itself. */
-    void writeOnly(Edit edit) throws ConfigurationException, InterruptedException {
-        try (var _ = lock()) {
-            write(edit.of(present()));
+    /** Waits until the cluster file system accepts changes, which it does a moment after quorum has returned. */
+    void awaitWritable() throws ConfigurationException, InterruptedException {
+        long deadline = System.nanoTime() + USE_NANOS;
+        while (true) {
+            try {
+                ClusterTree.await(tree.sync());
+                return;
+            } catch (TreeException e) {
+                if (System.nanoTime() - deadline >= 0) {
+                    throw refused("cannot be written: " + e.getMessage(), "see 'pvecm explain'");
+                }
+                Thread.sleep(RETRY_MILLIS);
+            }
         }
     }
 
-    private ClusterLock lock() throws ConfigurationException, InterruptedException {
+    /** Takes the lock that protects the file. */
+    ClusterLock lock() throws ConfigurationException, InterruptedException {
         try {
             return tree.lock(LOCK, LOCK_PATIENCE);
         } catch (TreeException e) {
@@ -131,7 +148,8 @@ final class SharedFile {
         }
     }
 
-    private void write(CorosyncConf file) throws ConfigurationException, InterruptedException {
+    /** Writes a file without checking that this node can use it. The caller holds the {@link #lock}. */
+    void write(CorosyncConf file) throws ConfigurationException, InterruptedException {
         try {
             for (var node : ClusterConfig.of(file).nodes()) {
                 folders.make(node.name());

@@ -77,17 +77,17 @@ final class Withdrawal implements ClusterDeparture {
     @Override
     public void withdraw(Supplier<List<String>> callerObstacles) throws ConfigurationException, InterruptedException {
         if (standing() != Standing.REMOVED) {
-            file.change(present -> {
+            // One lock for both versions: of two nodes, both are briefly without quorum in between, and could not release it.
+            try (var _ = file.lock()) {
                 check(callerObstacles);
-                return NodelistEdit.withoutVotes(present, self());
-            });
-            lowerVotes();
-            file.writeOnly(present -> {
+                file.changeLocked(present -> NodelistEdit.withoutVotes(present, self()), () -> {});
+                lowerVotes();
+                file.awaitWritable();
                 check(callerObstacles);
-                var next = NodelistEdit.without(present, self());
+                var next = NodelistEdit.without(file.present(), self());
                 changes.ignore(next.text());
-                return next;
-            });
+                file.write(next);
+            }
         }
         if (quorum.status().quorate()) {
             cleanup.after(self());
@@ -113,10 +113,7 @@ final class Withdrawal implements ClusterDeparture {
         }
         int expected = remaining().expectedVotes();
         try {
-            if (ownVotes() > 0) {
-                quorum.setVotes(quorum.status().localNodeId(), 0);
-                file.await("the votes of this node are still counted", () -> ownVotes() == 0);
-            }
+            file.await("the votes of this node are still counted", () -> ownVotes() == 0);
             if (quorum.status().highestExpected() > expected) {
                 quorum.expectVotes(expected);
                 file.await(
