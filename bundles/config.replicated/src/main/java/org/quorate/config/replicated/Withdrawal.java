@@ -77,7 +77,8 @@ final class Withdrawal implements ClusterDeparture {
     @Override
     public void withdraw(Supplier<List<String>> callerObstacles) throws ConfigurationException, InterruptedException {
         if (standing() != Standing.REMOVED) {
-            // One lock for both versions: of two nodes, both are briefly without quorum in between, and could not release it.
+            // One lock for both versions: of two nodes, both are briefly without quorum in between, and could not
+            // release it.
             try (var _ = file.lock()) {
                 check(callerObstacles);
                 file.changeLocked(present -> NodelistEdit.withoutVotes(present, self()), () -> {});

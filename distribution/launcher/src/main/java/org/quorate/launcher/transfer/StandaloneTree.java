@@ -28,7 +28,7 @@ public final class StandaloneTree {
             String.join(
                     "|",
                     "corosync\\.conf(\\.[^/]*)?",
-                    "(ha|priv/fence|priv/qdevice)(/.*)?",
+                    "(ha|priv/fence|priv/qdevice|priv/merge-conflicts)(/.*)?",
                     "priv/lock/.*",
                     "replication\\.cfg",
                     "priv/join-tokens",

@@ -42,6 +42,7 @@ class LeaveProgramTest {
             "priv/fence/bmc",
             "priv/lock/backup/x",
             "priv/join-tokens",
+            "priv/merge-conflicts/1",
             "priv/authkey.key",
             "authkey.pub",
             "priv/pve-root-ca.key",
