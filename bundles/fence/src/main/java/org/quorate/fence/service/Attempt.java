@@ -9,11 +9,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import org.quorate.fence.FenceAction;
 import org.quorate.fence.FenceRefusedException;
+import org.quorate.fence.sequence.Escalation;
 
-/**
- * Switches one node, level by level. To reboot is to switch off by all devices of a level and then on by all, as with two power
- * supplies that are rebooted one after the other the node never is without power.
- */
+/** Carries out an {@link Escalation} with real agents; the devices of a level are called at the same time. */
 final class Attempt {
     private final List<List<Call>> levels;
     private final Duration patience;
@@ -52,32 +50,24 @@ final class Attempt {
     }
 
     Result run(FenceAction action) throws InterruptedException {
-        var problems = new ArrayList<String>();
-        for (var calls : levels) {
+        var fabric = levels.stream()
+                .map(calls -> calls.stream().anyMatch(Call::fabric))
+                .toList();
+        var escalation = new Escalation(action, fabric);
+        while (!escalation.hasEnded()) {
             beforeLevel.run();
             try {
-                permission.check();
+                if (escalation.needsPermit()) {
+                    permission.check();
+                }
+                boolean on = escalation.switchesOn();
+                escalation.switched(all(levels.get(escalation.level()), call -> call.switchTo(on, patience)));
             } catch (FenceRefusedException e) {
-                problems.add(String.valueOf(e.getMessage()));
-                break;
+                escalation.refused(String.valueOf(e.getMessage()));
             }
-            var failed = all(calls, call -> call.switchTo(action == FenceAction.ON, patience));
-            if (failed.isEmpty()) {
-                return new Result(calls, action == FenceAction.REBOOT ? switchOnAgain(calls) : "");
-            }
-            problems.addAll(failed);
         }
-        return new Result(List.of(), String.join("; ", problems));
-    }
-
-    /** What ran there may run elsewhere already: if it stays off, that is told, and no failure. */
-    private String switchOnAgain(List<Call> calls) throws InterruptedException {
-        if (calls.stream().anyMatch(Call::fabric)) {
-            return "it stays cut off until it has been restarted and 'fence:on' lets it in";
-        }
-        beforeLevel.run();
-        var failed = all(calls, call -> call.switchTo(true, patience));
-        return failed.isEmpty() ? "" : "it was not switched on again: " + String.join("; ", failed);
+        var level = escalation.confirmedBy();
+        return new Result(level.isPresent() ? levels.get(level.getAsInt()) : List.of(), escalation.text());
     }
 
     /** At the same time; answers what went wrong. */

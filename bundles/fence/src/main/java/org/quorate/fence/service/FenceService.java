@@ -31,6 +31,7 @@ import org.quorate.fence.FenceProof;
 import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.FenceRequest;
 import org.quorate.fence.Fencing;
+import org.quorate.fence.sequence.Permit;
 import org.quorate.node.NodeIdentity;
 import org.quorate.quorum.Quorum;
 import org.quorate.spi.fence.FenceAgent;
@@ -277,21 +278,11 @@ public final class FenceService implements Fencing {
 
     private void permit(FenceRequest request) throws FenceRefusedException {
         var status = quorum.status();
-        if (!status.quorate()) {
-            throw new FenceRefusedException(
-                    "this partition is not quorate, so the others may be at work; nothing is fenced from here."
-                            + " If they are not, switch " + request.node() + " off by hand");
-        }
         int id = names.id(request.node());
-        if (request.action() == FenceAction.ON) {
-            return;
-        }
-        if (id == status.localNodeId()) {
-            throw new FenceRefusedException("this node cannot see itself off; do it on another one");
-        }
-        if (!request.member() && status.nodes().stream().anyMatch(node -> node.nodeId() == id)) {
-            throw new FenceRefusedException(request.node()
-                    + " is a member of this cluster and works; with --force it is switched nevertheless");
+        boolean member = status.nodes().stream().anyMatch(node -> node.nodeId() == id);
+        var refusal = Permit.refusal(request, status.quorate(), id == status.localNodeId(), member);
+        if (refusal.isPresent()) {
+            throw new FenceRefusedException(refusal.get());
         }
     }
 }

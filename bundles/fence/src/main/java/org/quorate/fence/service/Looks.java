@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import org.quorate.fence.FencePath.Look;
 import org.quorate.fence.FencePath.Power;
+import org.quorate.fence.sequence.Switching;
 import org.quorate.spi.fence.AgentAnswer;
 
 /** What devices said when they were last asked from here. Whoever needs to know is told when one stops working, and when it works again. */
@@ -31,7 +32,7 @@ final class Looks {
         if (answer instanceof AgentAnswer.Power(boolean on)) {
             put(node, call.device(), on ? Power.ON : Power.OFF, "");
         } else {
-            put(node, call.device(), Power.UNKNOWN, Call.problem(answer));
+            put(node, call.device(), Power.UNKNOWN, Switching.problem(answer));
         }
     }
 

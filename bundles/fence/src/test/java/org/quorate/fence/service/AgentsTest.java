@@ -9,6 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.config.Step;
+import org.quorate.fence.sequence.Switching;
 import org.quorate.spi.fence.AgentAction;
 import org.quorate.spi.fence.AgentAnswer;
 import org.quorate.spi.fence.AgentMetadata;
@@ -107,6 +108,6 @@ class AgentsTest {
     }
 
     private String status(Map<String, String> parameters) throws Exception {
-        return Call.problem(agents.call(step(parameters), Map.of()).power(Duration.ofMinutes(1)));
+        return Switching.problem(agents.call(step(parameters), Map.of()).power(Duration.ofMinutes(1)));
     }
 }
