@@ -45,4 +45,14 @@ public interface HighAvailability {
      * @throws HaRefusedException if there is no such node, or no quorum
      */
     void maintenance(String node, boolean begins) throws HaRefusedException, InterruptedException;
+
+    /**
+     * Takes over the services of the cluster from which this node was separated. HA is suspended until then. The caller must have
+     * ensured that the old cluster no longer runs any service that is still configured here.
+     *
+     * @throws HaRefusedException if HA is not suspended, or there is no quorum
+     */
+    default void adopt() throws HaRefusedException, InterruptedException {
+        throw new HaRefusedException("this provider of high availability cannot adopt services");
+    }
 }

@@ -5,7 +5,7 @@
  * fenced. Values are immutable, calls thread safe.
  */
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 @NullMarked
 package org.quorate.ha;
 

@@ -22,6 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
+import org.quorate.tree.TreeError;
+import org.quorate.tree.TreeException;
 
 /** The walls of docs/architecture.md: arrows run down, providers do not know each other, cores know nobody. */
 class LayeringTest {
@@ -107,7 +109,9 @@ class LayeringTest {
                 "org.quorate.status.wire..",
                 "org.quorate.status.exchange..",
                 "org.quorate.ha.config..",
-                "org.quorate.ha.manager.."
+                "org.quorate.ha.manager..",
+                "org.quorate.ha.control..",
+                "org.quorate.fence.sequence.."
             })
     void coresKnowOnlyTheJdkAndEachOtherAndTouchNothing(String core) {
         var itself = switch (core.split("\\.")[2]) {
@@ -119,6 +123,7 @@ class LayeringTest {
             case "status" ->
                 List.of("org.quorate.status.log..", "org.quorate.status.wire..", "org.quorate.status.exchange..");
             case "ha" -> List.of("org.quorate.ha..", "org.quorate.spi.ha..");
+            case "fence" -> List.of("org.quorate.fence..", "org.quorate.spi.fence..");
             case "quorum" -> List.of("org.quorate.quorum.votes..", "org.quorate.quorum.wire..");
             default -> List.of(core);
         };
@@ -136,6 +141,9 @@ class LayeringTest {
                         "are of the JDK or the core",
                         type -> type.isPrimitive()
                                 || core.startsWith(type.getPackageName() + ".probe") // the contract it answers with
+                                || core.equals("org.quorate.ha.control..") // how its store refuses a write
+                                        && (type.isEquivalentTo(TreeException.class)
+                                                || type.isEquivalentTo(TreeError.class))
                                 || type.isArray()
                                 || allowed.stream()
                                         .map(name -> name.substring(0, name.length() - 2))
@@ -197,9 +205,18 @@ class LayeringTest {
                                 "org.quorate.clusterfs.tree..",
                                 "org.quorate.clusterfs.wire..",
                                 "org.quorate.clusterfs.replica..",
+                                "org.quorate.ha",
+                                "org.quorate.ha.control..",
+                                "org.quorate.ha.manager..",
+                                "org.quorate.spi.ha..",
+                                "org.quorate.fence",
+                                "org.quorate.fence.sequence..",
+                                "org.quorate.spi.fence..",
                                 "java..",
                                 "org.jspecify..",
                                 "org.osgi.annotation..")
+                        .or(type(TreeException.class))
+                        .or(type(TreeError.class))
                         .or(type(ClusterConfig.class))
                         .or(type(ConfigurationException.class))));
         check(noClasses()

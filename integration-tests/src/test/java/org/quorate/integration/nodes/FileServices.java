@@ -7,7 +7,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Services that are files, in a folder for each of three nodes, as if these were machines; an OCF agent makes and removes them. */
+/** Services that are files, in a folder for each of three nodes, as if these were machines; an OCF agent makes and removes them.
+ * While NAME.start-fails or NAME.stop-fails exists, that action fails and leaves the file behind. */
 record FileServices(Path folder) {
     /** With other settings of the node, as JSON without braces. */
     void install(int node, Path home, String settings) throws IOException {
@@ -18,8 +19,8 @@ record FileServices(Path folder) {
                 file=$OCF_ROOT/$OCF_RESOURCE_INSTANCE
                 case $1 in
                 monitor) [ -e "$file" ] || exit 7;;
-                start) echo "$OCF_RESKEY_text" > "$file";;
-                stop) rm -f "$file";;
+                start) echo "$OCF_RESKEY_text" > "$file"; [ ! -e "$file.start-fails" ] || exit 5;;
+                stop) [ ! -e "$file.stop-fails" ] || exit 1; rm -f "$file";;
                 esac
                 """);
         Files.setPosixFilePermissions(agent, PosixFilePermissions.fromString("rwx------"));

@@ -60,6 +60,11 @@ public record Assignment(
                 };
     }
 
+    /** Returns whether the service should run and is waiting to be placed or started. */
+    public boolean awaitsStart() {
+        return state == ServiceState.RECOVERY || state == ServiceState.REQUEST_START;
+    }
+
     /** Whether a node is to stop it. Before it is known who has it, nobody is. */
     public boolean isStoppedOn(String candidate) {
         return switch (state) {

@@ -16,6 +16,8 @@ public enum Duty {
     CLAIM,
     /** To start it, unless it runs. */
     START,
+    /** To find out whether it still runs under this node's claim, while starts are not allowed. */
+    RESUME,
     /** To stop it, unless it does not run. */
     STOP,
     /** To take the claim back. */
@@ -68,13 +70,14 @@ public enum Duty {
 
     private static Duty run(Claim own, @Nullable Map<String, String> options, LocalState state) {
         if (options != null && !own.options().equals(options)) {
-            boolean ended = state.condition() == Condition.STOPPED || state.condition() == Condition.UNABLE;
-            return ended ? RELEASE : STOP; // and then it is started as it is configured now
+            return state.condition() == Condition.STOPPED
+                    ? RELEASE
+                    : STOP; // and then it is started as it is configured now
         }
         return switch (state.condition()) {
             case UNKNOWN, STOPPED -> START;
             case BROKEN -> STOP;
-            case RUNNING, GIVEN_UP, UNABLE -> NONE;
+            case RUNNING, GIVEN_UP -> NONE;
         };
     }
 }

@@ -52,6 +52,10 @@ public final class Manager {
     }
 
     private Assignment stop(String service) {
+        var failed = failedStop(service);
+        if (failed.isPresent()) {
+            return failed.get();
+        }
         var holder = holder(service);
         if (holder.isEmpty()) {
             return Assignment.of(ServiceState.STOPPED, Set.of(), "");
@@ -63,21 +67,50 @@ public final class Manager {
     }
 
     private String notStopped(String service, String holder) {
-        return world.report(holder, service).orElse(null) instanceof Report.Unclear(var reason)
-                ? holder + " cannot stop it, and tries again: " + reason
-                : "";
+        var retries = holder + " cannot stop it, and tries again: ";
+        return switch (world.report(holder, service).orElse(null)) {
+            case Report.NotStopped(var reason, var _) -> retries + reason;
+            case Report.Unclear(var reason) -> retries + reason; // as release 0.1.0 reports it
+            case null, default -> "";
+        };
+    }
+
+    /** Returns the state {@code error} if a node has repeatedly failed to stop the service. The node keeps its claim. */
+    private Optional<Assignment> failedStop(String service) {
+        for (var node : world.nodes().keySet()) {
+            if (world.node(node).isOnline()
+                    && world.report(node, service).orElse(null) instanceof Report.NotStopped(var reason, int attempts)
+                    && attempts >= Report.NotStopped.MAX_ATTEMPTS) {
+                var problem = node + " cannot stop it: " + reason + "; it may still be running there."
+                        + " Repair the cause, or fence the node with 'fence:reboot -f " + node + "'";
+                return Optional.of(Assignment.NEW.to(ServiceState.ERROR, node).because(problem));
+            }
+        }
+        return Optional.empty();
     }
 
     private Assignment start(String service, ResourceConfig resource) {
         var last = before.of(service);
         var holder = holder(service);
-        var has = world.node(holder);
-        if (!holder.isEmpty() && !has.isOnline()) {
+        var absent = absentHost(service, holder);
+        if (!absent.isEmpty()) {
+            var has = world.node(absent);
             var state = has.presence() == Presence.RESTARTING ? ServiceState.FREEZE : ServiceState.FENCE;
-            return last.to(state, holder).asked(0).because(has.problem());
+            return last.to(state, absent).asked(0).because(has.problem());
+        }
+        var failed = failedStop(service);
+        if (failed.isPresent()) {
+            return failed.get();
         }
         if (last.state() == ServiceState.ERROR) {
-            return last;
+            return last.node().isEmpty() || !holder.isEmpty()
+                    ? last
+                    : last.to(ServiceState.ERROR, "")
+                            .because(last.node()
+                                    + " failed to stop it earlier; set its state to disabled, then to started");
+        }
+        if (!world.hold().isEmpty()) {
+            return held(service, holder, last);
         }
         if (!last.node().isEmpty()
                 && world.report(last.node(), service).orElse(null) instanceof Report.NotStarted(var why, var remedy)) {
@@ -95,6 +128,29 @@ public final class Manager {
                     : asked.to(ServiceState.REQUEST_START, runs); // who has it without a claim makes one first
         }
         return place(service, resource, last.asked(0));
+    }
+
+    /** Returns an absent node on which the service may be running, with a claim or without; empty if there is none. */
+    private String absentHost(String service, String holder) {
+        if (!holder.isEmpty() && !world.node(holder).isOnline()) {
+            return holder;
+        }
+        return isRunning(service, holder) ? "" : world.strandedOn(service);
+    }
+
+    private boolean isRunning(String service, String node) {
+        return world.report(node, service).orElse(null) instanceof Report.Running;
+    }
+
+    /** Leaves a service where it is, because it could not be started anywhere else. */
+    private Assignment held(String service, String holder, Assignment last) {
+        var next = last.asked(0);
+        if (holder.isEmpty()) {
+            return next.to(ServiceState.RECOVERY, last.node()).because(world.hold());
+        }
+        return isRunning(service, holder)
+                ? next.to(ServiceState.STARTED, holder).because("")
+                : next.to(ServiceState.REQUEST_START, holder).because(world.hold());
     }
 
     /** Somebody may have started it by hand, or its machine did at its boot: first all look whether it runs there. */
@@ -150,7 +206,10 @@ public final class Manager {
             var stuck = notStopped(service, holder);
             return next.to(ServiceState.RELOCATE, node).because(stuck.isEmpty() ? next.problem() : stuck);
         }
-        boolean runs = holder.equals(node) && world.report(node, service).orElse(null) instanceof Report.Running;
+        if (world.report(node, service).orElse(null) instanceof Report.NotStopped) {
+            return next.to(ServiceState.REQUEST_START, node).because(notStopped(service, node));
+        }
+        boolean runs = holder.equals(node) && isRunning(service, node);
         return next.to(runs ? ServiceState.STARTED : ServiceState.REQUEST_START, node);
     }
 }

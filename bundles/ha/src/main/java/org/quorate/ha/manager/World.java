@@ -19,13 +19,25 @@ import org.quorate.ha.manager.NodeView.Presence;
  * @param rules where they may be
  * @param nodes by name
  * @param claims by service, the oldest first; none has an empty list
+ * @param hold why no service may be started or moved; empty if they may
  */
 public record World(
         long stamp,
         Map<String, ResourceConfig> resources,
         Rules rules,
         SortedMap<String, NodeView> nodes,
-        Map<String, List<Claim>> claims) {
+        Map<String, List<Claim>> claims,
+        String hold) {
+
+    /** Creates a world in which services may be started. */
+    public World(
+            long stamp,
+            Map<String, ResourceConfig> resources,
+            Rules rules,
+            SortedMap<String, NodeView> nodes,
+            Map<String, List<Claim>> claims) {
+        this(stamp, resources, rules, nodes, claims, "");
+    }
 
     /** Those that are configured, and those that run although they are not any more. */
     TreeSet<String> services() {
@@ -64,10 +76,19 @@ public record World(
         return node(node).answers().getOrDefault(service, 0L) == question;
     }
 
+    /** Returns an absent node that last reported the service as alive and was not fenced since; empty if there is none. */
+    String strandedOn(String service) {
+        return nodes.keySet().stream()
+                .filter(name -> !node(name).isOnline()
+                        && report(name, service).filter(Report::isAlive).isPresent())
+                .findFirst()
+                .orElse("");
+    }
+
     /** A node that says that it runs there; empty if none does. */
     String running(String service) {
         return nodes.keySet().stream()
-                .filter(name -> report(name, service).orElse(null) instanceof Report.Running)
+                .filter(name -> node(name).isOnline() && report(name, service).orElse(null) instanceof Report.Running)
                 .findFirst()
                 .orElse("");
     }

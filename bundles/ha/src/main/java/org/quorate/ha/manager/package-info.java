@@ -7,8 +7,15 @@
  * late: a plan only says who is to ask.
  *
  * <p>A claim ends when its node has stopped the service, when that node has booted anew, or when it was fenced.
+ *
+ * <p>Exported for the simulator only; not a contract.
  */
+@Export(substitution = Substitution.NOIMPORT, attribute = "x-internal:=true")
+@Version("1.0.0")
 @NullMarked
 package org.quorate.ha.manager;
 
 import org.jspecify.annotations.NullMarked;
+import org.osgi.annotation.bundle.Export;
+import org.osgi.annotation.bundle.Export.Substitution;
+import org.osgi.annotation.versioning.Version;

@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.quorate.ha.ServiceState;
+import org.quorate.ha.control.NodeDocument;
+import org.quorate.ha.control.Owner;
 import org.quorate.ha.manager.Assignment;
 import org.quorate.ha.manager.Plan;
 import org.quorate.ha.manager.Report;
@@ -37,23 +40,7 @@ final class Documents {
     private static final String REQUESTS = "node_request";
     private static final String MAINTENANCE = "maintenance";
     private static final String END = "watchdog";
-
-    /**
-     * What a node says: {@code nodes/NAME/lrm_status}.
-     *
-     * @param active whether it takes part; else its process was ended in order
-     * @param ready whether it knows what is configured
-     * @param boot since which it says that
-     * @param end seconds after which nothing runs there any more when it is cut off, as its watchdog sees to; 0 if that is not certain
-     * @param answers by service: the last question that it answered
-     */
-    record NodeDocument(
-            boolean active,
-            boolean ready,
-            String boot,
-            long end,
-            Map<String, Report> reports,
-            Map<String, Long> answers) {}
+    private static final String STOP_FAILURES = "stop_failures";
 
     private Documents() {}
 
@@ -171,7 +158,16 @@ final class Documents {
                 .add("ready", node.ready())
                 .add("boot", node.boot())
                 .add(END, node.end())
+                .add("ring", node.startup().ring())
+                .add("lease", node.startup().lease())
+                .add("may_run", array(node.startup().mayRun()))
+                .add("seen", array(node.startup().seen()))
+                .add("down", array(node.startup().down()))
                 .add("results", results));
+    }
+
+    private static JsonArray array(Set<String> strings) {
+        return JSON.createArrayBuilder(new TreeSet<>(strings)).build();
     }
 
     private static JsonObjectBuilder write(Report report) {
@@ -180,6 +176,8 @@ final class Documents {
             case Report.Running(var settled) -> object.add(STATE, "running").add(SETTLED, settled);
             case Report.Stopped _ -> object.add(STATE, "stopped");
             case Report.Unclear(var reason) -> object.add(STATE, "unclear").add(PROBLEM, reason);
+            case Report.NotStopped(var reason, int attempts) -> // release 0.1.0 reads this as Unclear
+                object.add(STATE, "unclear").add(PROBLEM, reason).add(STOP_FAILURES, attempts);
             case Report.NotStarted(var reason, var remedy) ->
                 object.add(STATE, "failed").add(PROBLEM, reason).add("remedy", word(remedy));
         };
@@ -201,7 +199,11 @@ final class Documents {
                             new Report.NotStarted(
                                     problem,
                                     word(Remedy.class, result, "remedy").orElse(Remedy.HERE)));
-                default -> reports.put(id, new Report.Unclear(problem));
+                default -> {
+                    int attempts = result.getInt(STOP_FAILURES, 0);
+                    reports.put(
+                            id, attempts > 0 ? new Report.NotStopped(problem, attempts) : new Report.Unclear(problem));
+                }
             }
         });
         return new NodeDocument(
@@ -210,7 +212,26 @@ final class Documents {
                 object.getString("boot", ""),
                 number(object, END),
                 reports,
-                answers);
+                answers,
+                new NodeDocument.Startup(
+                        number(object, "ring"),
+                        number(object, "lease"),
+                        strings(object, "may_run"),
+                        strings(object, "seen"),
+                        strings(object, "down")));
+    }
+
+    // ---- ha/owner
+
+    static byte[] write(Owner owner) {
+        return bytes(
+                JSON.createObjectBuilder().add("nodes", array(owner.nodes())).add("separated", owner.separated()));
+    }
+
+    static Optional<Owner> readOwner(byte[] content) {
+        var object = object(content);
+        return Optional.of(new Owner(strings(object, "nodes"), object.getBoolean("separated", false)))
+                .filter(owner -> !owner.nodes().isEmpty());
     }
 
     // ---- ha/claims/SERVICE/NODE.BOOT

@@ -10,20 +10,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
-import org.quorate.ha.config.HaConfigException;
-import org.quorate.ha.config.ResourceConfig;
-import org.quorate.ha.config.ResourcesFile;
-import org.quorate.ha.config.Rules;
-import org.quorate.ha.config.RulesFile;
+import org.quorate.ha.control.HaStore;
+import org.quorate.ha.control.NodeDocument;
+import org.quorate.ha.control.Owner;
 import org.quorate.ha.manager.Claim;
 import org.quorate.ha.manager.Place;
 import org.quorate.ha.manager.Plan;
 import org.quorate.ha.manager.Request;
-import org.quorate.ha.service.Documents.NodeDocument;
 import org.quorate.tree.ClusterLock;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.Prompt;
@@ -32,9 +28,11 @@ import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 
 /** What nodes have in common, as files of the tree. Who writes waits until all have it. */
-final class HaFiles {
+final class HaFiles implements HaStore {
     private static final String RESOURCES = "ha/resources.cfg";
     private static final String RULES = "ha/rules.cfg";
+    private static final String VALID_RULES = "ha/rules.last-valid";
+    private static final String OWNER = "ha/owner";
     private static final String PLAN = "ha/manager_status";
     private static final String CLAIMS = "ha/claims";
     private static final String REQUESTS = "ha/requests";
@@ -67,22 +65,52 @@ final class HaFiles {
         ClusterTree.await(tree.put(path, content));
     }
 
-    /**
-     * The services that are configured, by id.
-     *
-     * @throws HaConfigException if the file cannot be used
-     */
-    SortedMap<String, ResourceConfig> resources() throws HaConfigException {
-        return parse(RESOURCES, ResourcesFile::parse);
+    @Override
+    public TextFile resources() {
+        return textFile(RESOURCES);
     }
 
-    /**
-     * Where they may be.
-     *
-     * @throws HaConfigException if the file cannot be used
-     */
-    Rules rules() throws HaConfigException {
-        return parse(RULES, RulesFile::parse);
+    @Override
+    public TextFile rules() {
+        return textFile(RULES);
+    }
+
+    /** Reads the text before the entry, so that a concurrent write is noticed by its version. */
+    private TextFile textFile(String path) {
+        var text = new String(read(path), UTF_8);
+        return entry(path)
+                .map(entry -> new TextFile(text, entry.inode(), entry.version()))
+                .orElse(TextFile.ABSENT);
+    }
+
+    @Override
+    public Optional<String> validRules() {
+        try {
+            return Optional.of(new String(tree.content(VALID_RULES), UTF_8));
+        } catch (TreeException e) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void writeValidRules(String text) throws TreeException, InterruptedException {
+        write(VALID_RULES, text.getBytes(UTF_8));
+    }
+
+    @Override
+    public Optional<Owner> owner() {
+        var content = read(OWNER);
+        return content.length == 0 ? Optional.empty() : Documents.readOwner(content);
+    }
+
+    @Override
+    public void write(Owner owner) throws TreeException, InterruptedException {
+        write(OWNER, Documents.write(owner));
+    }
+
+    @Override
+    public void removeOwner() throws TreeException, InterruptedException {
+        remove(OWNER);
     }
 
     /** So that nobody else changes the files meanwhile. */
@@ -105,42 +133,28 @@ final class HaFiles {
         return policy.find() ? policy.group(1) : "conditional";
     }
 
-    private interface Parser<T> {
-        T parse(String text) throws HaConfigException;
-    }
-
-    private <T> T parse(String path, Parser<T> parser) throws HaConfigException {
-        try {
-            return parser.parse(new String(read(path), UTF_8));
-        } catch (HaConfigException e) {
-            throw new HaConfigException(path + ": " + e.getMessage());
-        }
-    }
-
-    Plan plan() {
+    @Override
+    public Plan plan() {
         return Documents.readPlan(read(PLAN));
     }
 
-    /** Who made the plan. */
-    String master() {
+    @Override
+    public String master() {
         return Documents.readMaster(read(PLAN));
     }
 
-    void write(Plan plan, String master) throws TreeException, InterruptedException {
+    @Override
+    public void write(Plan plan, String master) throws TreeException, InterruptedException {
         write(PLAN, Documents.write(plan, master));
     }
 
-    /** Whether anybody ever wanted a service. */
-    boolean areUsed() {
+    @Override
+    public boolean areUsed() {
         return tree.has(RESOURCES) || tree.has(PLAN);
     }
 
-    /**
-     * Returns when this node has all that was changed until now, also by others and while it was away.
-     *
-     * @return version of the tree then
-     */
-    long catchUp() throws TreeException, InterruptedException {
+    @Override
+    public long catchUp() throws TreeException, InterruptedException {
         var sync = tree.sync();
         ClusterTree.await(sync);
         return sync.join();
@@ -151,8 +165,8 @@ final class HaFiles {
         return Prompt.promise(tree::sync);
     }
 
-    /** Version of the tree when a node spoke last; 0 if it never did. */
-    long spoke(String node) {
+    @Override
+    public long statusVersion(String node) {
         return entry(status(node)).map(TreeEntry::version).orElse(0L);
     }
 
@@ -164,24 +178,20 @@ final class HaFiles {
         }
     }
 
-    /** The file with the services; absent if there is none. */
-    Optional<TreeEntry> resourcesFile() {
-        return entry(RESOURCES);
-    }
-
-    /** What a node said last; empty if it never took part. */
-    Optional<NodeDocument> node(String name) {
+    @Override
+    public Optional<NodeDocument> node(String name) {
         var content = read(status(name));
         return content.length == 0 ? Optional.empty() : Optional.of(Documents.readNode(content));
     }
 
-    void write(String name, NodeDocument node) throws TreeException, InterruptedException {
+    @Override
+    public void write(String name, NodeDocument node) throws TreeException, InterruptedException {
         write(status(name), Documents.write(node));
     }
 
-    /** Whether a node has anything in the tree. */
-    boolean hasFolder(String node) {
-        return tree.has("nodes/" + node);
+    @Override
+    public List<String> nodeDirectories() {
+        return list("nodes").stream().map(TreeEntry::name).toList();
     }
 
     private static String status(String node) {
@@ -195,8 +205,8 @@ final class HaFiles {
         write(REQUESTS + "/" + by + "." + System.nanoTime(), request.text().getBytes(UTF_8));
     }
 
-    /** What the master is asked for, by its path; in the order of the tree. */
-    Map<String, Request> requests() {
+    @Override
+    public Map<String, Request> requests() {
         var requests = new LinkedHashMap<String, Request>();
         list(REQUESTS).stream()
                 .sorted(Comparator.comparingLong(TreeEntry::version))
@@ -208,8 +218,8 @@ final class HaFiles {
 
     // ---- claims
 
-    /** By service, the oldest first. */
-    Map<String, List<Claim>> claims() {
+    @Override
+    public Map<String, List<Claim>> claims() {
         var claims = new TreeMap<String, List<Claim>>();
         for (var service : list(CLAIMS)) {
             if (!service.name().contains(":")) {
@@ -248,16 +258,19 @@ final class HaFiles {
         }
     }
 
-    void claim(String service, Place place, Map<String, String> options) throws TreeException, InterruptedException {
+    @Override
+    public void claim(String service, Place place, Map<String, String> options)
+            throws TreeException, InterruptedException {
         write(path(service, place), Documents.writeOptions(options));
     }
 
-    void release(String service, Place place) throws TreeException, InterruptedException {
+    @Override
+    public void release(String service, Place place) throws TreeException, InterruptedException {
         remove(path(service, place));
     }
 
-    /** If it is there. */
-    void remove(String path) throws TreeException, InterruptedException {
+    @Override
+    public void remove(String path) throws TreeException, InterruptedException {
         try {
             ClusterTree.await(tree.delete(path));
         } catch (TreeException e) {

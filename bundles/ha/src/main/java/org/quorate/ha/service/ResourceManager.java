@@ -5,12 +5,10 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -33,17 +31,16 @@ import org.quorate.ha.HighAvailability;
 import org.quorate.ha.config.HaConfigException;
 import org.quorate.ha.config.ResourcesFile;
 import org.quorate.ha.config.SectionText;
+import org.quorate.ha.control.Controller;
+import org.quorate.ha.control.Ports;
+import org.quorate.ha.control.Settings;
 import org.quorate.ha.manager.Absences;
-import org.quorate.ha.manager.Claim;
 import org.quorate.ha.manager.Lease;
 import org.quorate.ha.manager.Place;
 import org.quorate.ha.manager.Request;
-import org.quorate.ha.service.Documents.NodeDocument;
 import org.quorate.node.FatalErrors;
 import org.quorate.node.NodeIdentity;
 import org.quorate.quorum.Quorum;
-import org.quorate.quorum.QuorumStatus.Flag;
-import org.quorate.ring.RingId;
 import org.quorate.spi.ha.ResourceRuntime;
 import org.quorate.status.ClusterStatus;
 import org.quorate.threads.Supervised;
@@ -52,8 +49,7 @@ import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 
 /**
- * Takes part: does what the plan says of this node, and makes the plan while this node is the master. It looks at all of it again after each
- * change, on one thread.
+ * Runs the {@link Controller} in a node: polls it on one thread after each change and once a second, and serves the operator's commands.
  */
 @Component(name = "org.quorate.ha", configurationPolicy = ConfigurationPolicy.REQUIRE, immediate = true)
 @Designate(ocd = ResourceManager.Config.class)
@@ -70,10 +66,8 @@ public final class ResourceManager implements HighAvailability {
     /** A process that takes 100 seconds to end is killed, and would be taken for a failure. */
     private static final long MOST_DEPARTURE_SECONDS = 75;
 
-    private static final String VOTEQUORUM = "corosync_votequorum";
-
-    /** Under these rules two parts of a cluster can have a quorum, so that nobody knows that it is cut off. */
-    private static final Set<Flag> NOT_EXCLUSIVE = Set.of(Flag.TWO_NODE, Flag.LAST_MAN_STANDING, Flag.ALLOW_DOWNSCALE);
+    /** A stop may have to wait this long for a probe that is under way. */
+    private static final long STOP_LEAD_SECONDS = 15;
 
     /** Changes that come together are looked at together. */
     private static final long GATHERING_MILLIS = 50;
@@ -129,46 +123,21 @@ public final class ResourceManager implements HighAvailability {
         int lease_seconds() default 60;
     }
 
-    private final Quorum quorum;
     private final FatalErrors errors;
-    private final Place self;
+    private final String self;
     private final HaFiles files;
-    private final Master master;
-    private final LocalServices local;
-    private final Optional<SelfFence> selfFence;
-    private final Departure departure;
+    private final Controller controller;
+    private final Optional<WatchdogTimer> watchdog;
     private final long departureSeconds;
-    private final Runtimes runtimes = new Runtimes();
+    private final Runtimes runtimes;
     private final TreeChanges changes;
 
-    /** Who has something new to say after its end is not heard. */
+    /** Polls that are requested after its shutdown are discarded. */
     private final ScheduledThreadPoolExecutor worker =
             Supervised.executor(Thread.ofPlatform().name("quorate-ha").daemon().factory());
 
-    {
-        worker.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
-    }
-
     private final AtomicBoolean waiting = new AtomicBoolean();
-    private final Wanted wanted;
-
-    // Of the worker.
-
-    /** Read by who changes the tree, too: without services nobody is woken for each change. */
-    private volatile boolean takesPart;
-
-    /** In which this node has all that the others have. */
-    private RingId ring = RingId.NONE;
-
-    /** The others know that this node's process ends; whatever it said now would be taken for its return. */
-    private boolean hasLeft;
-
-    private volatile boolean hasSaidGoodbye;
-
-    private boolean toldNotExclusive;
-
-    /** Seconds after which nothing runs here when this node is cut off, as the others know it. */
-    private long end;
+    private final CompletableFuture<Boolean> departed = new CompletableFuture<>();
 
     /** Takes part as soon as there is something to run, and a quorum. */
     @Activate
@@ -184,44 +153,33 @@ public final class ResourceManager implements HighAvailability {
             @Reference FatalErrors errors,
             @Reference TreeChanges changes)
             throws IOException {
-        this.quorum = quorum;
+        worker.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
         this.errors = errors;
-        this.self = new Place(identity.name(), Files.readString(BOOT_ID).strip());
+        this.self = identity.name();
         this.files = new HaFiles(tree);
-        this.wanted = new Wanted(files);
         this.changes = changes;
-        var patience = new Absences.Patience(
+        var timeout = Duration.ofSeconds(config.timeout_seconds());
+        this.runtimes = new Runtimes(timeout);
+        long stopSeconds = timeout.toSeconds() + STOP_LEAD_SECONDS;
+        this.departureSeconds = Math.min(stopSeconds, MOST_DEPARTURE_SECONDS);
+        var delays = new Absences.Patience(
                 Duration.ofSeconds(config.fence_delay_seconds()),
                 Duration.ofSeconds(config.start_delay_seconds()),
                 Duration.ofSeconds(config.restart_delay_seconds()));
-        this.master = new Master(
-                self.node(),
-                files,
-                wanted,
-                nodes,
-                quorum,
-                members,
-                new Fences(fencing, files, rings, this::lookSoon),
-                patience);
-        this.local = new LocalServices(
-                self,
-                files,
-                runtimes,
-                Duration.ofSeconds(config.timeout_seconds()),
-                Duration.ofSeconds(config.monitor_seconds()),
-                this::lookSoon);
-        this.departure = new Departure(files, local);
-        this.departureSeconds =
-                Math.min(config.timeout_seconds() + LocalServices.BEGINNING_SECONDS, MOST_DEPARTURE_SECONDS);
         var lease = new Lease(
-                Duration.ofSeconds(config.lease_seconds()),
-                Duration.ofSeconds(config.timeout_seconds()),
-                Duration.ofSeconds(config.watchdog_seconds()));
-        this.selfFence = Optional.of(config.watchdog())
-                .filter(device -> !device.isBlank())
-                .map(device -> new SelfFence(Path.of(device), lease, files, local, this::refused));
+                Duration.ofSeconds(config.lease_seconds()), timeout, Duration.ofSeconds(config.watchdog_seconds()));
+        var host = new NodeHost(nodes, quorum, members, rings, this::lookSoon);
+        Optional<Ports.WatchdogDevice> device = config.watchdog().isBlank()
+                ? Optional.empty()
+                : Optional.of(new Watchdog(Path.of(config.watchdog()), lease.watchdog()));
+        var core = new Controller(
+                new Place(self, Files.readString(BOOT_ID).strip()),
+                new Settings(delays, Duration.ofSeconds(config.monitor_seconds()), lease),
+                new Ports(host, files, runtimes, new FenceDevices(fencing), device));
+        this.controller = core;
+        this.watchdog = device.map(_ -> new WatchdogTimer(core, host, files, stopSeconds, this::refused));
         changes.tell(() -> {
-            if (takesPart) {
+            if (core.takesPart()) {
                 lookSoon();
             }
         });
@@ -240,10 +198,8 @@ public final class ResourceManager implements HighAvailability {
     /** What runs goes on, unless the machine is switched off; the others are told that this was no failure. */
     @Deactivate
     void close() {
-        if (departure.isDue()) {
-            departure.begin();
-            lookSoon();
-            departure.await(departureSeconds);
+        if (files.areUsed() && mustDepart()) {
+            depart();
         }
         changes.tellNobody();
         worker.execute(this::sayGoodbye);
@@ -254,21 +210,36 @@ public final class ResourceManager implements HighAvailability {
             Thread.currentThread().interrupt();
         }
         worker.shutdownNow();
-        selfFence.ifPresent(fence -> fence.close(hasSaidGoodbye));
+        watchdog.ifPresent(WatchdogTimer::close);
+    }
+
+    /** Returns whether the services must leave before the process exits, by Proxmox VE's {@code shutdown_policy}. */
+    private boolean mustDepart() {
+        return switch (files.shutdownPolicy()) {
+            case "freeze" -> false;
+            case "failover", "migrate" -> MachineEnd.now() != MachineEnd.NONE;
+            default -> MachineEnd.now() == MachineEnd.OFF;
+        };
+    }
+
+    private void depart() {
+        controller.depart();
+        if (!departed.completeOnTimeout(false, departureSeconds, TimeUnit.SECONDS)
+                .join()) {
+            LOG.log(
+                    Level.ERROR,
+                    "ha: not all services have stopped; they wait until this machine is back, or until ''fence:ack {0}''",
+                    self);
+        }
     }
 
     private void sayGoodbye() {
-        hasLeft = true;
-        if (takesPart && quorum.status().quorate()) {
-            try {
-                end = 0;
-                files.write(self.node(), said(false));
-                hasSaidGoodbye = true;
-            } catch (TreeException e) {
-                LOG.log(Level.WARNING, "ha: the others take the end of this node for a failure: {0}", e.getMessage());
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+        try {
+            controller.announceExit();
+        } catch (TreeException e) {
+            LOG.log(Level.WARNING, "ha: the others take the end of this node for a failure: {0}", e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -281,29 +252,11 @@ public final class ResourceManager implements HighAvailability {
     private void look() {
         waiting.set(false);
         try {
-            var count = quorum.status();
-            if (!count.quorate()) {
-                ring = RingId.NONE;
-                master.pause();
-                departure.followAlone();
-            } else if (!hasLeft && files.areUsed()) {
-                if (selfFence.filter(SelfFence::isOver).isPresent()) {
-                    ring = RingId.NONE; // its services were stopped, or are now
-                }
-                enter(count.ring());
-                if (departure.hasBegun()) {
-                    departure.follow();
-                    speak();
-                    takesPart = true;
-                } else {
-                    follow();
-                }
+            controller.poll();
+            if (controller.hasDeparted()) {
+                departed.complete(true);
             }
         } catch (TreeException e) {
-            // It is being exchanged, or the quorum just went: then what is read here may be known to nobody else.
-            if (e.error() == TreeError.EBUSY || e.error() == TreeError.EACCES) {
-                ring = RingId.NONE;
-            }
             refused(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -322,86 +275,18 @@ public final class ResourceManager implements HighAvailability {
         LOG.log(Level.DEBUG, "ha: tries again: {0}", e.getMessage());
     }
 
-    /** Others may have gone on without this node: first it gets what they have, and then it says that it lives. */
-    private void enter(RingId next) throws TreeException, InterruptedException {
-        if (!next.equals(ring)) {
-            long began = System.nanoTime();
-            files.catchUp();
-            selfFence.ifPresent(fence -> fence.heard(began));
-            takesPart = false;
-            ring = next;
-        }
-    }
-
-    private void follow() throws TreeException, InterruptedException {
-        wanted.read();
-        var resources = wanted.resources();
-        var plan = files.plan();
-        var claims = files.claims();
-        if (resources.isEmpty()
-                && claims.isEmpty()
-                && plan.services().isEmpty()
-                && selfFence.filter(SelfFence::mayRun).isEmpty()) {
-            return;
-        }
-        if (!takesPart) {
-            beginAnew(claims);
-            lookSoon(); // with what has changed
-            return;
-        }
-        end = promise(claims);
-        local.follow(plan, resources, claims);
-        speak();
-        if (end == 0) {
-            selfFence.ifPresent(SelfFence::stop);
-        }
-        master.follow(plan, claims);
-    }
-
-    private void speak() throws TreeException, InterruptedException {
-        if (!files.node(self.node()).equals(Optional.of(said(true)))) {
-            files.write(self.node(), said(true));
-        }
-    }
-
-    private long promise(Map<String, List<Claim>> claims) throws TreeException, InterruptedException {
-        boolean runs = claims.values().stream().flatMap(List::stream).anyMatch(claim -> claim.isOf(self));
-        if (selfFence.isEmpty() || !runs) {
-            return 0;
-        }
-        var count = quorum.status();
-        boolean exclusive = count.provider().equals(VOTEQUORUM) && Collections.disjoint(count.flags(), NOT_EXCLUSIVE);
-        if (!exclusive && !toldNotExclusive) {
-            LOG.log(
-                    Level.WARNING,
-                    "ha: the watchdog is not used, as two parts of this cluster can have a quorum by its rules: {0}",
-                    count.flags());
-        }
-        toldNotExclusive = !exclusive;
-        return exclusive ? selfFence.get().start() : 0;
-    }
-
-    private NodeDocument said(boolean active) {
-        return new NodeDocument(
-                active, wanted.isKnown() && !departure.hasBegun(), self.boot(), end, local.reports(), local.answers());
-    }
-
-    /** What this machine ran before it booted is over. It speaks first: who has no claims any more is asked whether it runs something. */
-    private void beginAnew(Map<String, List<Claim>> claims) throws TreeException, InterruptedException {
-        files.write(self.node(), said(true));
-        for (var service : claims.entrySet()) {
-            for (var claim : service.getValue()) {
-                if (claim.node().equals(self.node()) && !claim.isOf(self)) {
-                    files.release(service.getKey(), new Place(claim.node(), claim.boot()));
-                }
-            }
-        }
-        takesPart = true;
+    @Override
+    public HaStatus status() {
+        return controller.status();
     }
 
     @Override
-    public HaStatus status() {
-        return master.status();
+    public void adopt() throws HaRefusedException, InterruptedException {
+        try {
+            controller.adopt();
+        } catch (TreeException e) {
+            throw new HaRefusedException("the services cannot be adopted: " + e.getMessage());
+        }
     }
 
     @Override
@@ -452,9 +337,9 @@ public final class ResourceManager implements HighAvailability {
     }
 
     private void ask(Request request) throws HaRefusedException, InterruptedException {
-        master.check(request);
+        controller.check(request);
         try {
-            files.ask(request, self.node());
+            files.ask(request, self);
         } catch (TreeException e) {
             throw new HaRefusedException("the master cannot be asked: " + e.getMessage());
         }

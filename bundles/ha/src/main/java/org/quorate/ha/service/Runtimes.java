@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.quorate.ha.control.Ports;
 import org.quorate.ha.manager.Duty;
 import org.quorate.spi.ha.Resource;
 import org.quorate.spi.ha.ResourceAnswer;
@@ -13,14 +15,21 @@ import org.quorate.spi.ha.ResourceAnswer.Remedy;
 import org.quorate.spi.ha.ResourceRuntime;
 
 /** The runtimes that are there. */
-final class Runtimes {
+final class Runtimes implements Ports.Agents {
     /** Bundles come one after the other, and go for a moment when they are updated. */
     private static final long MAX_AWAY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final Map<ResourceRuntime, Known> runtimes = new ConcurrentHashMap<>();
     private final Map<String, Long> missing = new ConcurrentHashMap<>();
 
+    private final Duration timeout;
+
     private record Known(String type, int ranking) {}
+
+    /** Gives each call this timeout. */
+    Runtimes(Duration timeout) {
+        this.timeout = timeout;
+    }
 
     void add(ResourceRuntime runtime, Map<String, ?> properties) {
         int ranking = properties.get("service.ranking") instanceof Integer number ? number : 0;
@@ -42,12 +51,13 @@ final class Runtimes {
         return service.substring(0, service.indexOf(':'));
     }
 
-    boolean isMissing(String service) {
+    @Override
+    public boolean isMissing(String service) {
         return of(service).isEmpty();
     }
 
-    /** Whether the runtime of a service is not there now, and may come soon. */
-    boolean isAwaited(String service) {
+    @Override
+    public boolean isAwaited(String service) {
         if (!isMissing(service)) {
             missing.remove(type(service));
             return false;
@@ -56,12 +66,17 @@ final class Runtimes {
         return now - missing.computeIfAbsent(type(service), _ -> now) < MAX_AWAY_NANOS;
     }
 
+    @Override
+    public void begin(Duty duty, String service, Map<String, String> options, Consumer<ResourceAnswer> done) {
+        Thread.ofVirtual().name("quorate-ha-" + service).start(() -> done.accept(call(duty, service, options)));
+    }
+
     /**
      * Has the runtime of a service do something, and waits for it. Whatever happens there is an answer.
      *
      * @param service its id
      */
-    ResourceAnswer call(Duty duty, String service, Map<String, String> options, Duration patience) {
+    private ResourceAnswer call(Duty duty, String service, Map<String, String> options) {
         var type = type(service);
         var runtime = of(service);
         if (runtime.isEmpty()) {
@@ -71,9 +86,9 @@ final class Runtimes {
         var resource = new Resource(service.substring(type.length() + 1), options);
         try {
             return switch (duty) {
-                case START -> runtime.get().start(resource, patience);
-                case STOP -> runtime.get().stop(resource, patience);
-                case NONE, PROBE, CLAIM, RELEASE -> runtime.get().monitor(resource, patience);
+                case START -> runtime.get().start(resource, timeout);
+                case STOP -> runtime.get().stop(resource, timeout);
+                case NONE, PROBE, RESUME, CLAIM, RELEASE -> runtime.get().monitor(resource, timeout);
             };
         } catch (InterruptedException | RuntimeException | Error e) { // it may be anybody's
             return new ResourceAnswer.Failed("its bundle failed: " + e, Remedy.HERE);

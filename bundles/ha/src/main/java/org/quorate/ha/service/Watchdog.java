@@ -8,12 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+import org.quorate.ha.control.Ports;
 
 /**
  * A watchdog of the kernel, which resets the machine unless it is fed in time: each byte written feeds it, and {@code V} as the last one lets it be stopped
  * (the kernel's {@code watchdog-api}). Who opens it starts it.
  */
-final class Watchdog {
+final class Watchdog implements Ports.WatchdogDevice {
     private static final Path KERNEL = Path.of("/sys/class/watchdog");
 
     /** A plain file there is what somebody wrote before there was a device. */
@@ -23,16 +25,23 @@ final class Watchdog {
     private static final int FOOD = 0;
     private static final int FAREWELL = 'V';
 
-    private final FileOutputStream device;
+    private final Path path;
+    private final Duration defaultTimeout;
 
-    private Watchdog(FileOutputStream device) {
-        this.device = device; // a channel would be closed by an interrupt, and the machine be reset
+    /** A stream, because an interrupt would close a channel and so reset the machine. The caller serialises access. */
+    private @Nullable FileOutputStream device;
+
+    /** Uses {@code defaultTimeout} if the kernel does not report the device's timeout. */
+    Watchdog(Path path, Duration defaultTimeout) {
+        this.path = path;
+        this.defaultTimeout = defaultTimeout;
     }
 
-    /** After which a device resets the machine. */
-    static Duration timeout(Path path, Duration unlessTheKernelKnows) throws IOException {
+    @Override
+    public Duration timeout() throws IOException {
+        check();
         var seconds = ofKernel(path, "timeout");
-        return seconds.isPresent() ? Duration.ofSeconds(seconds.getAsLong()) : unlessTheKernelKnows;
+        return seconds.isPresent() ? Duration.ofSeconds(seconds.getAsLong()) : defaultTimeout;
     }
 
     private static OptionalLong ofKernel(Path path, String attribute) throws IOException {
@@ -48,12 +57,8 @@ final class Watchdog {
         }
     }
 
-    /**
-     * Starts one.
-     *
-     * @throws IOException if it is not there, somebody else has it, or it could not be stopped again
-     */
-    static Watchdog start(Path path) throws IOException {
+    /** Refuses a device that does not exist or could not be stopped again. */
+    private void check() throws IOException {
         if (!Files.exists(path) || path.startsWith(DEVICES) && Files.isRegularFile(path)) {
             throw new IOException(path + " is no device; load the module of your watchdog, or softdog");
         }
@@ -63,16 +68,32 @@ final class Watchdog {
         if ((ofKernel(path, "options").orElse(MAGIC_CLOSE) & MAGIC_CLOSE) == 0) {
             throw new IOException(path + " would stop when this process dies, as its driver knows no 'magic close'");
         }
-        return new Watchdog(new FileOutputStream(path.toFile(), true));
     }
 
-    void feed() throws IOException {
-        device.write(FOOD);
+    private FileOutputStream open() throws IOException {
+        if (device == null) {
+            check();
+            device = new FileOutputStream(path.toFile(), true);
+        }
+        return device;
     }
 
-    void stop() throws IOException {
-        try (device) {
-            device.write(FAREWELL);
+    @Override
+    public void start() throws IOException {
+        open();
+    }
+
+    @Override
+    public void feed() throws IOException {
+        open().write(FOOD);
+    }
+
+    @Override
+    public void stop() throws IOException {
+        try (var opened = open()) {
+            opened.write(FAREWELL);
+        } finally {
+            device = null;
         }
     }
 }

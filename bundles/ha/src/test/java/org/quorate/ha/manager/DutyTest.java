@@ -36,8 +36,6 @@ class DutyTest {
         "STARTED,       n1, n1,     BROKEN,   STOP",
         "STARTED,       n1, n1,     GIVEN_UP, NONE",
         "RELOCATE,      n2, n1,     GIVEN_UP, STOP",
-        "STARTED,       n1, n1,     UNABLE,   NONE",
-        "RELOCATE,      n2, n1,     UNABLE,   RELEASE",
         // it is stopped before the claim is given back
         "RELOCATE,      n2, n1 n2,  RUNNING,  STOP",
         "RELOCATE,      n2, n1 n2,  UNKNOWN,  STOP",
@@ -56,7 +54,7 @@ class DutyTest {
         // other options: started anew with them
         "STARTED,       n1, other,  RUNNING,  STOP",
         "STARTED,       n1, other,  STOPPED,  RELEASE",
-        "STARTED,       n1, other,  UNABLE,   RELEASE"
+        "STARTED,       n1, other,  GIVEN_UP, STOP"
     })
     void followsFromPlanClaimsAndWhatRuns(
             ServiceState state, String node, String claims, Condition condition, Duty expected) {

@@ -167,6 +167,38 @@ class ManagerTest {
     }
 
     @Test
+    void aStopThatKeepsFailingLeadsToErrorUntilTheServiceIsDisabled() {
+        runsOn("n2");
+        says("n2", new Report.NotStopped("it hangs", 1));
+        assertIs(ServiceState.REQUEST_START, "n2", "", Set.of(), "n2 cannot stop it, and tries again: it hangs");
+        says("n2", new Report.NotStopped("it hangs", Report.NotStopped.MAX_ATTEMPTS));
+        assertThat(next().state()).isEqualTo(ServiceState.ERROR);
+        assertThat(next().problem()).startsWith("n2 cannot stop it: it hangs").contains("fence:reboot -f n2");
+        want(RequestedState.DISABLED);
+        assertThat(next().state()).isEqualTo(ServiceState.ERROR);
+        says("n2", STOPPED);
+        claims.clear();
+        assertThat(next().state()).isEqualTo(ServiceState.STOPPED);
+    }
+
+    @Test
+    void fencingTheNodeRecoversAServiceThatCouldNotBeStopped() {
+        runsOn("n2");
+        says("n2", new Report.NotStopped("it hangs", Report.NotStopped.MAX_ATTEMPTS));
+        next();
+        is("n2", Presence.MISSING);
+        assertThat(next().state()).isEqualTo(ServiceState.FENCE);
+        claims.clear();
+        assertIs(ServiceState.REQUEST_START, "n1", "", Set.of(), "");
+    }
+
+    @Test
+    void anAbsentNodeThatRanAServiceWithoutAClaimIsFencedFirst() {
+        nodes.put("n3", new NodeView(Presence.MISSING, false, Map.of(WEB, RUNNING), Map.of(), ""));
+        assertIs(ServiceState.FENCE, "n3", "", Set.of(), "");
+    }
+
+    @Test
     void whatANodeRunsThatIsNotOfTheClusterAnyMoreNeedsAWord() {
         runsOn("n2");
         nodes.remove("n2");

@@ -331,7 +331,7 @@ final class SimulatedNodes {
         var assignment = machine.seen.plan().services().get(service);
         var duty = Duty.of(assignment, options, claims, machine.place(), known);
         var next = switch (duty) {
-            case NONE -> known;
+            case NONE, RESUME -> known;
             case PROBE ->
                 known.probed(look(machine, service), MAX_FAILURES)
                         .answering(assignment == null ? 0 : assignment.question());

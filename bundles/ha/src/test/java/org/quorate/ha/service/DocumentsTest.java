@@ -10,10 +10,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.ha.ServiceState;
+import org.quorate.ha.control.NodeDocument;
+import org.quorate.ha.control.Owner;
 import org.quorate.ha.manager.Assignment;
 import org.quorate.ha.manager.Plan;
 import org.quorate.ha.manager.Report;
-import org.quorate.ha.service.Documents.NodeDocument;
 import org.quorate.spi.ha.ResourceAnswer.Remedy;
 
 class DocumentsTest {
@@ -32,11 +33,20 @@ class DocumentsTest {
                 "boot",
                 125,
                 Map.of(
-                        "ocf:a", new Report.Running(true),
-                        "ocf:b", new Report.Stopped(),
-                        "ocf:c", new Report.Unclear("it hangs"),
-                        "ocf:d", new Report.NotStarted("no port", Remedy.ELSEWHERE)),
-                Map.of("ocf:a", 7L, "ocf:b", 0L, "ocf:c", 8L, "ocf:d", 0L));
+                        "ocf:a",
+                        new Report.Running(true),
+                        "ocf:b",
+                        new Report.Stopped(),
+                        "ocf:e",
+                        new Report.NotStopped("it is busy", 2),
+                        "ocf:c",
+                        new Report.Unclear("it hangs"),
+                        "ocf:d",
+                        new Report.NotStarted("no port", Remedy.ELSEWHERE)),
+                Map.of("ocf:a", 7L, "ocf:b", 0L, "ocf:c", 8L, "ocf:d", 0L, "ocf:e", 0L),
+                new NodeDocument.Startup(44, 245, Set.of("ocf:a"), Set.of("n2", "n3"), Set.of("n3")));
+        var owner = new Owner(Set.of("n1", "n2"), true);
+        assertThat(Documents.readOwner(Documents.write(owner))).contains(owner);
         assertThat(Documents.readNode(Documents.write(node))).isEqualTo(node);
         var options = Map.of("agent", "test:Web", "port", "80");
         assertThat(Documents.readOptions(Documents.writeOptions(options))).isEqualTo(options);
@@ -56,7 +66,37 @@ class DocumentsTest {
     void whatCannotBeReadIsAsIfItWereNotThere(String text) {
         assertThat(Documents.readPlan(text.getBytes(UTF_8))).isEqualTo(Plan.NONE);
         assertThat(Documents.readNode(text.getBytes(UTF_8)))
-                .isEqualTo(new NodeDocument(false, false, "", 0, Map.of(), Map.of()));
+                .isEqualTo(new NodeDocument(false, false, "", 0, Map.of(), Map.of(), NodeDocument.Startup.NONE));
+        assertThat(Documents.readOwner(text.getBytes(UTF_8))).isEmpty();
+    }
+
+    @Test
+    void readsTheStatusOfRelease010() {
+        var status = """
+                {"mode":"active","ready":true,"boot":"b","watchdog":0,
+                "results":{"ocf:a":{"state":"unclear","problem":"busy","question":7}}}""";
+        assertThat(Documents.readNode(status.getBytes(UTF_8)))
+                .isEqualTo(new NodeDocument(
+                        true,
+                        true,
+                        "b",
+                        0,
+                        Map.of("ocf:a", new Report.Unclear("busy")),
+                        Map.of("ocf:a", 7L),
+                        NodeDocument.Startup.NONE));
+    }
+
+    @Test
+    void writesAFailedStopInTheStateThatRelease010Knows() {
+        var status = new NodeDocument(
+                true,
+                true,
+                "b",
+                0,
+                Map.of("ocf:a", new Report.NotStopped("busy", 3)),
+                Map.of(),
+                NodeDocument.Startup.NONE);
+        assertThat(new String(Documents.write(status), UTF_8)).contains("\"state\":\"unclear\",\"problem\":\"busy\"");
     }
 
     /** What Proxmox VE's own manager leaves there. */

@@ -18,7 +18,7 @@ import org.quorate.ha.HighAvailability;
 @Component(service = HaCommands.class)
 @GogoCommand(
         scope = "ha",
-        function = {"status", "add", "set", "remove", "relocate", "maintenance"})
+        function = {"status", "add", "set", "remove", "relocate", "maintenance", "adopt"})
 public final class HaCommands {
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
@@ -89,6 +89,13 @@ public final class HaCommands {
             throw new CommandFailedException("ha:maintenance: '" + what + "' must be 'enable' or 'disable'");
         }
         order(availability -> availability.maintenance(node, what.equals("enable")));
+    }
+
+    /** Resumes HA on a node that was separated from its cluster. */
+    @Descriptor(
+            "Takes over the services of the cluster from which this node was separated; they must not run there any more")
+    public void adopt() throws CommandFailedException, InterruptedException {
+        order(HighAvailability::adopt);
     }
 
     private void order(Order order) throws CommandFailedException, InterruptedException {

@@ -1,0 +1,339 @@
+package org.quorate.ha.control;
+
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.quorate.ha.HaRefusedException;
+import org.quorate.ha.HaStatus;
+import org.quorate.ha.manager.Claim;
+import org.quorate.ha.manager.Place;
+import org.quorate.ha.manager.Request;
+import org.quorate.tree.TreeError;
+import org.quorate.tree.TreeException;
+
+/**
+ * The HA logic of one process: follows the plan, and writes it while this node is the master.
+ *
+ * <p>The host calls {@link #poll} and {@link #announceExit} on one thread. The other methods may be called on any thread.
+ */
+public final class Controller {
+    private static final long NO_RING = -1;
+
+    private final Place self;
+    private final HaStore store;
+    private final Ports.Host host;
+    private final Duration silence;
+    private final Wanted wanted;
+    private final Fences fences;
+    private final Ownership ownership;
+    private final StartupFencing startup;
+    private final Master master;
+    private final LocalServices local;
+    private final Optional<SelfFence> selfFence;
+    private final StatusView view;
+
+    private volatile StartGate gate = StartGate.OPEN;
+    private volatile boolean takesPart;
+    private volatile boolean departing;
+    private volatile boolean departed;
+    private volatile boolean exitAnnounced;
+
+    /** The ring in which {@link #gate} found every absent node accounted for. */
+    private volatile long accountedRing = NO_RING;
+
+    // Of the polling thread.
+
+    /** The ring in which this node has caught up with the others. */
+    private long ring = NO_RING;
+
+    private long enteredNanos;
+    private long quorateNanos;
+
+    /** When another partition could last have been quorate. */
+    private long contestedNanos;
+
+    /** After the announcement, any further status would be taken for the return of this node. */
+    private boolean exiting;
+
+    private boolean warnedNotExclusive;
+
+    /** Seconds after which nothing runs here when this node is cut off, as published. */
+    private long end;
+
+    /** Creates the logic of a process that has just started. */
+    public Controller(Place self, Settings settings, Ports ports) {
+        this.self = self;
+        this.store = ports.store();
+        this.host = ports.host();
+        this.silence = settings.lease().silence();
+        this.wanted = new Wanted(ports);
+        this.fences = new Fences(ports);
+        this.ownership = new Ownership(ports);
+        this.startup = new StartupFencing(self, ports);
+        this.master = new Master(self.node(), ports, wanted, fences, ownership, settings.delays());
+        var services = new LocalServices(self, ports, settings.monitor());
+        this.local = services;
+        this.selfFence = ports.watchdog().map(device -> new SelfFence(device, settings.lease(), ports, services));
+        this.view = new StatusView(self.node(), ports, wanted, master, fences, ownership);
+        this.quorateNanos = host.nanos();
+        this.contestedNanos = quorateNanos;
+    }
+
+    /**
+     * Does whatever is due. The host calls this after each change of the files, and once a second.
+     *
+     * @throws TreeException if a write was refused; the next poll tries again
+     */
+    public void poll() throws TreeException, InterruptedException {
+        var partition = host.partition();
+        if (!partition.isExclusive()) {
+            contestedNanos = host.nanos();
+        }
+        try {
+            if (!partition.quorate()) {
+                ring = NO_RING;
+                accountedRing = NO_RING;
+                gate = StartGate.OPEN;
+                master.pause();
+                departed = departing && !local.end(store.claims());
+            } else if (!store.areUsed()) {
+                startup.idle(partition);
+                ownership.release();
+            } else if (!exiting) {
+                enter(partition);
+                follow(partition);
+            }
+        } catch (TreeException e) {
+            // The replica is being replaced or the quorum was just lost, so it may hold changes that no other node has.
+            if (e.error() == TreeError.EBUSY || e.error() == TreeError.EACCES) {
+                ring = NO_RING;
+            }
+            throw e;
+        }
+    }
+
+    /** Catches up when the ring has changed or the lease is over, because others may have gone on without this node. */
+    private void enter(Partition partition) throws TreeException, InterruptedException {
+        long began = host.nanos();
+        if (selfFence.isPresent() && began - quorateNanos >= silence.toNanos()) {
+            startup.reset();
+        }
+        if (partition.ring() != ring) {
+            startup.enter(partition);
+            store.catchUp();
+            renewLease(began, partition);
+            takesPart = false;
+            ring = partition.ring();
+            enteredNanos = began;
+        } else if (selfFence.filter(SelfFence::isOver).isPresent()) {
+            store.catchUp();
+            renewLease(began, partition);
+        }
+        quorateNanos = began;
+    }
+
+    private void follow(Partition partition) throws TreeException, InterruptedException {
+        wanted.read();
+        var plan = store.plan();
+        var claims = store.claims();
+        if (wanted.resources().isEmpty() && claims.isEmpty() && plan.services().isEmpty()) {
+            ownership.release();
+            if (selfFence.filter(SelfFence::mayRun).isEmpty()) {
+                startup.idle(partition);
+                wanted.saveRules();
+                departed = departing;
+                return;
+            }
+        } else if (!ownership.check(partition)) {
+            departed = departing && !local.end(claims);
+            return;
+        }
+        wanted.saveRules();
+        startup.update(partition);
+        boolean responsible = local.track(wanted.resources().keySet(), claims);
+        if (departing) {
+            boolean left = !local.leave(claims);
+            publish(partition);
+            takesPart = true;
+            departed = left;
+            return;
+        }
+        var exclusiveFor = Duration.ofNanos(host.nanos() - contestedNanos);
+        evaluateGate(partition, exclusiveFor);
+        end = responsible ? promise(partition) : 0;
+        if (!takesPart) {
+            join(partition, claims);
+            host.wake();
+            return;
+        }
+        if (host.partition().ring() != ring) {
+            return; // the files may already be those of the next ring
+        }
+        if (selfFence.filter(SelfFence::isOver).isEmpty()) {
+            local.follow(plan, wanted.resources(), claims, gate);
+        }
+        publish(partition);
+        if (end == 0) {
+            selfFence.ifPresent(SelfFence::stop);
+        }
+        master.follow(partition, plan, claims, gate, exclusiveFor);
+    }
+
+    private void evaluateGate(Partition partition, Duration exclusiveFor) {
+        var inRing = Duration.ofNanos(host.nanos() - enteredNanos);
+        var next = StartGate.of(self.node(), partition, store, startup, fences, inRing, exclusiveFor);
+        if (!next.hold().isEmpty() && !next.unaccounted().equals(gate.unaccounted())) {
+            host.log(Level.WARNING, next.hold());
+        }
+        gate = next;
+        accountedRing = next.hold().isEmpty() ? partition.ring() : NO_RING;
+    }
+
+    /** Publishes the status first, so that this node is asked about its services, then releases the claims of earlier boots. */
+    private void join(Partition partition, Map<String, List<Claim>> claims) throws TreeException, InterruptedException {
+        store.write(self.node(), status(partition, true));
+        for (var service : claims.entrySet()) {
+            for (var claim : service.getValue()) {
+                if (claim.node().equals(self.node()) && !claim.isOf(self)) {
+                    store.release(service.getKey(), new Place(claim.node(), claim.boot()));
+                }
+            }
+        }
+        takesPart = true;
+    }
+
+    private void publish(Partition partition) throws TreeException, InterruptedException {
+        var status = status(partition, true);
+        if (!store.node(self.node()).equals(Optional.of(status))) {
+            store.write(self.node(), status);
+        }
+    }
+
+    private NodeDocument status(Partition partition, boolean active) {
+        long lease =
+                partition.hasExclusiveRules() ? selfFence.map(SelfFence::lease).orElse(0L) : 0;
+        return new NodeDocument(
+                active,
+                wanted.isKnown() && !departing,
+                self.boot(),
+                active ? end : 0,
+                local.reports(),
+                local.answers(),
+                new NodeDocument.Startup(partition.ring(), lease, local.mayRun(), startup.seen(), startup.down()));
+    }
+
+    // ---- watchdog
+
+    /** Starts the watchdog if it can be relied on, and returns the seconds that other nodes must wait for it. */
+    private long promise(Partition partition) throws TreeException, InterruptedException {
+        if (selfFence.isEmpty()) {
+            return 0;
+        }
+        boolean exclusive = partition.hasExclusiveRules();
+        if (!exclusive && !warnedNotExclusive) {
+            host.log(Level.WARNING, "the watchdog is not used, because the quorum rules allow two quorate partitions");
+        }
+        warnedNotExclusive = !exclusive;
+        if (exclusive && selfFence.get().isDue()) {
+            long began = host.nanos();
+            store.catchUp();
+            renewLease(began, partition);
+            selfFence.get().start();
+        }
+        return exclusive ? selfFence.get().end() : 0;
+    }
+
+    /**
+     * Renews the lease after a write was acknowledged. Quorum by lowered expected votes is not enough: a majority elsewhere may be
+     * waiting for the lease to expire.
+     *
+     * @param beganNanos when the write was submitted
+     * @param partition this node's partition at that time
+     */
+    public void renewLease(long beganNanos, Partition partition) {
+        if (partition.isExclusive() || accountedRing == partition.ring()) {
+            selfFence.ifPresent(fence -> fence.renew(beganNanos));
+        }
+    }
+
+    /** Returns whether the watchdog is running. The host then calls {@link #renewLease} and {@link #guard} once a second. */
+    public boolean isGuarded() {
+        return selfFence.filter(SelfFence::isStarted).isPresent();
+    }
+
+    /** Feeds the watchdog and stops the services if the lease is over. Returns whether a service still has to stop. */
+    public boolean guard() {
+        return selfFence.filter(SelfFence::guard).isPresent();
+    }
+
+    // ---- shutdown
+
+    /** Begins to hand this node's services to others, because the machine is shutting down. */
+    public void depart() {
+        host.log(Level.INFO, "this machine is switched off, and what runs here goes to others");
+        departing = true;
+        host.wake();
+    }
+
+    /** Returns whether all services have stopped after {@link #depart}. */
+    public boolean hasDeparted() {
+        return departed;
+    }
+
+    /**
+     * Notifies the other nodes that this process exits in order and its services keep running. Without a majority a guarded node
+     * announces nothing, because the absent nodes rely on its lease.
+     */
+    public void announceExit() throws TreeException, InterruptedException {
+        exiting = true;
+        var partition = host.partition();
+        boolean leased =
+                isGuarded() && !partition.hasMajority() && !local.mayRun().isEmpty();
+        if (takesPart && partition.quorate() && !leased) {
+            store.write(self.node(), status(partition, false));
+            exitAnnounced = true;
+        }
+    }
+
+    /** Returns whether the host has to call {@link #guard} until the services have stopped, before it calls {@link #exit}. */
+    public boolean beginExit() {
+        return selfFence.filter(fence -> fence.beginExit(exitAnnounced)).isPresent();
+    }
+
+    /** Stops the watchdog if {@code safe}; otherwise leaves it running, so that it resets the machine. */
+    public void exit(boolean safe) {
+        selfFence.ifPresent(fence -> fence.exit(safe));
+    }
+
+    // ---- operator
+
+    /** Returns whether changes of the files matter to this node. */
+    public boolean takesPart() {
+        return takesPart;
+    }
+
+    /** Returns what {@code ha:status} shows. */
+    public HaStatus status() {
+        return view.status(gate);
+    }
+
+    /** Refuses a request that the master would not follow. */
+    public void check(Request request) throws HaRefusedException {
+        if (!ownership.problem().isEmpty()) {
+            throw new HaRefusedException(ownership.problem());
+        }
+        master.check(request, gate);
+    }
+
+    /** Takes over the services of the cluster from which this node was separated. */
+    public void adopt() throws HaRefusedException, TreeException, InterruptedException {
+        if (ownership.problem().isEmpty()) {
+            throw new HaRefusedException("there is nothing to adopt: HA is not suspended on this node");
+        }
+        ownership.adopt(host.partition().names());
+        host.log(Level.WARNING, "the operator has adopted the services of the former cluster");
+        host.wake();
+    }
+}

@@ -1,0 +1,106 @@
+package org.quorate.ha.control;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.quorate.ha.control.Ports.Proof;
+import org.quorate.ha.manager.Report;
+import org.quorate.tree.TreeException;
+
+/** Fences nodes by their devices or waits for their watchdogs. The results are proofs in the cluster file system. */
+final class Fences {
+    private static final long RETRY_NANOS = Duration.ofSeconds(30).toNanos();
+
+    private final Ports.Devices devices;
+    private final HaStore store;
+    private final Ports.Host host;
+    private final Map<String, Attempt> attempts = new ConcurrentHashMap<>();
+
+    /**
+     * An attempt.
+     *
+     * @param problem why it failed; empty if it succeeded or is under way
+     * @param nextNanos earliest time of the next attempt
+     */
+    private record Attempt(boolean ended, String problem, long nextNanos) {}
+
+    Fences(Ports ports) {
+        this.devices = ports.devices();
+        this.store = ports.store();
+        this.host = ports.host();
+    }
+
+    /** Begins to fence a node, unless an attempt is under way or has just ended. */
+    void fence(String node, boolean reboot) {
+        var last = attempts.get(node);
+        if (last != null && (!last.ended() || host.nanos() - last.nextNanos() < 0)) {
+            return;
+        }
+        attempts.put(node, new Attempt(false, last == null ? "" : last.problem(), 0));
+        devices.begin(node, reboot, problem -> {
+            attempts.put(node, new Attempt(true, problem, host.nanos() + RETRY_NANOS));
+            host.wake();
+        });
+    }
+
+    /** Returns the seconds after which a node's watchdog has ended its services when it is cut off; 0 if that is not guaranteed. */
+    long end(String node) {
+        return store.node(node).map(NodeDocument::end).orElse(0L);
+    }
+
+    /**
+     * Records a proof if the node's watchdog has had its time.
+     *
+     * @param exclusiveFor time for which no other partition can have been quorate; only then does the node notice that it is cut off
+     * @return whether the time is over
+     */
+    boolean confirmEnd(Partition.Node node, Duration exclusiveFor) throws TreeException, InterruptedException {
+        if (!hasEnded(node, exclusiveFor)) {
+            return false;
+        }
+        long version = store.catchUp();
+        if (hasEnded(node, exclusiveFor)) { // the node's status may have changed
+            devices.selfFenced(node.name(), version);
+        }
+        return true;
+    }
+
+    private boolean hasEnded(Partition.Node node, Duration exclusiveFor) {
+        long end = end(node.name());
+        return end > 0
+                && exclusiveFor.toSeconds() >= end
+                && host.lostFor(node.id()).toSeconds() >= end;
+    }
+
+    /** Forgets the last attempt, because the node has rejoined. */
+    void forget(String node) {
+        attempts.computeIfPresent(node, (_, last) -> last.ended() ? null : last);
+    }
+
+    /** Returns why the last attempt failed; empty if it did not. */
+    String failure(String node) {
+        var last = attempts.get(node);
+        return last == null ? "" : last.problem();
+    }
+
+    /** Returns why a node is not fenced yet; empty if no obstacle is known. */
+    String problem(String node, Partition partition) {
+        long end = end(node);
+        return end > 0 && partition.isExclusive()
+                ? "what runs there ends by itself within " + end + " s, or by its watchdog"
+                : failure(node);
+    }
+
+    /** Returns the version up to which a node's claims are void; 0 if it was never fenced. */
+    long overUpTo(String node) {
+        return devices.proof(node).map(Proof::version).orElse(0L);
+    }
+
+    /** Returns the services that a node last reported as running or not stopped, unless it was fenced since. */
+    Map<String, Report> unfencedReports(String node) {
+        var reports = new TreeMap<>(store.node(node).map(NodeDocument::reports).orElse(Map.of()));
+        reports.values().removeIf(report -> !report.isAlive());
+        return reports.isEmpty() || overUpTo(node) >= store.statusVersion(node) ? Map.of() : reports;
+    }
+}

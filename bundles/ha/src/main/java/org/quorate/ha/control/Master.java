@@ -1,0 +1,257 @@
+package org.quorate.ha.control;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.quorate.ha.HaRefusedException;
+import org.quorate.ha.ServiceState;
+import org.quorate.ha.manager.Absences;
+import org.quorate.ha.manager.Assignment;
+import org.quorate.ha.manager.Claim;
+import org.quorate.ha.manager.Manager;
+import org.quorate.ha.manager.NodeView;
+import org.quorate.ha.manager.NodeView.Presence;
+import org.quorate.ha.manager.Place;
+import org.quorate.ha.manager.Plan;
+import org.quorate.ha.manager.Request;
+import org.quorate.ha.manager.World;
+import org.quorate.tree.TreeException;
+
+/**
+ * Writes the plan and fences nodes while this node is the lowest of those that take part. Two simultaneous masters do no harm, because
+ * claims decide where a service may run.
+ */
+final class Master {
+    /** Of two halves that may both be quorate, the one with the lowest node gets this long to fence the other first. */
+    private static final long LEAD_NANOS = Duration.ofSeconds(30).toNanos();
+
+    private static final long MAX_SILENT_NANOS = Duration.ofSeconds(10).toNanos();
+
+    private final String self;
+    private final HaStore store;
+    private final Ports.Host host;
+    private final Wanted wanted;
+    private final Fences fences;
+    private final Ownership ownership;
+    private final Absences absences;
+    private final Map<String, Long> silentSince = new ConcurrentHashMap<>();
+
+    Master(String self, Ports ports, Wanted wanted, Fences fences, Ownership ownership, Absences.Patience delays) {
+        this.self = self;
+        this.store = ports.store();
+        this.host = ports.host();
+        this.wanted = wanted;
+        this.fences = fences;
+        this.ownership = ownership;
+        this.absences = new Absences(delays);
+    }
+
+    void follow(Partition partition, Plan plan, Map<String, List<Claim>> claims, StartGate gate, Duration exclusiveFor)
+            throws TreeException, InterruptedException {
+        long now = host.nanos();
+        var nodes = nodes(partition);
+        absences.look(nodes, now);
+        nodes.forEach((name, node) -> {
+            if (node.isOnline()) {
+                fences.forget(name);
+            }
+        });
+        if (!isMaster(partition, nodes) || releaseOver(nodes, claims)) {
+            return; // a release changes the files, which triggers the next poll
+        }
+        ownership.record(partition);
+        var next = plan;
+        if (!wanted.areRulesPending()) {
+            nodes.replaceAll((name, node) -> awaited(name, node, partition, now));
+            next = replan(plan, world(nodes, claims, gate));
+        }
+        var victims = fenced(next);
+        if (next.services().values().stream().anyMatch(Assignment::awaitsStart)) {
+            victims.addAll(gate.unaccounted());
+        }
+        fence(partition, next, nodes, victims, exclusiveFor);
+    }
+
+    private Plan replan(Plan plan, World world) throws TreeException, InterruptedException {
+        var requests = store.requests();
+        var before = plan;
+        for (var request : requests.values()) {
+            before = request.in(before);
+        }
+        var next = Manager.plan(world, before);
+        if (!next.equals(plan) || !store.master().equals(self)) {
+            store.write(next, self);
+        }
+        for (var path : requests.keySet()) {
+            store.remove(path);
+        }
+        return next;
+    }
+
+    private void fence(
+            Partition partition, Plan plan, Map<String, NodeView> nodes, Set<String> victims, Duration exclusiveFor)
+            throws TreeException, InterruptedException {
+        long until = host.nanos();
+        if (!partition.hasMajority() && !partition.isExclusive()) {
+            if (!partition.hasLowestNode()) {
+                until -= LEAD_NANOS;
+            } else if (partition.isHalf() && !partition.hasExclusiveRules()) {
+                victims.addAll(rivals(plan, nodes));
+            }
+        }
+        for (var node : partition.nodes()) {
+            if (victims.contains(node.name())
+                    && !fences.confirmEnd(node, exclusiveFor)
+                    && absences.isOver(node.name(), Presence.MISSING, until)) {
+                fences.fence(node.name(), partition.mayRebootOthers());
+            }
+        }
+    }
+
+    /** Returns the nodes that must be fenced before their services can move. */
+    static Set<String> fenced(Plan plan) {
+        return plan.services().values().stream()
+                .filter(assignment -> assignment.state() == ServiceState.FENCE)
+                .map(Assignment::node)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /**
+     * Returns the nodes that would fence this one for its services unless they are fenced first. Once is enough. A node that never took
+     * part, or that left in order, is no rival.
+     */
+    private List<String> rivals(Plan plan, Map<String, NodeView> nodes) {
+        if (plan.services().values().stream().noneMatch(assignment -> assignment.isRunOn(self))) {
+            return List.of();
+        }
+        return nodes.entrySet().stream()
+                .filter(node -> node.getValue().presence() == Presence.MISSING)
+                .map(Map.Entry::getKey)
+                .filter(name -> store.node(name).filter(NodeDocument::active).isPresent())
+                .filter(name -> fences.overUpTo(name) < store.statusVersion(name))
+                .toList();
+    }
+
+    private World world(SortedMap<String, NodeView> nodes, Map<String, List<Claim>> claims, StartGate gate) {
+        var hold = gate.hold().isEmpty() ? wanted.hold() : gate.obstacle("");
+        return new World(host.stamp(), wanted.resources(), wanted.rules(), nodes, claims, hold);
+    }
+
+    /** Stops counting absences, because this node has no quorum. */
+    void pause() {
+        absences.pause();
+    }
+
+    /** Returns the configured nodes by name. A node is present if its Quorate process is; ring membership is not enough. */
+    SortedMap<String, NodeView> nodes(Partition partition) {
+        var nodes = new TreeMap<String, NodeView>();
+        for (var node : partition.nodes()) {
+            nodes.put(
+                    node.name(),
+                    store.node(node.name()).map(status -> view(node, status)).orElseGet(() -> silent(node)));
+        }
+        return nodes;
+    }
+
+    /** A member without a status may write one in a moment, or may not run HA at all. */
+    private NodeView silent(Partition.Node node) {
+        if (!node.online()) {
+            silentSince.remove(node.name());
+            return NodeView.silent(Presence.MISSING, "");
+        }
+        long now = host.nanos();
+        return now - silentSince.computeIfAbsent(node.name(), _ -> now) < MAX_SILENT_NANOS
+                ? new NodeView(Presence.ONLINE, true, Map.of(), Map.of(), "")
+                : NodeView.silent(Presence.MISSING, "");
+    }
+
+    private NodeView view(Partition.Node node, NodeDocument status) {
+        if (status.active() && node.online()) {
+            return new NodeView(Presence.ONLINE, status.ready(), status.reports(), status.answers(), "");
+        }
+        var presence = status.active() ? Presence.MISSING : Presence.RESTARTING;
+        return new NodeView(presence, false, fences.unfencedReports(node.name()), Map.of(), "");
+    }
+
+    private boolean isMaster(Partition partition, Map<String, NodeView> nodes) {
+        return partition.nodes().stream()
+                .map(Partition.Node::name)
+                .filter(name -> nodes.containsKey(name) && nodes.get(name).isReady())
+                .findFirst()
+                .equals(Optional.of(self));
+    }
+
+    /** A restarting node that is overdue counts as missing. */
+    private NodeView awaited(String name, NodeView node, Partition partition, long now) {
+        return node.presence() == Presence.RESTARTING && absences.isOver(name, Presence.RESTARTING, now)
+                        || node.presence() == Presence.MISSING
+                ? new NodeView(Presence.MISSING, false, node.reports(), Map.of(), fences.problem(name, partition))
+                : node;
+    }
+
+    /** Releases the claims of fenced nodes, and of nodes that were removed with their directories. Returns whether there were any. */
+    private boolean releaseOver(Map<String, NodeView> nodes, Map<String, List<Claim>> claims)
+            throws TreeException, InterruptedException {
+        boolean any = false;
+        var fenced = new HashMap<String, Long>();
+        for (var service : claims.entrySet()) {
+            for (var claim : service.getValue()) {
+                var node = nodes.get(claim.node());
+                boolean over = node == null
+                        ? !store.nodeDirectories().contains(claim.node())
+                        : !node.isOnline() && isOver(claim, fenced.computeIfAbsent(claim.node(), fences::overUpTo));
+                if (over) {
+                    store.release(service.getKey(), new Place(claim.node(), claim.boot()));
+                    any = true;
+                }
+            }
+        }
+        return any;
+    }
+
+    /** A node that wrote its status after the proof, in the same boot, disproves it: the wrong machine was fenced or acknowledged. */
+    private boolean isOver(Claim claim, long fenced) {
+        return claim.version() <= fenced
+                && (store.statusVersion(claim.node()) <= fenced
+                        || store.node(claim.node())
+                                .filter(status -> status.boot().equals(claim.boot()))
+                                .isEmpty());
+    }
+
+    /** Refuses a request that the next plan would not follow. Any thread. */
+    void check(Request request, StartGate gate) throws HaRefusedException {
+        var nodes = nodes(host.partition());
+        var node = switch (request) {
+            case Request.Relocate relocate -> relocate.node();
+            case Request.Maintenance maintenance -> maintenance.node();
+        };
+        if (!nodes.containsKey(node)) {
+            throw new HaRefusedException(
+                    "there is no node " + node + "; there are " + String.join(", ", nodes.keySet()));
+        }
+        if (request instanceof Request.Relocate(var service, var _)) {
+            var plan = store.plan();
+            var last = plan.services().get(service);
+            if (last == null) {
+                throw new HaRefusedException("there is no service " + service + "; 'ha:status' lists them");
+            }
+            var world = world(nodes, store.claims(), gate);
+            var next = Manager.plan(world, request.in(plan));
+            if (!next.services().getOrDefault(service, last).isRunOn(node)) {
+                var reason = "it is " + last.state().name().toLowerCase(Locale.ROOT) + ", " + node
+                        + " is not there or in maintenance, or a rule is against it";
+                throw new HaRefusedException(
+                        service + " cannot go to " + node + ": " + (world.hold().isEmpty() ? reason : world.hold()));
+            }
+        }
+    }
+}

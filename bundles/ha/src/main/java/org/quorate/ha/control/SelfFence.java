@@ -1,0 +1,187 @@
+package org.quorate.ha.control;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import org.quorate.ha.control.Ports.WatchdogDevice;
+import org.quorate.ha.manager.Lease;
+
+/**
+ * Ensures that nothing runs here once other nodes may start it. A node that is cut off stops its services. If that fails, it stops
+ * feeding its watchdog, which resets the machine. Thread safe; no method waits for the cluster or for an agent.
+ */
+final class SelfFence {
+    /** Interval at which an unusable device is tried again. */
+    private static final long RETRY_NANOS = Duration.ofSeconds(30).toNanos();
+
+    private final WatchdogDevice device;
+    private final HaStore store;
+    private final Ports.Host host;
+    private final LocalServices local;
+
+    // Guarded by this.
+
+    private Lease lease;
+    private long renewedNanos;
+    private boolean started;
+    private String problem = "";
+    private long triedNanos;
+    private boolean usable;
+    private boolean ending;
+    private boolean closed;
+    private Phase phase = Phase.HELD;
+
+    /** An earlier process may have died and left the watchdog running. */
+    private boolean inherited = true;
+
+    private enum Phase {
+        HELD,
+        STOPPING,
+        STARVING
+    }
+
+    SelfFence(WatchdogDevice device, Lease lease, Ports ports, LocalServices local) {
+        this.device = device;
+        this.store = ports.store();
+        this.host = ports.host();
+        this.local = local;
+        this.lease = lease;
+        this.renewedNanos = host.nanos() - lease.silence().toNanos();
+        try {
+            this.lease = new Lease(lease.silence(), lease.stopping(), device.timeout());
+            usable = true;
+        } catch (IOException _) {
+            usable = false; // reported when the device is needed
+        }
+    }
+
+    /** Returns whether {@link #start} should be called. */
+    synchronized boolean isDue() {
+        return !started && !closed && (problem.isEmpty() || host.nanos() - triedNanos > RETRY_NANOS);
+    }
+
+    synchronized void start() {
+        if (!isDue()) {
+            return;
+        }
+        try {
+            lease = new Lease(lease.silence(), lease.stopping(), device.timeout());
+            device.start();
+            started = true;
+            problem = "";
+            host.log(
+                    Level.INFO,
+                    "the watchdog runs while there are services here; cut off, all of them end within " + end() + " s");
+        } catch (IOException e) {
+            triedNanos = host.nanos();
+            var text = String.valueOf(e.getMessage());
+            if (!text.equals(problem)) {
+                host.log(Level.ERROR, "without a watchdog only devices can fence this node: " + text);
+                problem = text;
+            }
+        }
+        usable = started;
+    }
+
+    /** Returns the seconds after which nothing runs here when this node is cut off; 0 if the watchdog is not running. */
+    synchronized long end() {
+        return started ? lease.end().toSeconds() : 0;
+    }
+
+    /** Returns what {@link #end} is while this node has services; 0 if the device is unusable. */
+    synchronized long lease() {
+        return usable ? lease.end().toSeconds() : 0;
+    }
+
+    synchronized boolean isStarted() {
+        return started;
+    }
+
+    /** Returns whether the device has to be stopped when nothing runs here. */
+    synchronized boolean mayRun() {
+        return started || inherited;
+    }
+
+    /** Stops the device. The other nodes must no longer rely on it. */
+    synchronized void stop() {
+        try {
+            if (mayRun()) {
+                device.stop();
+            }
+        } catch (IOException e) {
+            host.log(Level.WARNING, "the watchdog cannot be stopped: " + e.getMessage());
+        }
+        started = false;
+        inherited = false;
+    }
+
+    /** Renews the lease: no other partition was waiting for it to expire at that time. */
+    synchronized void renew(long nanos) {
+        renewedNanos = nanos - renewedNanos > 0 ? nanos : renewedNanos;
+    }
+
+    synchronized boolean isOver() {
+        return started && lease.isOver(silent());
+    }
+
+    private Duration silent() {
+        return Duration.ofNanos(host.nanos() - renewedNanos);
+    }
+
+    /** Stops the services if the lease is over, feeds the watchdog, and returns whether a service still has to stop. */
+    boolean guard() {
+        var claims = store.claims();
+        synchronized (this) {
+            if (!started) {
+                return false;
+            }
+            boolean over = ending || lease.isOver(silent());
+            boolean runs = over && local.end(claims);
+            var next = !over ? Phase.HELD : runs && lease.isOverdue(silent()) ? Phase.STARVING : Phase.STOPPING;
+            if (next != phase) {
+                phase = next;
+                log();
+            }
+            if (phase != Phase.STARVING) {
+                feed();
+            }
+            return runs;
+        }
+    }
+
+    private void log() {
+        switch (phase) {
+            case HELD -> host.log(Level.INFO, "the others are there again");
+            case STOPPING ->
+                host.log(Level.WARNING, "this node is cut off, and stops its services: others may start them");
+            case STARVING ->
+                host.log(
+                        Level.ERROR,
+                        "the watchdog resets this machine now, as a service could not be stopped while it is cut off");
+        }
+    }
+
+    private void feed() {
+        try {
+            device.feed();
+        } catch (IOException e) {
+            host.log(Level.ERROR, "the watchdog cannot be fed, and may reset this machine: " + e.getMessage());
+        }
+    }
+
+    /** Prepares for the exit of the process, and returns whether {@link #guard} has to stop the services first. */
+    synchronized boolean beginExit(boolean announced) {
+        closed = true;
+        ending = !announced;
+        return ending && started;
+    }
+
+    /** Stops the watchdog that this process started, unless services run that other nodes may start. */
+    synchronized void exit(boolean safe) {
+        if (!safe) {
+            host.log(Level.ERROR, "services run that others may start, so the watchdog resets this machine");
+        } else if (started) {
+            stop();
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package org.quorate.ha.control;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Whether this node may start services. Claims exclude each other only within one history of the cluster file system. The gate covers
+ * the cases in which another history may exist, or has just been replaced.
+ *
+ * @param unaccounted absent nodes that must be fenced first
+ * @param hold why this partition starts nothing; empty if it may
+ * @param waiting why this node starts nothing for a moment; empty if it may
+ * @param elsewhere by service: another node on which it may be running
+ */
+record StartGate(List<String> unaccounted, String hold, String waiting, Map<String, String> elsewhere) {
+    static final StartGate OPEN = new StartGate(List.of(), "", "", Map.of());
+
+    /** A member whose HA service is not running gets this long to start it and report. */
+    private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(30);
+
+    /**
+     * Evaluates the gate.
+     *
+     * @param inRing time since this node entered the ring
+     * @param exclusiveFor time for which this partition has been the only one that can be quorate
+     */
+    static StartGate of(
+            String self,
+            Partition partition,
+            HaStore store,
+            StartupFencing startup,
+            Fences fences,
+            Duration inRing,
+            Duration exclusiveFor) {
+        var waiting = "";
+        var elsewhere = new HashMap<String, String>();
+        for (var node : partition.nodes()) {
+            var status = store.node(node.name()).orElse(null);
+            if (status == null || node.name().equals(self)) {
+                continue;
+            }
+            boolean current = node.member() && status.isCurrent(partition.ring());
+            boolean expected = status.active() && node.online()
+                    || !startup.down().contains(node.name()) && inRing.compareTo(REPORT_TIMEOUT) < 0;
+            if (node.member() && !current && expected) {
+                waiting = "waiting for " + node.name() + " to report its services";
+            }
+            Set<String> services = current && node.online()
+                    ? status.startup().mayRun()
+                    : fences.unfencedReports(node.name()).keySet();
+            services.forEach(service -> elsewhere.put(service, node.name()));
+        }
+        var unaccounted = startup.unaccounted(partition, exclusiveFor);
+        return new StartGate(unaccounted, hold(unaccounted, partition, startup, fences), waiting, elsewhere);
+    }
+
+    private static String hold(List<String> nodes, Partition partition, StartupFencing startup, Fences fences) {
+        if (nodes.isEmpty()) {
+            return "";
+        }
+        var details = nodes.stream()
+                .map(node -> {
+                    long lease = partition.isHalf() && partition.isExclusive() ? startup.lease(node) : 0;
+                    var failure = fences.failure(node);
+                    return lease > 0
+                            ? "; the watchdog of " + node + " takes up to " + lease + " s"
+                            : failure.isEmpty() ? "" : "; fencing " + node + " failed: " + failure;
+                })
+                .collect(Collectors.joining());
+        return "startup fencing: no service is started, because " + String.join(", ", nodes)
+                + " may be running services in another partition. Restore the connection or wait for fencing."
+                + " If you have verified that a node is off, run "
+                + nodes.stream().map(node -> "'fence:ack " + node + "'").collect(Collectors.joining(", "))
+                + details;
+    }
+
+    /** Returns why this node must not start a service now; empty if it may. */
+    String obstacle(String service) {
+        if (!hold.isEmpty()) {
+            return "waiting for startup fencing of " + String.join(", ", unaccounted);
+        }
+        var node = elsewhere.get(service);
+        return node == null ? waiting : "it may still be running on " + node;
+    }
+}

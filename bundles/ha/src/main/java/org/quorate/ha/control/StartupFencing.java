@@ -1,0 +1,168 @@
+package org.quorate.ha.control;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.quorate.ha.control.Partition.Trait;
+import org.quorate.ha.control.Ports.Proof;
+import org.quorate.ha.manager.Place;
+
+/**
+ * Determines which absent nodes may be running services that this node's claims do not show. Without a strict majority the absent nodes
+ * may be quorate too, or may have been, so nothing starts until each of them is accounted for.
+ *
+ * <p>A node is <em>down</em> if it was fenced, or left in order, since it last took part together with this one. It then starts nothing
+ * without a majority until it has met or fenced this node. A node is <em>seen</em> if both took part in one ring since this process
+ * started. Two partitions never both account for each other; see {@code docs/design/claims.md}. Used by the polling thread only.
+ */
+final class StartupFencing {
+    private final Place self;
+    private final Ports ports;
+    private final Set<String> seen = new TreeSet<>();
+    private final Set<String> down = new TreeSet<>();
+
+    /** By node: the proof that existed at the start of this process, or when the node was last a member. */
+    private final Map<String, Optional<Proof>> outdated = new HashMap<>();
+
+    /** By node: the version of its status when it last took part together with this node. */
+    private final Map<String, Long> lastStatus = new HashMap<>();
+
+    StartupFencing(Place self, Ports ports) {
+        this.self = self;
+        this.ports = ports;
+        // Without a watchdog, others take over only by fencing this machine. So what it knew in this boot is still
+        // true.
+        if (ports.watchdog().isEmpty()) {
+            ports.store()
+                    .node(self.node())
+                    .filter(status -> status.boot().equals(self.boot()))
+                    .ifPresent(status -> down.addAll(status.startup().down()));
+        }
+        ports.host().partition().nodes().forEach(node -> isNewlyFenced(node.name()));
+    }
+
+    /** Forgets everything, because others may have taken over after this node's lease expired. */
+    void reset() {
+        seen.clear();
+        down.clear();
+        lastStatus.clear();
+    }
+
+    /** Takes in a new ring. With lowered expected votes, nodes that were down may have returned and be quorate elsewhere. */
+    void enter(Partition partition) {
+        if (partition.isForced()) {
+            reset();
+        }
+    }
+
+    /** Replaces {@link #update} while there are no services, when nodes write no status. */
+    void idle(Partition partition) {
+        seen.clear();
+        lastStatus.clear();
+        for (var node : partition.nodes()) {
+            if (isNewlyFenced(node.name())) {
+                down.add(node.name());
+            }
+            if (node.member()) {
+                down.remove(node.name());
+            }
+        }
+    }
+
+    /** Takes in the current members, their status files and new proofs of fencing. */
+    void update(Partition partition) {
+        for (var node : partition.nodes()) {
+            var name = node.name();
+            if (name.equals(self.node())) {
+                continue;
+            }
+            var status = ports.store().node(name);
+            if (isNewlyFenced(name) && !node.member()
+                    || status.filter(last -> hasLeft(name, last)).isPresent()) {
+                lastStatus.remove(name);
+                down.add(name);
+            }
+            if (node.member()) {
+                status.filter(last -> last.isCurrent(partition.ring())).ifPresent(last -> meet(name, last, partition));
+            }
+        }
+        seen.retainAll(partition.names());
+        down.retainAll(partition.names());
+    }
+
+    /** Only this node's own proofs are known to be recent. Those of other members arrive through {@link #meet}. */
+    private boolean isNewlyFenced(String node) {
+        var proof = ports.devices().proof(node);
+        var before = outdated.put(node, proof);
+        return before != null
+                && !proof.equals(before)
+                && proof.filter(last -> last.by().equals(self.node())).isPresent();
+    }
+
+    private boolean hasLeft(String node, NodeDocument status) {
+        var version = lastStatus.get(node);
+        return !status.active() && version != null && ports.store().statusVersion(node) > version;
+    }
+
+    private void meet(String node, NodeDocument status, Partition partition) {
+        lastStatus.put(node, ports.store().statusVersion(node));
+        down.remove(node);
+        if (status.startup().down().contains(self.node())) {
+            seen.remove(node); // it has not noticed yet that this node is back
+        } else {
+            seen.add(node);
+        }
+        for (var absent : partition.nodes()) {
+            if (!absent.member() && status.startup().down().contains(absent.name())) {
+                down.add(absent.name());
+            }
+            if (!absent.member() && status.startup().seen().contains(absent.name())) {
+                seen.add(absent.name());
+            }
+        }
+    }
+
+    /**
+     * Returns the absent nodes that prevent starts.
+     *
+     * @param exclusiveFor time for which this partition has been the only one that can be quorate
+     */
+    List<String> unaccounted(Partition partition, Duration exclusiveFor) {
+        if (partition.hasMajority() && !partition.has(Trait.SHRINKING) && !partition.has(Trait.UNCOUNTED)) {
+            return List.of();
+        }
+        boolean leads =
+                partition.hasMajority() || partition.isHalf() && partition.hasLowestNode() && !partition.isForced();
+        return partition.nodes().stream()
+                .filter(node -> !node.member() && !down.contains(node.name()))
+                .filter(node -> !(leads && seen.contains(node.name())))
+                .filter(node -> !(partition.isHalf() && hasLeaseExpired(node, exclusiveFor)))
+                .map(Partition.Node::name)
+                .toList();
+    }
+
+    /** Whatever a node with a watchdog started without a majority has ended by then. */
+    private boolean hasLeaseExpired(Partition.Node node, Duration exclusiveFor) {
+        long lease = lease(node.name());
+        return lease > 0
+                && exclusiveFor.toSeconds() >= lease
+                && ports.host().lostFor(node.id()).toSeconds() >= lease;
+    }
+
+    /** Returns the seconds after which a node's watchdog has ended its services; 0 if it has none. */
+    long lease(String node) {
+        return ports.store().node(node).map(status -> status.startup().lease()).orElse(0L);
+    }
+
+    Set<String> seen() {
+        return seen;
+    }
+
+    Set<String> down() {
+        return down;
+    }
+}

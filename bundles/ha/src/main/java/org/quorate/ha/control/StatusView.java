@@ -1,0 +1,77 @@
+package org.quorate.ha.control;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.ha.HaNode;
+import org.quorate.ha.HaService;
+import org.quorate.ha.HaStatus;
+import org.quorate.ha.RequestedState;
+import org.quorate.ha.ServiceState;
+import org.quorate.ha.manager.Assignment;
+import org.quorate.ha.manager.Plan;
+
+/** Builds what {@code ha:status} shows. Thread safe. */
+record StatusView(String self, Ports ports, Wanted wanted, Master master, Fences fences, Ownership ownership) {
+    HaStatus status(StartGate gate) {
+        if (!ownership.problem().isEmpty()) {
+            var services = wanted.resources().values().stream()
+                    .map(resource -> new HaService(
+                            resource.id(),
+                            ServiceState.IGNORED,
+                            "",
+                            resource.requested(),
+                            "belongs to another cluster"))
+                    .toList();
+            return new HaStatus(self, nodes(Plan.NONE), services, problem(ownership.problem()));
+        }
+        var plan = ports.store().plan();
+        var name = ports.store().master();
+        if (name.isEmpty()) {
+            return new HaStatus("", List.of(), List.of(), wanted.problem()); // HA is not in use
+        }
+        var services = plan.services().entrySet().stream()
+                .map(entry -> service(entry.getKey(), entry.getValue(), gate))
+                .toList();
+        return new HaStatus(name, nodes(plan), services, problem(gate.hold()));
+    }
+
+    private String problem(String first) {
+        return Stream.of(first, wanted.problem())
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining("; "));
+    }
+
+    private List<HaNode> nodes(Plan plan) {
+        var fenced = Master.fenced(plan);
+        var devices = ports.devices().nodes();
+        return master.nodes(ports.host().partition()).entrySet().stream()
+                .map(node -> {
+                    var name = node.getKey();
+                    var present = plan.maintenance().contains(name) ? HaNode.State.MAINTENANCE : HaNode.State.ONLINE;
+                    var absent = fenced.contains(name) ? HaNode.State.FENCE : HaNode.State.UNKNOWN;
+                    var withoutDevice = fences.end(name) > 0 ? HaNode.Fencing.WATCHDOG : HaNode.Fencing.NONE;
+                    return new HaNode(
+                            name,
+                            node.getValue().isOnline() ? present : absent,
+                            devices.contains(name) ? HaNode.Fencing.DEVICE : withoutDevice);
+                })
+                .toList();
+    }
+
+    private HaService service(String id, Assignment assignment, StartGate gate) {
+        var resource = wanted.resources().get(id);
+        var problem = assignment.problem();
+        if (problem.isEmpty()
+                && assignment.state() == ServiceState.REQUEST_START
+                && !assignment.node().equals(gate.elsewhere().get(id))) {
+            problem = gate.obstacle(id);
+        }
+        return new HaService(
+                id,
+                assignment.state(),
+                assignment.node(),
+                resource == null ? RequestedState.DISABLED : resource.requested(),
+                problem);
+    }
+}

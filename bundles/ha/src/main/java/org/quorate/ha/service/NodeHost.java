@@ -1,0 +1,97 @@
+package org.quorate.ha.service;
+
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.config.KnownNodes;
+import org.quorate.ha.control.Partition;
+import org.quorate.ha.control.Partition.Trait;
+import org.quorate.ha.control.Ports;
+import org.quorate.node.NodeIdentity;
+import org.quorate.quorum.Quorum;
+import org.quorate.quorum.QuorumStatus;
+import org.quorate.status.ClusterStatus;
+import org.quorate.status.NodeValues;
+
+/** Gives the HA logic the clock, the log and the membership of a real node. */
+record NodeHost(KnownNodes known, Quorum quorum, ClusterStatus status, Rings rings, Runnable poll)
+        implements Ports.Host {
+    private static final System.Logger LOG = System.getLogger(ResourceManager.class.getName());
+    private static final String VOTEQUORUM = "corosync_votequorum";
+
+    @Override
+    public long nanos() {
+        return System.nanoTime();
+    }
+
+    @Override
+    public long stamp() {
+        return System.currentTimeMillis();
+    }
+
+    @Override
+    public void log(Level level, String message) {
+        LOG.log(level, "ha: {0}", message);
+    }
+
+    @Override
+    public void wake() {
+        poll.run();
+    }
+
+    @Override
+    public Duration lostFor(int nodeId) {
+        return rings.lostFor(nodeId);
+    }
+
+    @Override
+    public Partition partition() {
+        var tally = quorum.status();
+        var cast =
+                tally.nodes().stream().collect(Collectors.toMap(QuorumStatus.Node::nodeId, QuorumStatus.Node::votes));
+        var online = status.nodes().stream()
+                .filter(NodeValues::online)
+                .map(NodeValues::name)
+                .collect(Collectors.toSet());
+        boolean counted = tally.provider().equals(VOTEQUORUM);
+        var nodes = known.members().nodes().stream()
+                .map(node -> {
+                    var name = new NodeIdentity(node.nodeId(), node.name()).name();
+                    boolean member = cast.containsKey(node.nodeId());
+                    int votes = member && !counted ? node.votes() : cast.getOrDefault(node.nodeId(), 0);
+                    return new Partition.Node(name, node.nodeId(), node.votes(), votes, member, online.contains(name));
+                })
+                .toList();
+        int deviceVotes = tally.device().map(QuorumStatus.Device::votes).orElse(0);
+        return new Partition(tally.ring().sequence(), tally.quorate(), nodes, deviceVotes, traits(tally, nodes));
+    }
+
+    private Set<Trait> traits(QuorumStatus tally, List<Partition.Node> nodes) {
+        var traits = EnumSet.noneOf(Trait.class);
+        for (var flag : tally.flags()) {
+            switch (flag) {
+                case TWO_NODE -> traits.add(Trait.TWO_NODE);
+                case WAIT_FOR_ALL -> traits.add(Trait.WAIT_FOR_ALL);
+                case LAST_MAN_STANDING, ALLOW_DOWNSCALE -> traits.add(Trait.SHRINKING);
+                case AUTO_TIE_BREAKER -> traits.add(Trait.TIE_BREAKER);
+                case QUORATE, QDEVICE -> {}
+            }
+        }
+        if (known.clusterName().isEmpty() && tally.localNodeId() == 0) {
+            traits.add(Trait.STANDALONE);
+        } else if (!tally.provider().equals(VOTEQUORUM)) {
+            traits.add(Trait.UNCOUNTED);
+        }
+        if (tally.device().filter(QuorumStatus.Device::cast).isPresent()) {
+            traits.add(Trait.DEVICE_VOTE);
+        }
+        if (tally.highestExpected()
+                < nodes.stream().mapToInt(Partition.Node::votes).sum()) {
+            traits.add(Trait.LOWERED);
+        }
+        return traits;
+    }
+}
