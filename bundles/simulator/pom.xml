@@ -35,5 +35,15 @@
       <artifactId>org.quorate.clusterfs</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.fence</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.ha</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 </project>

@@ -96,6 +96,9 @@ public final class Help {
               simulate [--seeds N] [--minutes M | --seconds S] [--nodes K] [--fault CLASS,...] [--from SEED] [--threads T]
                      [--json], or --seed SEED [--trace]
                      whole nodes in simulated worlds with faults; exit code 3 if an invariant is violated
+              simulate --ha [--seeds N] [--minutes M | --seconds S] [--layout NAME] [--fault CLASS,...] [--from SEED]
+                     [--json], or --seed SEED [--trace]
+                     the same for high availability and fencing
               help   this text
             """.formatted(Transports.TEXT);
 

@@ -55,7 +55,7 @@ record SimulateOptions(
                 arguments.has("--json"));
     }
 
-    private static Optional<Long> seed(Arguments arguments, String option) throws StartException {
+    static Optional<Long> seed(Arguments arguments, String option) throws StartException {
         var text = arguments.value(option);
         if (text.isEmpty()) {
             return Optional.empty();

@@ -12,7 +12,7 @@ import org.quorate.simulator.Tally;
 /** Runs seeds; the table on standard output, the progress on standard error. */
 public final class SimulateProgram {
     /** An invariant was violated. */
-    private static final int VIOLATED = 3;
+    static final int VIOLATED = 3;
 
     private static final int BAR = 30;
     private static final boolean TERMINAL = Boolean.getBoolean("quorate.terminal");
@@ -35,6 +35,9 @@ public final class SimulateProgram {
      * @return 0 if all invariants held, 3 if not
      */
     public static int run(List<String> words) throws StartException {
+        if (words.contains(SimulateHaProgram.FLAG)) {
+            return SimulateHaProgram.run(words, System.out);
+        }
         var program = new SimulateProgram(SimulateOptions.of(words));
         try {
             return program.options.seed().isPresent()

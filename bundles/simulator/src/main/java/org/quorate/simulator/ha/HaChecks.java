@@ -1,0 +1,88 @@
+package org.quorate.simulator.ha;
+
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.quorate.ha.HaStatus;
+import org.quorate.ha.ServiceState;
+
+/** Checks the invariants against what really runs on the machines, and keeps the first violation. */
+final class HaChecks {
+    /** One node may reboot another, and be rebooted in return; a third reboot in that chain is a loop. */
+    private static final int MAX_CHAIN = 2;
+
+    private final HaWorld world;
+    private final Map<HaInvariant, Long> counts = new EnumMap<>(HaInvariant.class);
+    private Optional<HaOutcome.Failure> failure = Optional.empty();
+
+    HaChecks(HaWorld world) {
+        this.world = world;
+    }
+
+    private void check(HaInvariant invariant, boolean holds, Supplier<String> text) {
+        counts.merge(invariant, 1L, Long::sum);
+        if (!holds && failure.isEmpty()) {
+            failure = Optional.of(new HaOutcome.Failure(invariant, world.now() / 1e3, text.get()));
+        }
+    }
+
+    void run(Runnable event) {
+        try {
+            event.run();
+            check(HaInvariant.NO_DEFECT, true, () -> "");
+        } catch (RuntimeException | AssertionError e) {
+            check(HaInvariant.NO_DEFECT, false, () -> e + " at " + e.getStackTrace()[0]);
+        }
+    }
+
+    void started(Machine machine, String service) {
+        var hosts = world.machines.stream()
+                .filter(each -> each.services.containsKey(service))
+                .toList();
+        check(HaInvariant.ONE_NODE, hosts.size() == 1, () -> service + " runs on " + hosts);
+        if (service.equals(HaWorld.RESTRICTED)) {
+            check(
+                    HaInvariant.STRICT_RULES,
+                    machine.id < world.machines.size(),
+                    () -> service + " was started on " + machine);
+        }
+    }
+
+    void stopKeepsFailing(Machine machine, String service, HaStatus status) {
+        boolean shown = status.services().stream()
+                .anyMatch(each -> each.id().equals(service)
+                        && (each.state() == ServiceState.ERROR
+                                        && !each.problem().isEmpty()
+                                || each.state() == ServiceState.FENCE
+                                || each.state() == ServiceState.FREEZE));
+        check(HaInvariant.FAILED_STOP_IS_SHOWN, shown, () -> machine + " cannot stop " + service + ": " + status);
+    }
+
+    void rebooted(Machine machine, Machine by) {
+        machine.rebootChain = by.rebootChain + 1;
+        check(HaInvariant.NO_FENCE_LOOP, machine.rebootChain <= MAX_CHAIN, () -> by + " reboots " + machine + " again");
+    }
+
+    boolean allServicesRun() {
+        return HaWorld.SERVICES.stream()
+                .allMatch(service -> world.machines.stream()
+                        .anyMatch(machine -> machine.services.get(service) == Machine.Extent.WHOLE));
+    }
+
+    void recovered() {
+        check(
+                HaInvariant.RECOVERY,
+                allServicesRun(),
+                () -> "not all services run: "
+                        + world.machines.getFirst().files.plan.services());
+    }
+
+    Optional<HaOutcome.Failure> failure() {
+        return failure;
+    }
+
+    Map<HaInvariant, Long> counts() {
+        return Map.copyOf(counts);
+    }
+}

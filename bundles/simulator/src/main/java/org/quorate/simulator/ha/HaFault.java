@@ -1,0 +1,31 @@
+package org.quorate.simulator.ha;
+
+/** The faults of an HA simulation. */
+public enum HaFault {
+    /** A machine loses power and boots later. The operator may acknowledge that it is off. */
+    POWER_LOSS,
+    /** A machine shuts down in order and boots later. */
+    SHUTDOWN,
+    /** The network splits, and the quorum device may change sides. */
+    BROKEN_LINK,
+    /** A node's process is killed; its services keep running. */
+    KILL,
+    /** A node's process is restarted in order. */
+    RESTART,
+    /** Start actions on a node fail with any exit code, often after starting a part of the service. */
+    FAILED_START,
+    /** Stop actions on a node fail. */
+    FAILED_STOP,
+    /** A running service crashes. */
+    SERVICE_CRASH,
+    /** A fence device refuses, stays silent, acts late, or reports success without acting. */
+    FENCE_DEVICE,
+    /** The operator truncates {@code ha/rules.cfg}, saves it with a typo, and fixes it later. */
+    RULES_TYPO,
+    /** The operator relocates, stops, starts or reconfigures a service, or switches maintenance. */
+    OPERATOR,
+    /** The operator runs {@code pvecm expected 1} on a node without quorum. */
+    EXPECTED_VOTES,
+    /** The operator restarts a node in local mode and removes the other nodes' directories. */
+    SEPARATE
+}

@@ -1,0 +1,28 @@
+package org.quorate.simulator.ha;
+
+/** What an HA simulation checks. */
+public enum HaInvariant {
+    /** Checked at each start. A partly started service counts as running. */
+    ONE_NODE("a service runs on at most one node"),
+    /** Checked at each start. */
+    STRICT_RULES("a service starts only on a node that its strict rule names"),
+    /** Checked when a stop fails repeatedly in a stable, quorate ring. */
+    FAILED_STOP_IS_SHOWN("a service that cannot be stopped enters the state error"),
+    /** Checked at each reboot by a fence device. */
+    NO_FENCE_LOOP("nodes do not keep rebooting each other"),
+    /** Checked at the end. */
+    RECOVERY("every service runs once the faults have ended"),
+    /** Checked at each event. */
+    NO_DEFECT("no core throws an unexpected exception");
+
+    private final String text;
+
+    HaInvariant(String text) {
+        this.text = text;
+    }
+
+    /** Returns the invariant in words. */
+    public String text() {
+        return text;
+    }
+}

@@ -1,0 +1,214 @@
+package org.quorate.simulator.ha;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import org.quorate.simulator.world.Chance;
+
+/** Injects the faults of a plan. Each class draws from its own stream, so leaving one out does not move the others. */
+final class HaNemesis {
+    private static final long MEAN_INTERVAL_MILLIS = 90_000;
+    private static final long POWER_CHECK_MILLIS = 40_000;
+
+    private final HaWorld world;
+    private final Operator operator;
+    private final Map<HaFault, Long> counts = new EnumMap<>(HaFault.class);
+    private boolean over;
+    private long split;
+
+    /**
+     * Whether an operator has lowered the expected votes. The manual then forbids starting the other nodes before they can reach that
+     * one, because as a majority they would not know what it has started.
+     */
+    private boolean rescue;
+
+    HaNemesis(HaWorld world) {
+        this.world = world;
+        this.operator = new Operator(world);
+    }
+
+    void begin() {
+        world.plan.faults().forEach(fault -> schedule(fault, new Chance(world.plan.seed(), fault.ordinal())));
+        powerOnLater();
+    }
+
+    private void after(long millis, Runnable action) {
+        world.after(millis, () -> {
+            if (!over) {
+                action.run();
+            }
+        });
+    }
+
+    private void schedule(HaFault fault, Chance chance) {
+        boolean frequent = fault == HaFault.OPERATOR || fault == HaFault.EXPECTED_VOTES;
+        after(chance.exponential(MEAN_INTERVAL_MILLIS / (frequent ? 4 : 1)), () -> {
+            var own = new Chance(chance.next(), 0);
+            var machine = world.machines.get(own.below(world.machines.size()));
+            if (inject(fault, machine, own)) {
+                counts.merge(fault, 1L, Long::sum);
+                world.note("FAULT " + fault.name().toLowerCase(Locale.ROOT) + " at " + machine);
+            }
+            schedule(fault, chance);
+        });
+    }
+
+    /** The operator switches machines on now and then, usually without noticing a broken link. */
+    private void powerOnLater() {
+        after(world.chance.between(0, POWER_CHECK_MILLIS), () -> {
+            for (var machine : world.machines) {
+                if (!machine.isOn() && world.chance.oneIn(2)) {
+                    if (rescue) {
+                        heal();
+                    }
+                    machine.rebootChain = 0;
+                    machine.powerOn();
+                }
+            }
+            var ring = world.machines.getFirst().ring;
+            rescue &= !(ring.isIntact() && ring.members.size() == world.machines.size());
+            powerOnLater();
+        });
+    }
+
+    private boolean inject(HaFault fault, Machine machine, Chance chance) {
+        long until = world.now() + chance.between(5000, 60_000);
+        return switch (fault) {
+            case POWER_LOSS -> machine.isOn() && losePower(machine, chance);
+            case SHUTDOWN -> exit(machine, true, () -> machine.powerOff("shut down"));
+            case BROKEN_LINK -> !rescue && breakLinks(chance);
+            case KILL -> machine.process().isPresent() && kill(machine, chance);
+            case RESTART -> exit(machine, false, () -> machine.startProcessAfter(chance.magnitude(500, 40_000)));
+            case FAILED_START -> {
+                machine.startsFailUntil = until;
+                yield true;
+            }
+            case FAILED_STOP -> {
+                machine.stopsFailUntil = until;
+                yield true;
+            }
+            case SERVICE_CRASH -> machine.services.values().remove(Machine.Extent.WHOLE);
+            case FENCE_DEVICE -> {
+                Arrays.fill(machine.deviceFailsUntil, 0, 1 + chance.below(FenceRun.LEVELS), until + 60_000);
+                yield true;
+            }
+            case RULES_TYPO -> {
+                after(chance.between(20_000, 200_000), () -> operator.fixRules(machine));
+                yield operator.breakRules(machine);
+            }
+            case OPERATOR -> operator.act(machine, chance);
+            case EXPECTED_VOTES -> lowerExpectedVotes(machine);
+            case SEPARATE -> !rescue && !isAnySeparated() && exit(machine, false, () -> separate(machine, chance));
+        };
+    }
+
+    private boolean losePower(Machine machine, Chance chance) {
+        machine.powerOff("power loss");
+        var witness = world.machines.get(chance.below(world.machines.size()));
+        after(chance.between(5000, 20_000), () -> {
+            if (!machine.isOn() && !witness.separated) {
+                witness.process().ifPresent(process -> new SimulatedDevices(world, process).acknowledge(machine));
+            }
+        });
+        return true;
+    }
+
+    private static boolean kill(Machine machine, Chance chance) {
+        machine.endProcess();
+        machine.startProcessAfter(chance.magnitude(500, 40_000));
+        return true;
+    }
+
+    private static boolean exit(Machine machine, boolean departs, Runnable next) {
+        var process = machine.process().filter(each -> !each.isLeaving());
+        process.ifPresent(each -> each.exit(departs, next));
+        return process.isPresent();
+    }
+
+    private boolean breakLinks(Chance chance) {
+        int segments = chance.oneIn(4) ? 3 : 2;
+        for (var machine : world.machines) {
+            machine.segment = chance.below(segments);
+            machine.rebootChain = 0;
+        }
+        world.machines.get(chance.below(world.machines.size())).segment =
+                chance.oneIn(2) ? segments : chance.below(segments);
+        world.note("segments "
+                + world.machines.stream().map(machine -> machine.segment).toList());
+        world.membership.favour(chance.below(world.machines.size()));
+        world.membership.changed();
+        long current = world.unique();
+        split = current;
+        after(chance.magnitude(3000, 400_000), () -> {
+            if (split == current) {
+                heal();
+            }
+        });
+        return true;
+    }
+
+    private void heal() {
+        world.note("all links work");
+        world.machines.forEach(machine -> machine.segment = 0);
+        world.membership.changed();
+    }
+
+    private boolean lowerExpectedVotes(Machine machine) {
+        var ring = machine.ring;
+        if (rescue || ring.quorate || !ring.isIntact() || isAnySeparated()) {
+            return false;
+        }
+        rescue = true;
+        ring.members.forEach(member -> member.expected = ring.members.size());
+        world.membership.count();
+        return true;
+    }
+
+    private boolean isAnySeparated() {
+        return world.machines.stream().anyMatch(machine -> machine.separated);
+    }
+
+    private void separate(Machine machine, Chance chance) {
+        machine.separated = !over && !rescue && !isAnySeparated();
+        machine.startProcessAfter(1000);
+        after(chance.between(5000, 15_000), () -> {
+            if (machine.separated) {
+                machine.files =
+                        machine.files.next(files -> files.nodes.keySet().removeIf(name -> !name.equals(machine.name)));
+            }
+        });
+        after(chance.between(30_000, 60_000), () -> rejoin(machine));
+    }
+
+    /** A separated node joins again with a fresh boot and the cluster's files. */
+    private void rejoin(Machine machine) {
+        if (machine.separated) {
+            machine.powerOff("to join again");
+            machine.separated = false;
+            machine.files = world.machines.stream()
+                    .filter(other -> other != machine && !other.separated)
+                    .map(other -> other.files)
+                    .max(Comparator.comparingLong(files -> files.version))
+                    .orElseThrow();
+        }
+    }
+
+    /** Ends all faults. */
+    void end() {
+        over = true;
+        world.note("all faults end");
+        for (var machine : world.machines) {
+            rejoin(machine);
+            machine.startsFailUntil = 0;
+            machine.stopsFailUntil = 0;
+            Arrays.fill(machine.deviceFailsUntil, 0);
+        }
+        heal();
+    }
+
+    Map<HaFault, Long> counts() {
+        return Map.copyOf(counts);
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package org.quorate.simulator.ha;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,151 @@
+package org.quorate.simulator.mutant;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.argumentSet;
+
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.simulator.ha.HaFault;
+import org.quorate.simulator.ha.HaInvariant;
+import org.quorate.simulator.ha.HaPlan;
+import org.quorate.simulator.ha.HaSimulator;
+import org.quorate.simulator.ha.Layout;
+
+/** Reverts safety measures of the HA and fencing cores in their byte code. The simulation must notice each. */
+class HaMutantTest {
+    private static final int SEEDS = 300;
+    private static final int SECONDS = 300;
+
+    private static final Edit NO_STARTUP_FENCING = Edit.body(
+            "ha.control.StartupFencing",
+            "unaccounted",
+            code -> code.invokestatic(ConstantDescs.CD_List, "of", MethodTypeDesc.of(ConstantDescs.CD_List), true)
+                    .areturn());
+
+    static Stream<Arguments> mutants() {
+        return Stream.of(
+                argumentSet(
+                        "no startup fencing with two_node",
+                        NO_STARTUP_FENCING,
+                        "TWO_NODE",
+                        "BROKEN_LINK",
+                        HaInvariant.ONE_NODE),
+                argumentSet(
+                        "no startup fencing with a quorum device",
+                        NO_STARTUP_FENCING,
+                        "QDEVICE",
+                        "BROKEN_LINK,POWER_LOSS",
+                        HaInvariant.ONE_NODE),
+                argumentSet(
+                        "no startup fencing with lowered expected votes",
+                        NO_STARTUP_FENCING,
+                        "MAJORITY",
+                        "BROKEN_LINK,EXPECTED_VOTES,OPERATOR",
+                        HaInvariant.ONE_NODE),
+                argumentSet(
+                        "fenced nodes are always switched on again",
+                        Edit.body(
+                                "ha.control.Partition",
+                                "mayRebootOthers",
+                                code -> code.iconst_1().ireturn()),
+                        "TWO_NODE",
+                        "BROKEN_LINK",
+                        HaInvariant.NO_FENCE_LOOP),
+                argumentSet(
+                        "lowered expected votes renew the lease",
+                        Edit.answer("ha.control.Controller", "renewLease", "isExclusive", 1),
+                        "WATCHDOG",
+                        "BROKEN_LINK,EXPECTED_VOTES",
+                        HaInvariant.ONE_NODE),
+                argumentSet(
+                        "no stop after a start that fails with exit code 2 to 6",
+                        Edit.call(
+                                "ha.manager.LocalState",
+                                "started",
+                                "refusing",
+                                (code, _) -> code.pop()
+                                        .invokestatic(
+                                                ClassDesc.of(HaReverts.class.getName()),
+                                                "withoutStop",
+                                                MethodTypeDesc.of(HaReverts.STATE, HaReverts.STATE))),
+                        "MAJORITY",
+                        "FAILED_START,SERVICE_CRASH",
+                        HaInvariant.ONE_NODE),
+                argumentSet(
+                        "a failed stop is retried forever",
+                        Edit.answer("ha.manager.Manager", "failedStop", "isOnline", 0),
+                        "MAJORITY",
+                        "FAILED_STOP,SERVICE_CRASH",
+                        HaInvariant.FAILED_STOP_IS_SHOWN),
+                argumentSet(
+                        "the last valid rules are lost at a restart",
+                        Edit.call(
+                                "ha.control.Wanted",
+                                "useSavedRules",
+                                "validRules",
+                                (code, _) -> code.pop()
+                                        .aload(0)
+                                        .getfield(
+                                                ClassDesc.of("org.quorate.ha.control.Wanted"),
+                                                "rulesText",
+                                                ConstantDescs.CD_String)
+                                        .invokestatic(
+                                                ClassDesc.of(HaReverts.class.getName()),
+                                                "rulesInMemory",
+                                                MethodTypeDesc.of(
+                                                        ClassDesc.of("java.util.Optional"), ConstantDescs.CD_String))),
+                        "MAJORITY",
+                        "RULES_TYPO,RESTART,POWER_LOSS",
+                        HaInvariant.STRICT_RULES),
+                argumentSet(
+                        "a separated node manages the old cluster's services",
+                        Edit.body(
+                                "ha.control.Ownership",
+                                "isOurs",
+                                code -> code.iconst_1().ireturn()),
+                        "MAJORITY",
+                        "SEPARATE",
+                        HaInvariant.ONE_NODE),
+                argumentSet(
+                        "a fence device is believed without asking for the power state",
+                        Edit.answer("fence.sequence.Switching", "answered", "confirms", 1),
+                        "MAJORITY",
+                        "BROKEN_LINK,FENCE_DEVICE",
+                        HaInvariant.ONE_NODE));
+    }
+
+    @ParameterizedTest
+    @MethodSource("mutants")
+    void isFoundAndTheSameSeedPassesWithoutTheDefect(Edit edit, String layout, String faults, HaInvariant violated)
+            throws Exception {
+        long seed = (Long)
+                new MutantLoader(List.of(edit)).call(HaMutantTest.class, "hunt", layout, faults, violated.name());
+        System.out.println("planted in " + edit.type() + "." + edit.method() + ", found by seed " + seed);
+        assertThat(seed).as("first seed that violates %s", violated).isPositive();
+        assertThat(HaSimulator.run(plan(seed, layout, faults)).failure()).isEmpty();
+    }
+
+    private static HaPlan plan(long seed, String layout, String faults) {
+        var classes = Arrays.stream(faults.split(",")).map(HaFault::valueOf).collect(Collectors.toSet());
+        return new HaPlan(seed, SECONDS, Layout.valueOf(layout), classes);
+    }
+
+    /** Returns the first seed that violates the invariant, or 0. Runs in the mutant's class loader, so it takes names. */
+    static long hunt(String layout, String faults, String invariant) {
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            var failure = HaSimulator.run(plan(seed, layout, faults)).failure();
+            if (failure.isPresent() && failure.get().invariant().name().equals(invariant)) {
+                return seed;
+            }
+        }
+        return 0;
+    }
+}
