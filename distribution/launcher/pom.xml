@@ -44,6 +44,11 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.clusterfs.fuse</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.eclipse.parsson</groupId>
       <artifactId>jakarta.json</artifactId>
     </dependency>
@@ -65,8 +70,8 @@
               <Main-Class>org.quorate.launcher.Main</Main-Class>
               <!-- For bundles that call C: epoll, SQLite, /dev/fuse. -->
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-              <!-- What only import, export and pvecm add need is that of the node. -->
-              <Class-Path>org.quorate.api.jar org.quorate.config.jar org.quorate.shell.jar org.quorate.netcheck.jar org.quorate.simulator.jar org.quorate.totem.jar org.quorate.quorum.jar org.quorate.clusterfs.jar org.apache.felix.framework.jar ../system/org.quorate.spi-${project.version}.jar ../system/org.quorate.ha-${project.version}.jar ../system/org.quorate.fence-${project.version}.jar ../system/org.quorate.clusterfs.sqlite-${project.version}.jar ../system/sqlite-jdbc-${sqlite.version}.jar ../system/jakarta.json-${parsson.version}.jar</Class-Path>
+              <!-- What only import, export, pvecm add and the mount guard need is that of the node. -->
+              <Class-Path>org.quorate.api.jar org.quorate.config.jar org.quorate.shell.jar org.quorate.netcheck.jar org.quorate.simulator.jar org.quorate.totem.jar org.quorate.quorum.jar org.quorate.clusterfs.jar org.apache.felix.framework.jar ../system/org.quorate.spi-${project.version}.jar ../system/org.quorate.ha-${project.version}.jar ../system/org.quorate.fence-${project.version}.jar ../system/org.quorate.clusterfs.sqlite-${project.version}.jar ../system/org.quorate.clusterfs.fuse-${project.version}.jar ../system/sqlite-jdbc-${sqlite.version}.jar ../system/jakarta.json-${parsson.version}.jar</Class-Path>
             </manifestEntries>
           </archive>
         </configuration>

@@ -47,19 +47,22 @@ final class NodeProgram {
     static int run(Path distribution, List<String> words) throws StartException {
         askForNamesAnew();
         var properties = (Properties) System.getProperties().clone();
-        var code = tryLife(distribution, words);
-        while (code.isEmpty()) {
-            System.setProperties((Properties) properties.clone()); // bundles leave places there that are gone
-            code = tryLife(distribution, words);
+        try (var mount = new MountProtection()) {
+            var code = tryLife(distribution, words, mount);
+            while (code.isEmpty()) {
+                System.setProperties((Properties) properties.clone()); // bundles leave places there that are gone
+                code = tryLife(distribution, words, mount);
+            }
+            return code.getAsInt();
         }
-        return code.getAsInt();
     }
 
     /** Absent if it is to start again. */
-    private static OptionalInt tryLife(Path distribution, List<String> words) throws StartException {
+    private static OptionalInt tryLife(Path distribution, List<String> words, MountProtection mount)
+            throws StartException {
         var home = new JoinHome(NodeOptions.of(words).home().root());
         try {
-            int code = live(distribution, words);
+            int code = live(distribution, words, mount);
             boolean again = Boolean.getBoolean(AGAIN) || code != 0 && isAsBefore(home, List.of());
             return again ? OptionalInt.empty() : OptionalInt.of(code);
         } catch (StartException e) {
@@ -85,7 +88,7 @@ final class NodeProgram {
         return Logger.getLogger(NodeProgram.class.getName());
     }
 
-    private static int live(Path distribution, List<String> words) throws StartException {
+    private static int live(Path distribution, List<String> words, MountProtection mount) throws StartException {
         new LeaveHome(NodeOptions.of(words).home().root()).settle();
         new JoinHome(NodeOptions.of(words).home().root()).settle();
         NodeOptions options = NodeOptions.of(words); // what was settled may make it a member
@@ -114,8 +117,10 @@ final class NodeProgram {
                                 + " while it runs",
                         options.config());
             }
+            options.mount().ifPresent(mount::start);
             var framework = new NodeFramework(distribution, options);
-            StopSignal signal = StopSignal.handle(framework, lock); // it may be in the ring before all of it is started
+            // It may be in the ring before all of it is started.
+            StopSignal signal = StopSignal.handle(framework, lock, mount);
             try {
                 framework.start();
                 HeapLimit.guard();

@@ -18,8 +18,8 @@ final class StopSignal {
         this.hook = hook;
     }
 
-    static StopSignal handle(NodeFramework framework, HomeLock lock) {
-        var hook = new Thread(() -> stop(framework, lock), "stop-signal");
+    static StopSignal handle(NodeFramework framework, HomeLock lock, MountProtection mount) {
+        var hook = new Thread(() -> stop(framework, lock, mount), "stop-signal");
         Runtime.getRuntime().addShutdownHook(hook);
         return new StopSignal(hook);
     }
@@ -41,12 +41,13 @@ final class StopSignal {
         }
     }
 
-    private static void stop(NodeFramework framework, HomeLock lock) {
+    private static void stop(NodeFramework framework, HomeLock lock, MountProtection mount) {
         LOG.info("asked to stop");
         boolean inOrder = framework.stop(BOUND);
         if (!inOrder) {
             LOG.log(Level.WARNING, "not stopped after {0} s; ending the process", BOUND.toSeconds());
         }
+        mount.close();
         try {
             lock.close();
         } catch (IOException e) {

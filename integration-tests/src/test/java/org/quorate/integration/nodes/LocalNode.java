@@ -82,6 +82,11 @@ final class LocalNode implements AutoCloseable {
         return Files.readString(folder.resolve("output"));
     }
 
+    /** Sends SIGKILL and waits for the exit. */
+    void kill() {
+        process.destroyForcibly().onExit().join();
+    }
+
     @Override
     public void close() {
         process.destroy();

@@ -86,11 +86,16 @@ final class MountSession implements AutoCloseable {
     private void ended(int errno) {
         if (takenAway.compareAndSet(false, true)) {
             LOG.log(
-                    Level.WARNING,
-                    "the mount at {0} was taken away (errno {1}); restart the bundle to mount it again",
+                    Level.DEBUG,
+                    "the connection of the mount at {0} ended (errno {1})",
                     state.point().path(),
                     errno);
         }
+    }
+
+    /** Returns whether the mount was aborted or detached. After {@code umount -l} the connection lives on while files are open. */
+    boolean isLost() {
+        return takenAway.get() || !state.point().isMounted();
     }
 
     /** Ends all threads, and leaves the mount as it is; nothing, if it was taken away. Instead of {@link #close()}. */

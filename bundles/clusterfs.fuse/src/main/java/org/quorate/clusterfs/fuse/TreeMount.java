@@ -5,6 +5,8 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -20,12 +22,13 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 import org.quorate.clusterfs.fuse.kernel.MountException;
 import org.quorate.node.Handovers;
 import org.quorate.node.NodeHome;
+import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 
 /**
  * Mounts the tree where the node wants it, from the first moment there is a tree until this component ends. The tree may
  * be exchanged meanwhile, and so may this component: its successor takes the mount over.
- * A mount that cannot be made is one line in the log; the node runs without it.
+ * A mount that is lost or cannot be created is logged once and retried until it succeeds.
  */
 @Component(name = TreeMount.PID, configurationPolicy = ConfigurationPolicy.REQUIRE)
 @Designate(ocd = TreeMount.Config.class)
@@ -33,6 +36,7 @@ public final class TreeMount {
     static final String PID = "org.quorate.clusterfs.fuse";
 
     private static final Logger LOG = System.getLogger(TreeMount.class.getName());
+    private static final long CHECK_MILLIS = 500;
 
     @ObjectClassDefinition(name = "Mount of the cluster's tree")
     @interface Config {
@@ -72,7 +76,10 @@ public final class TreeMount {
     private final Handovers handovers;
     private final Settings settings;
     private final Trees trees;
+    private final ScheduledExecutorService checks = Supervised.executor(
+            Thread.ofPlatform().name("quorate-remount").daemon().factory());
     private boolean active;
+    private String lastFailure = "";
     private @Nullable MountSession session;
 
     /** Made by the component runtime. */
@@ -111,6 +118,26 @@ public final class TreeMount {
                 .take(PID)
                 .flatMap(left -> MountSession.takeOver(left, trees, settings))
                 .ifPresentOrElse(this::use, this::mountTree);
+        if (folder != null) {
+            var _ = checks.scheduleWithFixedDelay(this::check, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** Mounts again if the mount is lost or the last attempt failed. */
+    private synchronized void check() {
+        if (session != null && session.isLost()) {
+            LOG.log(
+                    Level.WARNING,
+                    "{0} was unmounted while the node runs and is mounted again; stop the node to unmount it",
+                    folder);
+            var lost = session;
+            session = null;
+            events.tellNobody();
+            lost.close();
+        }
+        if (session == null) {
+            mountTree();
+        }
     }
 
     private void mountTree() {
@@ -126,8 +153,12 @@ public final class TreeMount {
     private void mount(Path at) {
         try {
             use(MountSession.open(at, trees, settings));
+            lastFailure = "";
         } catch (MountException failure) {
-            LOG.log(Level.WARNING, "{0}; the node runs without mount", failure.getMessage());
+            if (!lastFailure.equals(failure.toString())) {
+                lastFailure = failure.toString();
+                LOG.log(Level.WARNING, "{0}; the node runs without mount and keeps trying", failure.getMessage());
+            }
         }
     }
 
@@ -140,6 +171,7 @@ public final class TreeMount {
     @Deactivate
     synchronized void close() {
         active = false;
+        checks.shutdown();
         events.tellNobody();
         if (session != null) {
             session.handOver().ifPresent(left -> handovers.leave(PID, left, settings.treeWait()));

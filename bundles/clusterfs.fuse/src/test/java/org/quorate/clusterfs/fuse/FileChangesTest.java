@@ -160,6 +160,13 @@ class FileChangesTest {
     }
 
     @Test
+    void aStatusFileCannotBeOpenedForWriting() {
+        fs.tree.addLocalFile(".members", () -> "{}");
+        assertThat(fs.ask(new Request.Open(fs.node(".members"), O_WRONLY)))
+                .isEqualTo(new Response.Failed(Errno.EACCES));
+    }
+
+    @Test
     void quorumThatIsLostWhileAFileIsOpenRefusesTheWrite() {
         fs.put("f", "old");
         long handle = fs.open("f", O_WRONLY);

@@ -3,6 +3,7 @@ package org.quorate.clusterfs.fuse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.node.Handovers;
 import org.quorate.node.NodeHome;
 
@@ -111,5 +114,44 @@ class TreeMountTest {
         component.close();
         assertThat(occupied.resolve("precious")).hasContent("x");
         assertThat(Mounted.mounts(occupied)).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-f, false", "-f, true", "-l, false", "-l, true"})
+    void theMountReturnsAfterItWasUnmounted(String option, boolean inUse) throws Exception {
+        Mounted.assumeMountable();
+        var path = folder.resolve("mount");
+        var component = component(Optional.of(path));
+        try {
+            component.bindTree(tree);
+            var file = Files.writeString(path.resolve("f"), "x");
+            try (var _ = inUse ? Files.newInputStream(file) : InputStream.nullInputStream()) {
+                new ProcessBuilder("umount", option, path.toString()).start().waitFor();
+                Mounted.until(() -> Files.isReadable(file) && path.toFile().list() != null);
+            }
+            Files.writeString(file, "again");
+            assertThat(tree.text("f")).isEqualTo("again");
+            assertThat(Mounted.mounts(path)).isEqualTo(1);
+        } finally {
+            component.close();
+        }
+        assertThat(Mounted.mounts(path)).isZero();
+    }
+
+    @Test
+    void theMountAppearsWhenTheFilesInItsWayAreMoved() throws IOException {
+        Mounted.assumeMountable();
+        var path = Files.createDirectory(folder.resolve("mount"));
+        var stray = Files.createFile(path.resolve("stray"));
+        tree.create("f").join();
+        var component = component(Optional.of(path));
+        try {
+            component.bindTree(tree);
+            Files.move(stray, folder.resolve("moved"));
+            Mounted.until(() -> Files.exists(path.resolve("f")));
+            assertThat(Mounted.mounts(path)).isEqualTo(1);
+        } finally {
+            component.close();
+        }
     }
 }

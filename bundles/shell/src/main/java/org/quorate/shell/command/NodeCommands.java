@@ -115,7 +115,7 @@ public final class NodeCommands {
         String path = mount.toAbsolutePath().toString();
         try (var mounts = Files.lines(Path.of("/proc/self/mounts"))) {
             return mounts.map(line -> line.split(" "))
-                    .anyMatch(fields -> unescaped(fields[1]).equals(path));
+                    .anyMatch(fields -> unescaped(fields[1]).equals(path) && fields[2].equals("fuse.quorate"));
         } catch (IOException | UncheckedIOException _) {
             return false; // not a Linux; nothing is mounted there
         }

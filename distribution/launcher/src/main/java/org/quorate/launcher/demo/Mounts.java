@@ -41,23 +41,35 @@ public final class Mounts {
         }
     }
 
-    /** Lazily, so that it works although somebody still stands in it. True if nothing is mounted there any more. */
+    /**
+     * Unmounts lazily, so that it works although the mount is in use, and leaves the directory removable. Returns true if nothing is
+     * mounted there any more.
+     */
     public static boolean unmount(Path folder) throws InterruptedException {
-        try {
-            // several nodes may have been mounted one over the other
-            while (mounted(folder)) {
-                int code = new ProcessBuilder("umount", "-l", folder.toString())
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .start()
-                        .waitFor();
-                if (code != 0) {
-                    return false;
-                }
-            }
+        if (!mounted(folder)) {
             return true;
+        }
+        // several nodes may have been mounted one over the other
+        while (mounted(folder)) {
+            if (!succeeds("umount", "-l", folder.toString())) {
+                return false;
+            }
+        }
+        // A killed node's immutable flag is cleared in the background, which may not have happened yet.
+        succeeds("flock", "-w", "2", folder.toString(), "chattr", "-i", folder.toString());
+        return true;
+    }
+
+    private static boolean succeeds(String... command) throws InterruptedException {
+        try {
+            return new ProcessBuilder(command)
+                            .redirectErrorStream(true)
+                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                            .start()
+                            .waitFor()
+                    == 0;
         } catch (IOException _) {
-            return false; // no umount on this machine
+            return false; // not installed
         }
     }
 

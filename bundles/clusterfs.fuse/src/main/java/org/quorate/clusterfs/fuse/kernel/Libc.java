@@ -144,6 +144,81 @@ final class Libc {
         }
     }
 
+    /** The calls of {@link MountGuard}. A nested class, so that they are linked only where they are used. */
+    static final class Directories {
+        private static final long SYS_OPEN_TREE = 428;
+        private static final long AT_FDCWD = -100;
+        private static final long OPEN_TREE_CLONE = 1;
+        private static final int LOCK_SH = 1;
+        private static final int LOCK_EX = 2;
+        private static final int LOCK_NB = 4;
+        private static final long FS_IOC_GETFLAGS = 0x80086601L;
+        private static final long FS_IOC_SETFLAGS = 0x40086602L;
+        private static final int FS_IMMUTABLE_FL = 0x10;
+
+        private static final MethodHandle SYSCALL = call(
+                "syscall",
+                FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, ADDRESS, JAVA_LONG),
+                CAPTURE,
+                Linker.Option.firstVariadicArg(1));
+        private static final MethodHandle FLOCK = call("flock", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
+        private static final MethodHandle IOCTL = call(
+                "ioctl",
+                FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, ADDRESS),
+                CAPTURE,
+                Linker.Option.firstVariadicArg(2));
+
+        private Directories() {}
+
+        /** Opens a private view of a directory that lacks the mounts below it. */
+        static int cloneMount(String path) {
+            try (var arena = Arena.ofConfined()) {
+                var errno = arena.allocate(ERRNO);
+                long result = (long) SYSCALL.invokeExact(
+                        errno, SYS_OPEN_TREE, AT_FDCWD, arena.allocateFrom(path), OPEN_TREE_CLONE | O_CLOEXEC);
+                return result((int) result, errno);
+            } catch (Throwable thrown) {
+                throw impossible(thrown);
+            }
+        }
+
+        /** Takes or converts a {@code flock} without waiting. */
+        static boolean tryLock(int descriptor, boolean exclusive) {
+            try {
+                return (int) FLOCK.invokeExact(descriptor, (exclusive ? LOCK_EX : LOCK_SH) | LOCK_NB) == 0;
+            } catch (Throwable thrown) {
+                throw impossible(thrown);
+            }
+        }
+
+        static boolean isImmutable(int descriptor) {
+            try (var arena = Arena.ofConfined()) {
+                var flags = arena.allocate(JAVA_LONG);
+                return ioctl(descriptor, FS_IOC_GETFLAGS, flags) >= 0
+                        && (flags.get(JAVA_INT, 0) & FS_IMMUTABLE_FL) != 0;
+            }
+        }
+
+        static int setImmutable(int descriptor, boolean immutable) {
+            try (var arena = Arena.ofConfined()) {
+                var flags = arena.allocate(JAVA_LONG);
+                int result = ioctl(descriptor, FS_IOC_GETFLAGS, flags);
+                int others = flags.get(JAVA_INT, 0) & ~FS_IMMUTABLE_FL;
+                flags.set(JAVA_INT, 0, immutable ? others | FS_IMMUTABLE_FL : others);
+                return result < 0 ? result : ioctl(descriptor, FS_IOC_SETFLAGS, flags);
+            }
+        }
+
+        private static int ioctl(int descriptor, long request, MemorySegment argument) {
+            try (var arena = Arena.ofConfined()) {
+                var errno = arena.allocate(ERRNO);
+                return result((int) IOCTL.invokeExact(errno, descriptor, request, argument), errno);
+            } catch (Throwable thrown) {
+                throw impossible(thrown);
+            }
+        }
+    }
+
     private static int result(int result, MemorySegment errno) {
         return result >= 0 ? result : -errno.get(JAVA_INT, ERRNO_OFFSET);
     }

@@ -3,13 +3,13 @@ package org.quorate.clusterfs.fuse.kernel;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.quorate.clusterfs.fuse.protocol.Errno;
 
-/** The folder at which the tree appears. Used by one thread at a time. */
+/** The directory at which the cluster file system is mounted. Used by one thread at a time. */
 public final class MountPoint {
     /** Type in {@code mount} and {@code df -T}. */
     public static final String TYPE = "fuse.quorate";
@@ -19,49 +19,59 @@ public final class MountPoint {
     /** More than a few layers are not ours, but somebody's mistake. */
     private static final int MAX_STALE = 16;
 
+    private static final int MAX_LINKS = 40;
+    private static final int MAX_REPORTED_NAMES = 10;
+
     private final Path path;
+    private List<String> hidden = List.of();
 
     private MountPoint(Path path) {
         this.path = path;
     }
 
     /**
-     * Makes the folder ready: what a process that died left mounted is detached, a missing folder is made.
+     * Prepares the directory for mounting: detaches dead FUSE mounts of any program, and creates a missing directory.
      *
-     * @throws MountException if the folder is in use by somebody, or not empty
+     * @throws MountException if a running program serves the directory, or it contains files and has never been a node's mount point
      */
     public static MountPoint prepare(Path folder) throws MountException {
-        Path absolute = folder.toAbsolutePath().normalize();
         try {
-            // The last component is not resolved by the kernel's stat: that fails on a stale mount.
-            Path parent = absolute.getParent();
-            if (parent == null) {
-                throw new MountException("the tree cannot be mounted at /");
-            }
-            Files.createDirectories(parent);
-            Path path = parent.toRealPath().resolve(absolute.getFileName());
-            if (Files.isSymbolicLink(path)) {
-                path = path.toRealPath();
-            }
-            var point = new MountPoint(path);
+            var point = locate(folder);
             if (point.detachStale()) {
-                LOG.log(Level.INFO, "mount {0}: detached the mount of a process that is gone", path);
+                LOG.log(Level.INFO, "mount {0}: detached the mount of a process that is gone", point.path);
             }
-            point.makeEmptyFolder();
+            point.createDirectory();
+            point.checkContent();
             return point;
         } catch (IOException failure) {
-            throw new MountException("mount folder " + absolute + " cannot be used: " + failure.getMessage());
+            throw new MountException("mount directory " + folder + " cannot be used: " + failure.getMessage());
         }
+    }
+
+    /** Resolves symbolic links and creates the parent directories. Sends no request to a mount at that path. */
+    static MountPoint locate(Path folder) throws IOException, MountException {
+        Path path = folder.toAbsolutePath().normalize();
+        for (int links = 0; links < MAX_LINKS; links++) {
+            Path parent = path.getParent();
+            if (parent == null) {
+                throw new MountException("the cluster file system cannot be mounted at /");
+            }
+            if (!Files.isDirectory(parent)) {
+                Files.createDirectories(parent);
+            }
+            path = parent.toRealPath().resolve(path.getFileName());
+            if (!MountTable.typesAt(path).isEmpty() || !Files.isSymbolicLink(path)) {
+                return new MountPoint(path);
+            }
+            path = path.resolveSibling(Files.readSymbolicLink(path)).normalize();
+        }
+        throw new MountException(
+                "mount directory " + folder + " is a loop of symbolic links; choose another directory");
     }
 
     /** The one with that {@link #path()}, if the tree is still mounted there. Asks the mount nothing. */
     public static Optional<MountPoint> mountedAt(Path path) {
-        var point = new MountPoint(path);
-        try {
-            return point.isMounted() ? Optional.of(point) : Optional.empty();
-        } catch (IOException _) {
-            return Optional.empty(); // who mounts anew is told why
-        }
+        return Optional.of(new MountPoint(path)).filter(MountPoint::isMounted);
     }
 
     /** Mounts; the kernel sends its first request to the device at once. */
@@ -77,6 +87,14 @@ public final class MountPoint {
                         case Errno.ENODEV -> "this kernel has no FUSE; load the module fuse";
                         default -> "mounting at " + path + " failed: errno " + -result;
                     });
+        }
+        if (!hidden.isEmpty()) {
+            LOG.log(
+                    Level.WARNING,
+                    "the mount at {0} hides files that were written while it was not mounted ({1}); they are not in the cluster"
+                            + " file system; stop the node and move them away",
+                    path,
+                    describe(hidden));
         }
     }
 
@@ -96,23 +114,33 @@ public final class MountPoint {
         return path;
     }
 
-    private boolean isMounted() throws IOException {
-        return MountTable.typeAt(path).equals(Optional.of(TYPE));
+    /** Returns whether the mount table lists a node's mount here. Assumes so if the table cannot be read. */
+    public boolean isMounted() {
+        try {
+            return MountTable.typesAt(path).contains(TYPE);
+        } catch (IOException _) {
+            return true;
+        }
     }
 
-    /** Answers whether there was any. */
-    private boolean detachStale() throws IOException, MountException {
-        int layer = 0;
-        for (; isMounted(); layer++) {
+    /** Detaches dead FUSE mounts, and returns whether there were any. */
+    boolean detachStale() throws IOException, MountException {
+        for (int layer = 0; ; layer++) {
+            var types = MountTable.typesAt(path);
+            if (types.isEmpty() || !MountTable.isFuse(types.getLast())) {
+                return layer > 0;
+            }
             if (served()) {
+                String owner = types.getLast().equals(TYPE)
+                        ? "a running node"
+                        : "another running program, such as pmxcfs (type " + types.getLast() + ")";
                 throw new MountException(
-                        path + " is already mounted by a running node; stop that one or choose another folder");
+                        path + " is already mounted by " + owner + "; stop it or choose another directory");
             }
             if (layer == MAX_STALE || Libc.umount(path.toString(), Libc.MNT_DETACH | Libc.UMOUNT_NOFOLLOW) < 0) {
                 throw new MountException(path + " has a dead mount that cannot be detached; try umount -l " + path);
             }
         }
-        return layer > 0;
     }
 
     /** Opening a directory is never answered from a cache: it reaches the server, or shows that there is none. */
@@ -124,16 +152,30 @@ public final class MountPoint {
         return descriptor != -Errno.ENOTCONN && descriptor != -Errno.ECONNABORTED;
     }
 
-    private void makeEmptyFolder() throws IOException, MountException {
+    void createDirectory() throws IOException, MountException {
         if (Files.exists(path) && !Files.isDirectory(path)) {
-            throw new MountException("mount folder " + path + " is a file; remove it or choose another folder");
+            throw new MountException("mount directory " + path + " is a file; remove it or choose another directory");
         }
         Files.createDirectories(path);
-        try (DirectoryStream<Path> content = Files.newDirectoryStream(path)) {
-            if (content.iterator().hasNext()) {
-                throw new MountException(
-                        "mount folder " + path + " is not empty; move its files away or choose another folder");
-            }
+    }
+
+    /** Files in a former mount point are strays. In any other directory they suggest a wrong path, which a mount must not hide. */
+    private void checkContent() throws IOException, MountException {
+        try (var content = Files.list(path)) {
+            hidden = content.limit(MAX_REPORTED_NAMES + 1)
+                    .map(file -> file.getFileName().toString().replaceAll("\\p{Cntrl}", "?"))
+                    .sorted()
+                    .toList();
         }
+        if (!hidden.isEmpty() && MountMark.of(path) == MountMark.NONE) {
+            throw new MountException("mount directory " + path + " is not empty (" + describe(hidden)
+                    + "); move its files away or choose another directory");
+        }
+    }
+
+    private static String describe(List<String> names) {
+        return names.size() > MAX_REPORTED_NAMES
+                ? String.join(", ", names.subList(0, MAX_REPORTED_NAMES)) + " and more"
+                : String.join(", ", names);
     }
 }

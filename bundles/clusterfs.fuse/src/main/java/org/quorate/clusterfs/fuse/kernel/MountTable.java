@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** What is mounted, as the kernel tells this process. */
 final class MountTable {
@@ -13,10 +13,10 @@ final class MountTable {
 
     private MountTable() {}
 
-    /** Type of the topmost file system at exactly that path. */
-    static Optional<String> typeAt(Path path) throws IOException {
+    /** Returns the types of the file systems that are mounted at exactly that path, the topmost last. */
+    static List<String> typesAt(Path path) throws IOException {
         // Not as text that must be valid: paths of other mounts are any bytes.
-        return typeAt(
+        return typesAt(
                 path,
                 new String(Files.readAllBytes(SOURCE), StandardCharsets.UTF_8)
                         .lines()
@@ -24,16 +24,21 @@ final class MountTable {
     }
 
     /** A line is: id, parent, device, root, path, options, optional fields, a hyphen, type, source, options. */
-    static Optional<String> typeAt(Path path, List<String> lines) {
-        Optional<String> found = Optional.empty();
+    static List<String> typesAt(Path path, List<String> lines) {
+        var found = new ArrayList<String>();
         for (String line : lines) {
             String[] fields = line.split(" ");
             int hyphen = List.of(fields).indexOf("-");
             if (hyphen > 4 && hyphen + 1 < fields.length && unescape(fields[4]).equals(path.toString())) {
-                found = Optional.of(fields[hyphen + 1]);
+                found.add(fields[hyphen + 1]);
             }
         }
         return found;
+    }
+
+    /** Returns whether a process serves file systems of that type. The type of pmxcfs is plain {@code fuse}. */
+    static boolean isFuse(String type) {
+        return type.equals("fuse") || type.startsWith("fuse.");
     }
 
     /** Space, tab, newline and backslash are written as three octal digits. */

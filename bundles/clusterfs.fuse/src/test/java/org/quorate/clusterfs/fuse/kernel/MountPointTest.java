@@ -27,7 +27,7 @@ class MountPointTest {
         Files.writeString(folder.resolve("precious"), "");
         assertThatThrownBy(() -> MountPoint.prepare(folder))
                 .isInstanceOf(MountException.class)
-                .hasMessageContaining(folder + " is not empty");
+                .hasMessageContaining(folder + " is not empty (precious)");
         assertThat(folder.resolve("precious")).exists();
     }
 

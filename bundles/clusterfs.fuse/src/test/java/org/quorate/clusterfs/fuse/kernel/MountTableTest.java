@@ -15,15 +15,15 @@ class MountTableTest {
             "53 22 0:48 / /short rw");
 
     @Test
-    void theTopmostMountAtAPathIsFound() {
-        assertThat(MountTable.typeAt(Path.of("/etc/pve"), LINES)).contains("fuse.quorate");
-        assertThat(MountTable.typeAt(Path.of("/mnt/with space"), LINES)).contains("fuse.quorate");
-        assertThat(MountTable.typeAt(Path.of("/"), LINES)).contains("ext4");
+    void theMountsAtAPathAreFoundWithTheTopmostLast() {
+        assertThat(MountTable.typesAt(Path.of("/etc/pve"), LINES)).containsExactly("fuse.quorate");
+        assertThat(MountTable.typesAt(Path.of("/mnt/with space"), LINES)).containsExactly("tmpfs", "fuse.quorate");
+        assertThat(MountTable.typesAt(Path.of("/"), LINES)).containsExactly("ext4");
     }
 
     @Test
     void aPathBelowAMountOrALineThatIsCutIsNoMount() {
-        assertThat(MountTable.typeAt(Path.of("/etc/pve/local"), LINES)).isEmpty();
-        assertThat(MountTable.typeAt(Path.of("/short"), LINES)).isEmpty();
+        assertThat(MountTable.typesAt(Path.of("/etc/pve/local"), LINES)).isEmpty();
+        assertThat(MountTable.typesAt(Path.of("/short"), LINES)).isEmpty();
     }
 }
