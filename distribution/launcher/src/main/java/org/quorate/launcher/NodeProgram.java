@@ -6,7 +6,6 @@ import java.security.Security;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Properties;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.quorate.config.ClusterMembers;
@@ -46,11 +45,11 @@ final class NodeProgram {
      */
     static int run(Path distribution, List<String> words) throws StartException {
         askForNamesAnew();
-        var properties = (Properties) System.getProperties().clone();
+        var initial = new JvmState();
         try (var mount = new MountProtection()) {
             var code = tryLife(distribution, words, mount);
             while (code.isEmpty()) {
-                System.setProperties((Properties) properties.clone()); // bundles leave places there that are gone
+                initial.restore();
                 code = tryLife(distribution, words, mount);
             }
             return code.getAsInt();

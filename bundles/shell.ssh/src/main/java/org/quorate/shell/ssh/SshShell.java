@@ -46,6 +46,12 @@ public final class SshShell {
     private static final int KEY_BITS = 256;
     private static final Duration IDLE = Duration.ofHours(1);
 
+    static {
+        // SSHD then uses its own instance of Bouncy Castle, and does not register it JVM-wide, where it would outlive
+        // its bundle.
+        System.setProperty("org.apache.sshd.security.provider.BC.useNamed", "false");
+    }
+
     private final ClusterStatus status;
     private final SshServer server = SshServer.setUpDefaultServer();
     private final SessionGuard guard;

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.invoke.MethodHandles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
+import java.security.Security;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -27,7 +29,9 @@ import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
 import org.apache.sshd.common.keyprovider.KeyIdentityProvider;
 import org.apache.sshd.common.util.net.SshdSocketAddress;
+import org.apache.sshd.common.util.security.SecurityUtils;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +48,12 @@ import org.quorate.tree.TreeException;
 class SshShellTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String HERE = " from 127.0.0.1";
+
+    /** As in a node, the server configures SSHD before anything else uses it. */
+    @BeforeAll
+    static void loadServer() throws IllegalAccessException {
+        MethodHandles.lookup().ensureInitialized(SshShell.class);
+    }
 
     private final BlockingQueue<String> told = new LinkedBlockingQueue<>();
     private final SshClient client = SshClient.setUpDefaultClient();
@@ -270,5 +280,11 @@ class SshShellTest {
             assertThat(output.size()).isZero();
             assertThat(nextTold()).endsWith("session closed: the shell needs Permissions.Modify on /");
         }
+    }
+
+    @Test
+    void bouncyCastleIsUsedWithoutBeingRegisteredJvmWide() {
+        assertThat(SecurityUtils.isBouncyCastleRegistered()).as("known to SSHD").isTrue();
+        assertThat(Security.getProvider("BC")).isNull();
     }
 }
