@@ -15,6 +15,9 @@ final class ConfParser {
     /** The longest name, sections included, that corosync can keep. It bounds how deep sections nest, too. */
     private static final int MAX_PATH = 254;
 
+    /** Lines other than comments. 384 nodes with eight links each need 5,000; checks of many more would take minutes. */
+    private static final int MAX_LINES = 10_000;
+
     private static final class Open {
         final String name;
         final String path;
@@ -59,6 +62,19 @@ final class ConfParser {
 
     static Result parse(List<String> lines, Charset charset, Findings findings) {
         var parser = new ConfParser(findings, charset);
+        long used = lines.stream()
+                .filter(line -> !(ConfLine.of(line) instanceof ConfLine.Blank))
+                .limit(MAX_LINES + 1)
+                .count();
+        if (used > MAX_LINES) {
+            findings.problem(
+                    0,
+                    "",
+                    "",
+                    "must have at most " + MAX_LINES + " lines, not counting comments and empty lines",
+                    "check that it is the right file");
+            return new Result(parser.root.closedAt(lines.size() + 1), false);
+        }
         for (int i = 0; i < lines.size(); i++) {
             parser.line(lines.get(i), i + 1);
         }

@@ -137,4 +137,14 @@ class CorosyncConfTest {
         Files.write(missing, new byte[(1 << 20) + 1]);
         assertThatThrownBy(() -> CorosyncConf.read(missing)).hasMessageContaining("must be at most 1048576 bytes");
     }
+
+    @Test
+    void tooManyLinesAreOneProblemAndCommentsDoNotCount() throws Exception {
+        var text = "# comment\n\na: 1\n".repeat(10_000);
+        assertThat(CorosyncConf.parse(text, "c").text()).isEqualTo(text);
+        assertThatThrownBy(() -> ClusterConfig.parse(text + "x\n", "c"))
+                .hasMessageStartingWith("c: must have at most 10000 lines")
+                .message()
+                .hasLineCount(1);
+    }
 }

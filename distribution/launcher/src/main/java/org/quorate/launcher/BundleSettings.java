@@ -5,6 +5,8 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.util.Optional;
 import java.util.regex.Matcher;
+import org.quorate.input.JsonLimits;
+import org.quorate.input.LimitedInput;
 
 /**
  * What the administrator sets instead of the bundles' defaults. The Configurator passes over a document that has no name and version of its own;
@@ -24,15 +26,21 @@ final class BundleSettings {
             return Optional.empty();
         }
         try {
-            var text = Files.readString(file);
-            if (text.contains(VERSION)) {
-                return Optional.of(file.toUri());
+            var text = LimitedInput.text(file);
+            var violation = JsonLimits.violation(text);
+            if (violation.isPresent()) {
+                throw StartException.usage(file + ": " + violation.get() + "; correct the file");
             }
             var complete = home.cache().resolve(file.getFileName());
+            if (text.contains(VERSION)) {
+                return Optional.of(Files.writeString(complete, text).toUri());
+            }
             boolean isEmpty = text.replaceAll("\\s", "").equals("{}");
             Files.writeString(
                     complete, text.replaceFirst("\\{", Matcher.quoteReplacement(HEAD + (isEmpty ? "" : ", "))));
             return Optional.of(complete.toUri());
+        } catch (LimitedInput.TooLargeException e) {
+            throw StartException.usage(file + ": " + e.getMessage() + "; check that it is the right file");
         } catch (IOException e) {
             throw StartException.environment(file + " cannot be read: " + e.getMessage());
         }

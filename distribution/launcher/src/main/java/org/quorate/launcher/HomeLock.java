@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.quorate.input.LimitedInput;
 
 /**
  * One process for each home: a lock on {@code run/lock}, which the system takes back when the process ends however it
@@ -55,7 +56,7 @@ public final class HomeLock implements AutoCloseable {
 
     private static String holder(Path pidFile) {
         try {
-            return Files.readString(pidFile).strip();
+            return LimitedInput.text(pidFile).strip();
         } catch (IOException _) {
             return "(unknown)"; // it has only begun
         }

@@ -31,6 +31,10 @@ public final class Main {
             }
             code = e.exitCode();
             reason = e.lines().getFirst();
+        } catch (OutOfMemoryError _) {
+            reason = "the input does not fit into memory; check that the right files are named";
+            System.err.println("quorate: " + reason);
+            code = StartException.ENVIRONMENT;
         }
         if (System.getenv(TASK) != null) {
             System.out.println(code == 0 ? "TASK OK" : "TASK ERROR: " + reason);

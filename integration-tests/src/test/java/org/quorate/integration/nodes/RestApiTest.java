@@ -107,6 +107,11 @@ class RestApiTest {
     /** A node that is in no cluster yet makes one when it is asked to. */
     private ApiClient startFirst() throws IOException, InterruptedException, GeneralSecurityException {
         start(1, "--rest", address(1) + ":0");
+        Await.until("n1 has a certificate", () -> ask("rest:port").exitCode() == 0);
+        // In a process that starts with a certificate, a stale security provider would break HTTPS after the cluster is created.
+        nodes.getFirst().destroy();
+        nodes.removeFirst().waitFor();
+        start(1, "--rest", address(1) + ":0");
         var alone = api(1);
         expect(424, "in no cluster", alone.call("GET", "cluster/config/join", ""));
         expect(200, "\"nodeid\":0", alone.call("GET", "cluster/status", ""));
@@ -188,6 +193,7 @@ class RestApiTest {
         hearOfChanges(api);
         seeGuests(api);
         refuseWhatIsWrong(api);
+        ApiLimits.check(api);
         refuseWhoMayNot(api);
         manageAccounts(api);
 

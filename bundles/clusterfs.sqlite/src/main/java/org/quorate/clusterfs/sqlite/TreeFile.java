@@ -109,7 +109,9 @@ public final class TreeFile implements TreeStore, AutoCloseable {
                 for (var suffix : List.of("", "-wal", "-journal")) {
                     var part = path.resolveSibling(path.getFileName() + suffix);
                     if (Files.exists(part)) {
-                        Files.write(copy.resolveSibling(copy.getFileName() + suffix), Files.readAllBytes(part));
+                        try (var in = Files.newInputStream(part)) { // the copy is writable even if the original is not
+                            Files.copy(in, copy.resolveSibling(copy.getFileName() + suffix));
+                        }
                     }
                 }
                 return load(copy, path, false);

@@ -3,14 +3,12 @@ package org.quorate.fence.service;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import jakarta.json.JsonArray;
-import jakarta.json.JsonException;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import jakarta.json.spi.JsonProvider;
 import java.io.ByteArrayInputStream;
 import java.lang.System.Logger.Level;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -65,7 +63,7 @@ final class ProofFiles {
             for (var file : tree.list(tree.entry(FOLDER).inode())) {
                 try (var reader = JSON.createReader(new ByteArrayInputStream(tree.content(file.inode())))) {
                     proofs.add(proof(file.name(), reader.readObject()));
-                } catch (JsonException | IllegalArgumentException | DateTimeException e) {
+                } catch (RuntimeException e) { // also the limits of the parser, which are not JsonExceptions
                     LOG.log(Level.WARNING, "{0}/{1} is no proof: {2}", FOLDER, file.name(), e.getMessage());
                 }
             }

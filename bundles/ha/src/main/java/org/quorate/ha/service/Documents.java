@@ -3,7 +3,6 @@ package org.quorate.ha.service;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import jakarta.json.JsonArray;
-import jakarta.json.JsonException;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
@@ -47,7 +46,7 @@ final class Documents {
     private static JsonObject object(byte[] content) {
         try (var reader = JSON.createReader(new ByteArrayInputStream(content))) {
             return reader.readObject();
-        } catch (JsonException e) {
+        } catch (RuntimeException e) { // also the limits of the parser, which are not JsonExceptions
             return JsonValue.EMPTY_JSON_OBJECT;
         }
     }

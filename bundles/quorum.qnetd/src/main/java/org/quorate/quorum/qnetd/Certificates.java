@@ -16,6 +16,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
+import org.quorate.input.LimitedInput;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
@@ -61,7 +62,11 @@ record Certificates(Path folder, Supplier<@Nullable ClusterTree> tree) {
     private byte[] content(String name) throws IOException {
         var own = folder.resolve(name);
         if (Files.exists(own)) {
-            return Files.readAllBytes(own);
+            try {
+                return LimitedInput.bytes(own);
+            } catch (LimitedInput.TooLargeException e) {
+                throw new IOException(own + " is " + e.getMessage() + "; check that it is the right file", e);
+            }
         }
         var shared = tree.get();
         try {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.ExecutorService;
+import org.quorate.input.LimitedInput;
 import org.quorate.quorum.votes.VoteRules;
 import org.quorate.threads.Supervised;
 
@@ -31,7 +32,7 @@ final class ExpectedVotesFile implements AutoCloseable {
     /** The votes that were stored, 0 if there are none that make sense. */
     int read() {
         try {
-            var bytes = Files.readAllBytes(file);
+            var bytes = LimitedInput.bytes(file);
             if (bytes.length >= Integer.BYTES) {
                 int votes =
                         ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).getInt();

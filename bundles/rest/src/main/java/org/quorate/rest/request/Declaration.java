@@ -21,6 +21,9 @@ import org.quorate.spi.rest.Field;
  * @param byJoiner present if a join token may call it, too
  */
 record Declaration(Map<String, Rule> parameters, Optional<Allowed> allowed, Optional<ByJoiner> byJoiner) {
+    /** A character needs at most 9 bytes in a form; the rest is room for the names. */
+    private static final int MAX_BYTES_PER_CHAR = 12;
+
     static Declaration of(Method method) {
         var parameters = new TreeMap<String, Rule>();
         for (var parameter : method.getParameters()) {
@@ -59,6 +62,17 @@ record Declaration(Map<String, Rule> parameters, Optional<Allowed> allowed, Opti
 
     boolean isForWorld() {
         return allowed.map(Allowed::value).filter(Allowed.WORLD::equals).isPresent();
+    }
+
+    /** Returns the body limit. It is lower without a login, but never too low for the declared parameters. */
+    int maxBodyBytes() {
+        if (!isForWorld()) {
+            return RequestLimits.MAX_BODY_BYTES;
+        }
+        long declared = parameters.values().stream()
+                .mapToLong(rule -> (long) rule.field().longest() * MAX_BYTES_PER_CHAR)
+                .sum();
+        return Math.clamp(declared, RequestLimits.MAX_ANONYMOUS_BODY_BYTES, RequestLimits.MAX_BODY_BYTES);
     }
 
     /** What is wrong with each parameter; empty if nothing is. */

@@ -41,7 +41,8 @@ final class Guard implements ContainerRequestFilter {
         var given = new TreeMap<String, List<String>>(request.getUriInfo().getQueryParameters());
         boolean hasBody = WITH_BODY.contains(request.getMethod());
         if (hasBody) {
-            given.putAll(RequestBody.parameters(request.getMediaType(), request.getEntityStream()));
+            given.putAll(RequestBody.parameters(
+                    request.getMediaType(), request.getEntityStream(), declaration.maxBodyBytes()));
         }
         given.putAll(path);
         refuse(declaration.errors(given));

@@ -8,17 +8,20 @@ import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import jakarta.json.spi.JsonProvider;
 import jakarta.ws.rs.core.MediaType;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.StringReader;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.quorate.input.JsonLimits;
 import org.quorate.rest.response.Refused;
 
 /** Parameters in the body of a request: a form, or a JSON object with texts, numbers and truth values. */
@@ -27,19 +30,16 @@ final class RequestBody {
 
     static final String FORM = MediaType.APPLICATION_FORM_URLENCODED;
 
-    /** Larger ones are not read. */
-    private static final int LARGEST_BYTES = 1024 * 1024;
-
     private static final int BAD = 400;
-    private static final int TOO_LARGE = 413;
     private static final int OF_OTHER_TYPE = 415;
 
     private RequestBody() {}
 
-    static Map<String, List<String>> parameters(@Nullable MediaType type, InputStream body) throws IOException {
-        byte[] content = body.readNBytes(LARGEST_BYTES + 1);
-        if (content.length > LARGEST_BYTES) {
-            throw new Refused(TOO_LARGE, "the request has more than " + LARGEST_BYTES + " bytes");
+    static Map<String, List<String>> parameters(@Nullable MediaType type, InputStream body, int maxBytes)
+            throws IOException {
+        byte[] content = body.readNBytes(maxBytes + 1);
+        if (content.length > maxBytes) {
+            throw RequestLimits.tooLarge(maxBytes);
         }
         if (content.length == 0) {
             return Map.of();
@@ -54,6 +54,7 @@ final class RequestBody {
     }
 
     private static Map<String, List<String>> ofForm(String text) {
+        RequestLimits.checkFields("form", text.chars().filter(c -> c == '&').count() + 1);
         var parameters = new TreeMap<String, List<String>>();
         for (var pair : text.split("&")) {
             int equals = pair.indexOf('=');
@@ -76,12 +77,49 @@ final class RequestBody {
     }
 
     private static Map<String, List<String>> ofJson(byte[] content) {
-        try (var reader = JSON.createReader(new ByteArrayInputStream(content))) {
+        var text = decoded(content);
+        JsonLimits.violation(text).ifPresent(problem -> {
+            throw new Refused(BAD, "the JSON body exceeds a limit in " + problem);
+        });
+        try (var reader = JSON.createReader(new StringReader(text))) {
+            countFields(text);
             var parameters = new TreeMap<String, List<String>>();
             reader.readObject().forEach((name, value) -> parameters.put(name, texts(value)));
             return parameters;
         } catch (JsonException | IllegalStateException e) {
             throw new Refused(BAD, "the body is no JSON object: " + e.getMessage());
+        } catch (NumberFormatException _) {
+            throw new Refused(BAD, "the JSON body has a number whose exponent is out of range");
+        }
+    }
+
+    /** JSON text may be in UTF-8, UTF-16 or UTF-32. Its first character is ASCII, so the zero bytes show which. */
+    private static String decoded(byte[] json) {
+        var head = HexFormat.of().formatHex(json, 0, Math.min(json.length, Integer.BYTES));
+        var charset = UTF_8;
+        if (head.matches("0000....")) {
+            charset = StandardCharsets.UTF_32BE;
+        } else if (head.matches("....0000")) {
+            charset = StandardCharsets.UTF_32LE;
+        } else if (head.matches("(00|feff).*")) {
+            charset = StandardCharsets.UTF_16BE;
+        } else if (head.matches("(..00|fffe).*")) {
+            charset = StandardCharsets.UTF_16LE;
+        }
+        var text = new String(json, charset);
+        return text.startsWith("\uFEFF") ? text.substring(1) : text;
+    }
+
+    /** Counts every value below the outermost object, without building any. Also refuses text after that object. */
+    private static void countFields(String json) {
+        try (var parser = JSON.createParser(new StringReader(json))) {
+            int fields = -1;
+            while (parser.hasNext()) {
+                switch (parser.next()) {
+                    case KEY_NAME, END_ARRAY, END_OBJECT -> {}
+                    default -> RequestLimits.checkFields("JSON body", ++fields);
+                }
+            }
         }
     }
 

@@ -28,7 +28,11 @@ record Rule(Field field, Class<?> type) {
         if (value.length() > field.longest()) {
             return Optional.of("has " + value.length() + " characters, at most " + field.longest() + " are allowed");
         }
-        return value.matches(field.pattern()) ? Optional.empty() : Optional.of("must be " + field.rule());
+        try {
+            return value.matches(field.pattern()) ? Optional.empty() : Optional.of("must be " + field.rule());
+        } catch (StackOverflowError _) { // a pattern recurses once for each repetition of a group
+            return Optional.of("has too many parts; must be " + field.rule());
+        }
     }
 
     private boolean isNumber(String value) {

@@ -2,7 +2,6 @@ package org.quorate.rest.resource;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import jakarta.json.JsonException;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import jakarta.json.spi.JsonProvider;
@@ -33,7 +32,7 @@ record TreeTexts(ClusterTree tree) {
         }
         try (var reader = JSON.createReader(new StringReader(text))) {
             return reader.readObject();
-        } catch (JsonException e) {
+        } catch (RuntimeException e) { // also the limits of the parser, which are not JsonExceptions
             return JsonValue.EMPTY_JSON_OBJECT;
         }
     }

@@ -29,6 +29,7 @@ import org.quorate.access.CertificatesException;
 import org.quorate.access.NodeCertificates;
 import org.quorate.config.KnownNodes;
 import org.quorate.node.NodeHome;
+import org.quorate.rest.request.RequestLimits;
 import org.quorate.threads.Supervised;
 
 /**
@@ -167,6 +168,7 @@ public final class HttpsSettings {
                 "org.apache.felix.http.jetty.sendServerHeader",
                 false));
         server.put("org.apache.felix.http.jetty.acceptQueueSize", MOST_WAITING);
+        server.put("org.apache.felix.http.jetty.headerBufferSize", RequestLimits.MAX_HEADER_BYTES);
         server.put(
                 "org.eclipse.jetty.UriComplianceMode", "LEGACY"); // else '//' in a path is refused, see EmptySegments
         if (colon > 0) {

@@ -1,7 +1,6 @@
 package org.quorate.rest.task;
 
 import jakarta.json.Json;
-import jakarta.json.JsonException;
 import jakarta.json.JsonObject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -49,7 +48,7 @@ public final class ClusterTasksResource {
             return reader.readArray().stream()
                     .filter(JsonObject.class::isInstance)
                     .map(JsonObject.class::cast);
-        } catch (JsonException e) {
+        } catch (RuntimeException e) { // also the limits of the parser, which are not JsonExceptions
             return Stream.empty();
         }
     }

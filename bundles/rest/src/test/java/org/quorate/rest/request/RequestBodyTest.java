@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 
 class RequestBodyTest {
     private static Map<String, List<String>> read(MediaType type, String body) throws IOException {
-        return RequestBody.parameters(type, new ByteArrayInputStream(body.getBytes(UTF_8)));
+        return RequestBody.parameters(
+                type, new ByteArrayInputStream(body.getBytes(UTF_8)), RequestLimits.MAX_BODY_BYTES);
     }
 
     @Test
@@ -33,5 +34,31 @@ class RequestBodyTest {
         var parameters = Map.of("a&b", List.of("x=y&z"), "c", List.of("ä +%", ""));
         var form = new String(RequestBody.form(parameters), UTF_8);
         assertThat(read(MediaType.APPLICATION_FORM_URLENCODED_TYPE, form)).isEqualTo(parameters);
+    }
+
+    @Test
+    void jsonIsReadInEachUnicodeEncodingWithOrWithoutAByteOrderMark() throws Exception {
+        for (var charset : List.of("UTF-8", "UTF-16BE", "UTF-16LE", "UTF-32BE", "UTF-32LE")) {
+            for (var mark : List.of("", "\uFEFF")) {
+                var body = new ByteArrayInputStream((mark + "{\"a\":\"ä\"}").getBytes(charset));
+                assertThat(RequestBody.parameters(MediaType.APPLICATION_JSON_TYPE, body, 100))
+                        .as(charset)
+                        .isEqualTo(Map.of("a", List.of("ä")));
+            }
+        }
+    }
+
+    @Test
+    void aBodyMayReachEachLimit() throws Exception {
+        assertThat(read(MediaType.APPLICATION_FORM_URLENCODED_TYPE, "a=1&".repeat(999) + "a=1")
+                        .get("a"))
+                .hasSize(1000);
+        assertThat(read(MediaType.APPLICATION_JSON_TYPE, "{\"a\":[" + "1,".repeat(998) + "1]}")
+                        .get("a"))
+                .hasSize(999);
+        assertThat(read(
+                        MediaType.APPLICATION_JSON_TYPE,
+                        "{\"a\":" + "[".repeat(31) + "9".repeat(100) + "]".repeat(31) + "}"))
+                .containsEntry("a", List.of("9".repeat(100)));
     }
 }

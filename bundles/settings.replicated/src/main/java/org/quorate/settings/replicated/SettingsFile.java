@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.apache.felix.cm.json.io.Configurations;
 import org.jspecify.annotations.Nullable;
+import org.quorate.input.JsonLimits;
 
 /** The settings in one file: an object in JSON, as those of one PID in {@code etc/quorate.json}. */
 final class SettingsFile {
@@ -57,13 +58,17 @@ final class SettingsFile {
     }
 
     private static JsonObject object(String text) throws BadSettingsException, IOException {
+        var violation = JsonLimits.violation(text);
+        if (violation.isPresent()) {
+            throw new BadSettingsException(violation.get());
+        }
         try (var reader = Json.createReader(Configurations.jsonCommentAwareReader(new StringReader(text)))) {
             return reader.readObject();
         } catch (JsonParsingException e) {
             var place = e.getLocation();
             throw new BadSettingsException("line " + place.getLineNumber() + ", column " + place.getColumnNumber()
                     + ": must be one object in JSON");
-        } catch (JsonException | IllegalStateException e) {
+        } catch (JsonException | IllegalStateException | NumberFormatException e) {
             throw new BadSettingsException("must be one object in JSON");
         }
     }

@@ -15,6 +15,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.access.AccessControl;
 import org.quorate.access.AccessRefusedException;
+import org.quorate.input.LimitedInput;
 
 /** Those commands of {@code pveum} that there are. */
 @Component(service = AccessCommands.class)
@@ -32,7 +33,8 @@ public final class AccessCommands {
     @Descriptor("Sets the password of a user for the REST API, to the next line of the input")
     public void passwd(CommandSession session, @Descriptor("user with realm, as root@pam") String user)
             throws CommandFailedException, InterruptedException, IOException {
-        var input = new BufferedReader(new InputStreamReader(session.getKeyboard(), StandardCharsets.UTF_8));
+        var input = new BufferedReader(
+                new InputStreamReader(new LimitedInput(session.getKeyboard()), StandardCharsets.UTF_8));
         var password = input.readLine();
         try {
             Required.service(access, "tree").setPassword(user, password == null ? "" : password);

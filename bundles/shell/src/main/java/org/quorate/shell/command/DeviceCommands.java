@@ -17,6 +17,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
+import org.quorate.input.LimitedInput;
 import org.quorate.quorum.QuorumDeviceSetup;
 import org.quorate.quorum.QuorumRefusedException;
 import org.quorate.shell.result.ProgramResult;
@@ -80,7 +81,8 @@ public final class DeviceCommands {
     /** On its input are the certificates of the arbiter's authority and of the cluster, a line of base 64 each. */
     private void add(String[] words, CommandSession session)
             throws CommandFailedException, QuorumRefusedException, InterruptedException, IOException {
-        var input = new BufferedReader(new InputStreamReader(session.getKeyboard(), StandardCharsets.US_ASCII));
+        var input = new BufferedReader(
+                new InputStreamReader(new LimitedInput(session.getKeyboard()), StandardCharsets.US_ASCII));
         var lines = Arrays.asList(input.readLine(), input.readLine());
         if (words.length != 2 || lines.contains(null)) {
             throw new CommandFailedException("qdevice add: give the address, and two certificates on the input");

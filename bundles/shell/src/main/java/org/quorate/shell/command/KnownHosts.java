@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import org.quorate.input.LimitedInput;
 
 /** The list of all hosts for SSH clients of this machine. */
 final class KnownHosts {
@@ -23,7 +24,7 @@ final class KnownHosts {
         }
         var copy = list.resolveSibling(list.getFileName() + ".new");
         try {
-            Files.write(copy, Files.exists(list) ? Files.readAllBytes(list) : new byte[0]);
+            Files.write(copy, Files.exists(list) ? LimitedInput.bytes(list) : new byte[0]);
             Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rw-r--r--"));
             Files.move(copy, list, StandardCopyOption.ATOMIC_MOVE);
         } catch (AccessDeniedException e) {

@@ -1,7 +1,6 @@
 package org.quorate.shell.command;
 
-import java.io.BufferedReader;
-import java.io.InputStreamReader;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +15,8 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.access.AccessRefusedException;
 import org.quorate.access.SshKeys;
+import org.quorate.input.Excerpt;
+import org.quorate.input.LimitedInput;
 
 /** How the machines of the cluster know each other over SSH. */
 @Component(service = SshKeyCommands.class)
@@ -43,7 +44,8 @@ public final class SshKeyCommands {
             } else if (line.startsWith(HOST)) {
                 hosts.add(line.substring(HOST.length()));
             } else {
-                throw new CommandFailedException("sshkeys: found \"" + line + "\", must begin with user or host");
+                throw new CommandFailedException(
+                        "sshkeys: found \"" + Excerpt.of(line, 120) + "\", must begin with user or host");
             }
         }
         try {
@@ -53,9 +55,13 @@ public final class SshKeyCommands {
         }
     }
 
-    private static List<String> lines(CommandSession session) {
-        return new BufferedReader(new InputStreamReader(session.getKeyboard(), StandardCharsets.UTF_8))
-                .lines()
-                .toList();
+    private static List<String> lines(CommandSession session) throws CommandFailedException {
+        try {
+            return new String(new LimitedInput(session.getKeyboard()).readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
+        } catch (IOException e) {
+            throw new CommandFailedException("sshkeys: standard input: " + e.getMessage());
+        }
     }
 }

@@ -3,12 +3,12 @@ package org.quorate.shell.corosync;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.quorate.input.LimitedInput;
 import org.quorate.shell.command.CommandFailedException;
 import org.quorate.shell.result.CmapValue;
 
@@ -45,7 +45,9 @@ sealed interface KeySetting {
     static List<KeySetting> ofFile(Path file) throws CommandFailedException {
         List<String> lines;
         try {
-            lines = Files.readAllLines(file);
+            lines = LimitedInput.text(file).lines().toList();
+        } catch (LimitedInput.TooLargeException e) {
+            throw new CommandFailedException(file + " is " + e.getMessage() + "; split it");
         } catch (IOException e) {
             throw new CommandFailedException("Couldn't open file " + file + "; give one that this node can read");
         }
@@ -110,10 +112,13 @@ sealed interface KeySetting {
         private static String bytes(String file, InputStream input) throws CommandFailedException {
             try {
                 var text = new StringBuilder();
-                for (byte b : file.equals("-") ? input.readAllBytes() : Files.readAllBytes(Path.of(file))) {
+                for (byte b :
+                        file.equals("-") ? new LimitedInput(input).readAllBytes() : LimitedInput.bytes(Path.of(file))) {
                     text.append(b >= ' ' && b < 0x7F ? Character.toString(b) : String.format("\\x%02X", b));
                 }
                 return text.toString();
+            } catch (LimitedInput.TooLargeException e) {
+                throw new CommandFailedException("input file " + file + " is " + e.getMessage());
             } catch (IOException e) {
                 throw new CommandFailedException(
                         "Can't open input file " + file + "; give one that this node can read");

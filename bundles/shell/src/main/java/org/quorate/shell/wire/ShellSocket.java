@@ -5,6 +5,7 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.quorate.input.LimitedInput;
 
 /** Where the shell of a node listens. */
 public final class ShellSocket {
@@ -19,7 +20,7 @@ public final class ShellSocket {
     /** To the node with that folder {@code run}. */
     public static FrameChannel connect(Path run) throws IOException {
         var pointer = run.resolve(POINTER);
-        var socket = Files.exists(pointer) ? Path.of(Files.readString(pointer).strip()) : run.resolve(NAME);
+        var socket = Files.exists(pointer) ? Path.of(LimitedInput.text(pointer).strip()) : run.resolve(NAME);
         return new FrameChannel(SocketChannel.open(UnixDomainSocketAddress.of(socket)));
     }
 }

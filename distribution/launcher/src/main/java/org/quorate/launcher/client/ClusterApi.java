@@ -3,7 +3,6 @@ package org.quorate.launcher.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import jakarta.json.Json;
-import jakarta.json.JsonException;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.io.ByteArrayInputStream;
@@ -156,7 +155,7 @@ final class ClusterApi {
     private static JsonObject read(byte[] answer) throws IOException {
         try (var reader = Json.createReader(new ByteArrayInputStream(answer))) {
             return reader.readObject();
-        } catch (JsonException e) {
+        } catch (RuntimeException e) { // also the limits of the parser, which are not JsonExceptions
             throw new IOException("its answer is not JSON", e);
         }
     }

@@ -1,7 +1,7 @@
 package org.quorate.launcher.client;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +9,9 @@ import java.util.stream.IntStream;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
+import org.jspecify.annotations.Nullable;
+import org.quorate.input.Excerpt;
+import org.quorate.input.LimitedInput;
 import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
 import org.w3c.dom.Element;
@@ -20,6 +23,15 @@ import org.xml.sax.helpers.DefaultHandler;
 final class CmanFile {
     private static final int MOST_VOTES = 0xFFFF;
 
+    /** As many as a ring can have. */
+    private static final int MAX_NODES = 384;
+
+    private static final int MAX_DEPTH = 100;
+    private static final int MAX_QUOTED_CHARS = 200;
+
+    /** The longest name in the DNS. */
+    private static final int MAX_NAME_CHARS = 253;
+
     private final String place;
     private final Element cluster;
 
@@ -30,21 +42,26 @@ final class CmanFile {
 
     static CmanFile read(String command, Path file) throws StartException {
         var place = command + ": " + file + ": ";
-        try (var in = Files.newInputStream(file)) {
+        try {
+            var in = new ByteArrayInputStream(LimitedInput.bytes(file));
             var factory = DocumentBuilderFactory.newDefaultInstance();
             factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
             factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
+            factory.setAttribute("jdk.xml.maxElementDepth", Integer.toString(MAX_DEPTH));
             var reader = factory.newDocumentBuilder();
             reader.setErrorHandler(new DefaultHandler()); // else it writes to the standard error
             var root = reader.parse(in).getDocumentElement();
             if (!root.getTagName().equals("cluster")) {
-                throw StartException.usage(place + "found <" + root.getTagName() + ">, must begin with <cluster>");
+                throw StartException.usage(
+                        place + "found <" + quoted(root.getTagName()) + ">, must begin with <cluster>");
             }
             return new CmanFile(place, root);
         } catch (SAXParseException e) {
-            throw StartException.usage(place + "line " + e.getLineNumber() + ": " + e.getMessage());
+            throw StartException.usage(place + "line " + e.getLineNumber() + ": " + quoted(e.getMessage()));
         } catch (SAXException e) {
-            throw StartException.usage(place + e.getMessage());
+            throw StartException.usage(place + quoted(e.getMessage()));
+        } catch (LimitedInput.TooLargeException e) {
+            throw StartException.usage(place + e.getMessage() + "; check that it is the cluster.conf of cman");
         } catch (IOException e) {
             throw StartException.environment(place + Reason.of(e));
         } catch (ParserConfigurationException e) {
@@ -55,7 +72,12 @@ final class CmanFile {
     /** The same nodes, with the same votes under the same rules. */
     NewCluster converted() throws StartException {
         var nodes = new ArrayList<List<String>>();
-        for (var node : elements("clusternode")) {
+        var found = elements("clusternode");
+        if (found.size() > MAX_NODES) {
+            throw StartException.usage(
+                    place + "found " + found.size() + " <clusternode> elements, must be at most " + MAX_NODES);
+        }
+        for (var node : found) {
             var name = attribute(node, "name");
             nodes.add(List.of(
                     "name: " + name.replaceFirst("\\..*", ""),
@@ -99,6 +121,10 @@ final class CmanFile {
         return left;
     }
 
+    private static String quoted(@Nullable String text) {
+        return Excerpt.of(String.valueOf(text), MAX_QUOTED_CHARS).replaceAll("\\p{Cntrl}", "?");
+    }
+
     private List<Element> elements(String tag) {
         var found = cluster.getElementsByTagName(tag);
         return IntStream.range(0, found.getLength())
@@ -108,9 +134,10 @@ final class CmanFile {
 
     private String attribute(Element element, String name) throws StartException {
         var value = element.getAttribute(name);
-        if (!value.matches("[A-Za-z0-9][A-Za-z0-9._-]*")) {
-            throw StartException.usage(place + "<" + element.getTagName() + "> " + name + ": found \"" + value
-                    + "\", must be a name of letters, digits, dots and hyphens");
+        if (value.length() > MAX_NAME_CHARS || !value.matches("[A-Za-z0-9][A-Za-z0-9._-]*")) {
+            throw StartException.usage(place + "<" + element.getTagName() + "> " + name + ": found \"" + quoted(value)
+                    + "\", must be a name of letters, digits, dots and hyphens, at most " + MAX_NAME_CHARS
+                    + " of them");
         }
         return value;
     }
@@ -121,7 +148,7 @@ final class CmanFile {
             return absent;
         }
         if (!value.matches("[0-9]{1,9}") || Integer.parseInt(value) < least || Integer.parseInt(value) > MOST_VOTES) {
-            throw StartException.usage(place + "<" + element.getTagName() + "> " + name + ": found \"" + value
+            throw StartException.usage(place + "<" + element.getTagName() + "> " + name + ": found \"" + quoted(value)
                     + "\", must be a number from " + least + " to " + MOST_VOTES);
         }
         return Integer.parseInt(value);

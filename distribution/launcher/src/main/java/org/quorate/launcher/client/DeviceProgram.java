@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.quorate.input.LimitedInput;
 import org.quorate.launcher.Arguments;
 import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
@@ -100,7 +101,7 @@ final class DeviceProgram {
                     .redirectInput(Redirect.INHERIT)
                     .redirectError(Redirect.INHERIT)
                     .start();
-            var answer = new String(process.getInputStream().readAllBytes(), US_ASCII);
+            var answer = new String(new LimitedInput(process.getInputStream()).readAllBytes(), US_ASCII);
             int status = process.waitFor();
             if (status != 0 || answer.lines().count() != 2) {
                 throw StartException.environment(COMMAND + " setup: " + target
@@ -108,6 +109,9 @@ final class DeviceProgram {
                         + " of ssh); nothing was changed in the cluster");
             }
             return answer;
+        } catch (LimitedInput.TooLargeException e) {
+            throw StartException.environment(
+                    "the output of ssh is " + e.getMessage() + "; check the login scripts of " + target);
         } catch (IOException e) {
             throw StartException.environment("ssh cannot be started: " + Reason.of(e) + "; install openssh-client");
         } catch (InterruptedException e) {

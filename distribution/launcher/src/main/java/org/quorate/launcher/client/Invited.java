@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.quorate.input.LimitedInput;
 import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
 
@@ -28,13 +29,16 @@ record Invited(String address, Optional<String> fingerprint, Optional<String> to
                     .redirectInput(Redirect.INHERIT)
                     .redirectError(Redirect.INHERIT)
                     .start();
-            var said = INVITATION.matcher(new String(process.getInputStream().readAllBytes(), UTF_8));
+            var said = INVITATION.matcher(new String(new LimitedInput(process.getInputStream()).readAllBytes(), UTF_8));
             int status = process.waitFor();
             if (status != 0 || !said.find()) {
                 throw StartException.environment("'ssh " + target + " pvecm token' gave no token (exit status " + status
                         + "); make one there by hand, and give it with --token");
             }
             return new Invited(said.group(1), Optional.of(said.group(2)), Optional.of(said.group(3)));
+        } catch (LimitedInput.TooLargeException e) {
+            throw StartException.environment(
+                    "the output of ssh is " + e.getMessage() + "; check the login scripts of " + target);
         } catch (IOException e) {
             throw StartException.environment("ssh cannot be started: " + Reason.of(e) + "; install openssh-client");
         } catch (InterruptedException e) {

@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.quorate.access.Invitation;
+import org.quorate.input.LimitedInput;
 import org.quorate.launcher.Arguments;
 import org.quorate.launcher.ConfigurationCheck;
 import org.quorate.launcher.Reason;
@@ -193,7 +194,7 @@ final class JoinProgram {
             return new String(console.readPassword("Password of root@pam on %s: ", host));
         }
         try {
-            var line = new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine();
+            var line = new BufferedReader(new InputStreamReader(new LimitedInput(System.in), UTF_8)).readLine();
             return line == null ? "" : line;
         } catch (IOException e) {
             throw StartException.environment("the password cannot be read: " + Reason.of(e));

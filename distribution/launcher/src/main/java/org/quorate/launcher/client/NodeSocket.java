@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import org.quorate.input.LimitedInput;
 import org.quorate.launcher.StartException;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.ShellSocket;
@@ -97,7 +98,7 @@ final class NodeSocket {
     static boolean isRunning(Path home) {
         try {
             long pid = Long.parseLong(
-                    Files.readString(home.resolve("run/quorate.pid")).strip());
+                    LimitedInput.text(home.resolve("run/quorate.pid")).strip());
             return ProcessHandle.of(pid).map(ProcessHandle::isAlive).orElse(false);
         } catch (IOException | NumberFormatException _) {
             return false;

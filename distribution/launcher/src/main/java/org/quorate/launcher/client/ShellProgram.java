@@ -10,8 +10,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.quorate.input.LimitedInput;
 import org.quorate.launcher.Arguments;
 import org.quorate.launcher.StartException;
+import org.quorate.shell.wire.Frame;
+import org.quorate.shell.wire.Hello;
 
 /** {@code quorate shell --home DIR [[--json] -c COMMAND]}. */
 public final class ShellProgram {
@@ -45,7 +48,13 @@ public final class ShellProgram {
 
     private static String script(InputStream input) throws StartException {
         try {
-            return new String(input.readAllBytes(), StandardCharsets.UTF_8);
+            var script = new String(new LimitedInput(input).readAllBytes(), StandardCharsets.UTF_8);
+            if (Hello.command(script).bySystemUser().frame().payload().length > Frame.MAX_PAYLOAD_BYTES) {
+                throw new LimitedInput.TooLargeException();
+            }
+            return script;
+        } catch (LimitedInput.TooLargeException e) {
+            throw StartException.usage("the script on standard input is " + e.getMessage() + "; split it");
         } catch (IOException e) {
             throw StartException.environment("the script on standard input cannot be read: " + e.getMessage());
         }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.quorate.input.LimitedInput;
 import org.quorate.launcher.Arguments;
 import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
@@ -47,12 +48,21 @@ final class SshKeysProgram {
                 new FileOutputStream(FileDescriptor.err));
     }
 
+    private static String key(Path file) throws StartException {
+        try {
+            return LimitedInput.text(file).strip();
+        } catch (IOException e) {
+            throw StartException.environment(
+                    COMMAND + ": " + file + ": " + Reason.of(e) + "; it must be a public SSH key");
+        }
+    }
+
     /** One line of each file. */
     private static List<String> keys(Path folder, String names, String remedy) throws StartException {
         var keys = new ArrayList<String>();
         try (var files = Files.newDirectoryStream(folder, names)) {
             for (var file : files) {
-                keys.add(Files.readString(file).strip());
+                keys.add(key(file));
             }
         } catch (IOException e) {
             throw StartException.environment(COMMAND + ": " + folder + ": " + Reason.of(e) + "; " + remedy);

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.quorate.config.LocalAddresses;
+import org.quorate.input.LimitedInput;
 import org.quorate.launcher.Arguments;
 import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
@@ -73,7 +74,7 @@ final class TunnelProgram {
     }
 
     private static void awaitEnd() throws StartException {
-        var input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+        var input = new BufferedReader(new InputStreamReader(new LimitedInput(System.in), UTF_8));
         try {
             for (var line = input.readLine(); line != null && !line.equals("quit"); ) {
                 line = input.readLine();

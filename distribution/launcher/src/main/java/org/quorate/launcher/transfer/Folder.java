@@ -13,11 +13,13 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.quorate.clusterfs.tree.Paths;
 import org.quorate.clusterfs.tree.Tree;
+import org.quorate.input.LimitedInput;
 
 /** A tree as files on a disk. */
 final class Folder {
@@ -34,11 +36,15 @@ final class Folder {
             ".rrd",
             ".debug");
 
+    /** Four times the default limit of the cluster file system; an import holds all files in memory. */
+    private static final long MAX_TOTAL_BYTES = 512L << 20;
+
     private Folder() {}
 
     /** All that is in it; what the tree cannot have is a problem. */
     static List<Item> read(Path folder, List<String> problems) throws IOException {
         var items = new ArrayList<Item>();
+        var files = new LinkedHashMap<Path, BasicFileAttributes>();
         Files.walkFileTree(folder, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes attributes) {
@@ -62,7 +68,7 @@ final class Folder {
                     problems.add(path + ": has " + attributes.size() + " bytes; a file of the tree has at most "
                             + Tree.MAX_FILE_BYTES);
                 } else {
-                    items.add(new Item(name(folder, path), seconds(attributes), Files.readAllBytes(path)));
+                    files.put(path, attributes);
                 }
                 return FileVisitResult.CONTINUE;
             }
@@ -73,6 +79,16 @@ final class Folder {
                 return FileVisitResult.CONTINUE;
             }
         });
+        long total =
+                files.values().stream().mapToLong(BasicFileAttributes::size).sum();
+        if (total > MAX_TOTAL_BYTES) {
+            problems.add(folder + ": its files have " + total + " bytes; one import takes at most " + MAX_TOTAL_BYTES);
+            return List.of();
+        }
+        for (var file : files.entrySet()) {
+            var path = file.getKey();
+            items.add(new Item(name(folder, path), seconds(file.getValue()), LimitedInput.bytes(path)));
+        }
         return items;
     }
 

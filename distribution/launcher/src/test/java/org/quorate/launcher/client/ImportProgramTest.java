@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,5 +80,26 @@ class ImportProgramTest {
     void whatIsWrongIsNamedAndNothingIsWritten(String text, String message) {
         assertThatThrownBy(() -> take(text)).isInstanceOf(StartException.class).hasMessageContaining(message);
         assertThat(home()).doesNotExist();
+    }
+
+    @Test
+    void inputBeyondALimitIsRefusedInOneShortLine() {
+        var start = "<cluster name=\"a\">";
+        Map.of(
+                        start + " ".repeat(1 << 20) + "</cluster>", "larger than the limit of 1048576 bytes",
+                        start + "<a>".repeat(100_000), "depth",
+                        start + "<clusternode name=\"n\"/>".repeat(385) + "</cluster>", "must be at most 384",
+                        start + "<clusternode name=\"" + "n".repeat(50_000) + "\"/></cluster>", "at most 253",
+                        start + "<clusternode name=\"n\" votes=\"&#10;" + "9".repeat(50_000) + "\"/></cluster>",
+                                "must be a number")
+                .forEach((text, reason) -> assertThatThrownBy(() -> take(text))
+                        .isInstanceOfSatisfying(
+                                StartException.class,
+                                e -> assertThat(e.exitCode()).isEqualTo(2))
+                        .message()
+                        .contains(reason)
+                        .hasLineCount(1)
+                        .hasSizeLessThan(600));
+        assertThat(home().resolve("etc")).doesNotExist();
     }
 }

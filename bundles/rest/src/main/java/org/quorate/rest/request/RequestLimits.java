@@ -1,0 +1,91 @@
+package org.quorate.rest.request;
+
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerRequestFilter;
+import jakarta.ws.rs.container.PreMatching;
+import java.io.IOException;
+import java.io.InputStream;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsExtension;
+import org.quorate.input.LimitedInput;
+import org.quorate.rest.response.Refused;
+
+/**
+ * Applies the limits that hold for every request, before it is matched or authenticated. The body limit also covers
+ * methods for which {@link Guard} leaves the body to the resource.
+ */
+@Component(service = ContainerRequestFilter.class)
+@JakartarsExtension
+@PreMatching
+public final class RequestLimits implements ContainerRequestFilter {
+    /** Request line and headers together; the HTTP server enforces it. */
+    public static final int MAX_HEADER_BYTES = 16 * 1024;
+
+    static final int MAX_BODY_BYTES = LimitedInput.MAX_BYTES;
+
+    /** Keeps the memory small that clients without an account can occupy. */
+    static final int MAX_ANONYMOUS_BODY_BYTES = 64 * 1024;
+
+    /** Values in the query, and values in the body. */
+    static final int MAX_FIELDS = 1000;
+
+    private static final int BAD_REQUEST = 400;
+    private static final int TOO_LARGE = 413;
+
+    @Override
+    public void filter(ContainerRequestContext request) {
+        var query = request.getUriInfo().getRequestUri().getRawQuery();
+        if (query != null) {
+            checkFields("query", query.chars().filter(c -> c == '&').count() + 1);
+        }
+        request.setEntityStream(new Body(new LimitedInput(request.getEntityStream())));
+    }
+
+    static void checkFields(String where, long count) {
+        if (count > MAX_FIELDS) {
+            throw new Refused(BAD_REQUEST, "the " + where + " has more than " + MAX_FIELDS + " fields");
+        }
+    }
+
+    static Refused tooLarge(int maxBytes) {
+        return new Refused(TOO_LARGE, "the request has more than " + maxBytes + " bytes");
+    }
+
+    /** Reports a body that is too large, truncated or badly chunked as the client's fault, not as status 500. */
+    private static final class Body extends InputStream {
+        private final LimitedInput source;
+
+        Body(LimitedInput source) {
+            this.source = source;
+        }
+
+        @Override
+        public int read() {
+            try {
+                return source.read();
+            } catch (IOException e) {
+                throw refusal(e);
+            }
+        }
+
+        @Override
+        public int read(byte[] buffer, int offset, int length) {
+            try {
+                return source.read(buffer, offset, length);
+            } catch (IOException e) {
+                throw refusal(e);
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            source.close();
+        }
+
+        private static Refused refusal(IOException e) {
+            return e instanceof LimitedInput.TooLargeException
+                    ? tooLarge(MAX_BODY_BYTES)
+                    : new Refused(BAD_REQUEST, "the body of the request is incomplete; send it again");
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package org.quorate.rest.server;
+
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.ws.rs.core.MediaType;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.osgi.service.component.annotations.Component;
+
+/**
+ * Replies with status 400 to a request whose query or chunks cannot be decoded. Jersey reads both before it calls any
+ * extension, so no exception mapper sees that failure, and the HTTP service would report status 500.
+ */
+@Component(
+        service = Filter.class,
+        property = {
+            "osgi.http.whiteboard.filter.pattern=/*",
+            "osgi.http.whiteboard.filter.asyncSupported:Boolean=true",
+            "osgi.http.whiteboard.context.select=(osgi.http.whiteboard.context.name=*)"
+        })
+public final class MalformedRequests implements Filter {
+    private static final String REPLY =
+            "{\"data\":null,\"message\":\"the query or the body cannot be decoded; check its encoding\"}";
+
+    @Override
+    public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        try {
+            chain.doFilter(request, response);
+        } catch (IOException | ServletException | RuntimeException e) {
+            boolean isApi = ((HttpServletRequest) request).getRequestURI().startsWith("/" + HttpsSettings.PATH);
+            if (!isApi || response.isCommitted() || !isOfDecoding(e)) {
+                throw e;
+            }
+            response.reset();
+            ((HttpServletResponse) response).setStatus(HttpServletResponse.SC_BAD_REQUEST);
+            response.setContentType(MediaType.APPLICATION_JSON + ";charset=UTF-8");
+            response.getWriter().write(REPLY);
+        }
+    }
+
+    private static boolean isOfDecoding(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(cause -> cause instanceof IOException || cause instanceof IllegalArgumentException);
+    }
+}
