@@ -1,5 +1,6 @@
 package org.quorate.launcher;
 
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -23,17 +24,18 @@ public final class Main {
     public static void main(String[] words) {
         int code;
         var reason = "";
+        var terminal = System.err;
         try {
             code = run(Arrays.asList(words));
         } catch (StartException e) {
             for (String line : e.lines()) {
-                System.err.println("quorate: " + line);
+                report(terminal, line);
             }
             code = e.exitCode();
             reason = e.lines().getFirst();
         } catch (OutOfMemoryError _) {
             reason = "the input does not fit into memory; check that the right files are named";
-            System.err.println("quorate: " + reason);
+            report(terminal, reason);
             code = StartException.ENVIRONMENT;
         }
         if (System.getenv(TASK) != null) {
@@ -41,6 +43,14 @@ public final class Main {
         }
         System.out.flush();
         System.exit(code);
+    }
+
+    /** A node redirects {@code System.err} into its log; the operator must see why it did not start in both places. */
+    private static void report(PrintStream terminal, String line) {
+        terminal.println("quorate: " + line);
+        if (System.err != terminal) {
+            System.err.println("quorate: " + line);
+        }
     }
 
     static int run(List<String> words) throws StartException {
