@@ -24,6 +24,9 @@ final class ApiLimits {
         checkRoute(api, "access/ticket");
         refused(413, "more than 65536 bytes", api.call("POST", "access/ticket", "a".repeat(64 * 1024 + 1)));
         refused(414, "", api.call("GET", "version?" + "a".repeat(17_000), ""));
+        refused(400, "cannot be decoded", api.call("GET", "access/ticket?a=%ff%fe", ""));
+        api.headers = new String[] {"Cookie", "$Version=x"};
+        refused(400, "Cookie header is malformed", api.call("GET", "version", ""));
         api.headers = new String[] {"X-Padding", "a".repeat(17_000)};
         refused(431, "", api.call("GET", "version", ""));
         api.headers = login;

@@ -108,7 +108,8 @@ class RestApiTest {
     private ApiClient startFirst() throws IOException, InterruptedException, GeneralSecurityException {
         start(1, "--rest", address(1) + ":0");
         Await.until("n1 has a certificate", () -> ask("rest:port").exitCode() == 0);
-        // In a process that starts with a certificate, a stale security provider would break HTTPS after the cluster is created.
+        // In a process that starts with a certificate, a stale security provider would break HTTPS after the cluster is
+        // created.
         nodes.getFirst().destroy();
         nodes.removeFirst().waitFor();
         start(1, "--rest", address(1) + ":0");

@@ -51,7 +51,7 @@ public final class Callers {
             if (header != null && header.startsWith(TOKEN)) {
                 return ofToken(header.substring(TOKEN.length()), Origin.of(request));
             }
-            var cookie = request.getCookies().get(COOKIE);
+            var cookie = RequestLimits.cookies(request).get(COOKIE);
             if (cookie == null) {
                 throw new Refused(UNKNOWN, "no ticket");
             }

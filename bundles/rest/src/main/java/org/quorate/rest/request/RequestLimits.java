@@ -3,8 +3,10 @@ package org.quorate.rest.request;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.PreMatching;
+import jakarta.ws.rs.core.Cookie;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Map;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsExtension;
 import org.quorate.input.LimitedInput;
@@ -44,6 +46,15 @@ public final class RequestLimits implements ContainerRequestFilter {
     static void checkFields(String where, long count) {
         if (count > MAX_FIELDS) {
             throw new Refused(BAD_REQUEST, "the " + where + " has more than " + MAX_FIELDS + " fields");
+        }
+    }
+
+    /** Returns the cookies. Jersey parses them on first use, and does not treat every syntax error as the client's. */
+    static Map<String, Cookie> cookies(ContainerRequestContext request) {
+        try {
+            return request.getCookies();
+        } catch (IllegalArgumentException _) {
+            throw new Refused(BAD_REQUEST, "the Cookie header is malformed");
         }
     }
 

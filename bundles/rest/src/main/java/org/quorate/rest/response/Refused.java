@@ -32,7 +32,7 @@ public final class Refused extends WebApplicationException {
     }
 
     /** Shortens the message and the errors to their limits. */
-    static Answer answer(String message, Map<String, String> errors) {
+    private static Answer answer(String message, Map<String, String> errors) {
         var shown = new LinkedHashMap<String, String>();
         errors.entrySet().stream()
                 .limit(MAX_ERRORS)

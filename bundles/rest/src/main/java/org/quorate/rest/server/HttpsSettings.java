@@ -57,6 +57,8 @@ public final class HttpsSettings {
 
     /** They warn of what is as it should be. Held here, else their levels are forgotten. */
     private static final List<Logger> TOO_LOUD = Stream.of(
+                    "org.eclipse.jetty.server.handler.ErrorHandler", // these two quote bad requests of any client
+                    "org.eclipse.jetty.util.HostPort",
                     "org.glassfish.jersey.internal.inject.Providers",
                     "org.glassfish.jersey.server.wadl.WadlFeature",
                     "org.glassfish.jersey.servlet.WebComponent")
