@@ -55,7 +55,12 @@ final class Rollout {
      * @throws ConfigurationException if this node cannot use it; no reload is requested then
      */
     boolean begin(String text, String name, boolean editedHere) throws ConfigurationException {
-        long version = ClusterConfig.parse(text, name).configVersion();
+        long version;
+        try {
+            version = ClusterConfig.parse(text, name).configVersion();
+        } catch (ConfigurationException _) {
+            return configuration.replace(text, name); // rejects it, and keeps the problems for config:status
+        }
         boolean waits = cluster.mustAwaitReload(version);
         if (!(waits ? configuration.stage(text, name) : configuration.replace(text, name))) {
             return false;

@@ -35,9 +35,6 @@ class ReplicatedConfigurationTest {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
     private static final long INODE = 77;
 
-    /** Well-formed, but rejected by the node. */
-    private static final String BAD = text(9);
-
     private final TreeChanges changes = new TreeChanges();
     private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
     private final Logger logger = Logger.getLogger(ReplicatedConfiguration.class.getName());
@@ -125,7 +122,7 @@ class ReplicatedConfigurationTest {
 
     @Test
     void aBadFileIsToldWithAllItsProblems() throws Exception {
-        file = BAD;
+        file = "bad";
         var component = component();
         assertThat(next()).isEqualTo("log corosync.conf in the tree:1: k: found \"bad\", must be good");
         assertThat(next()).isEqualTo("log {0}: is not used; the configuration stays as it is");
@@ -139,7 +136,7 @@ class ReplicatedConfigurationTest {
         assertThat(next()).isEqualTo("used " + text(3));
         component.bindLog(proxy(ClusterLog.class, (_, _, arguments) -> heard.add("all " + arguments[3])));
         assertThat(next()).as("also of what was used before there was a log").endsWith("is used");
-        file = BAD;
+        file = "bad";
         changes.allChanged();
         assertThat(List.of(next(), next(), next()).toString())
                 .contains("all not used, version 2 stays: corosync.conf in the tree:1: k");
@@ -189,7 +186,7 @@ class ReplicatedConfigurationTest {
     }
 
     private boolean replace(String text, String name) throws ConfigurationException {
-        if (text.equals(BAD)) {
+        if (text.equals("bad")) {
             throw new ConfigurationException(List.of(new Problem(name, 1, "k", "bad", "must be good", "")));
         }
         if (text.startsWith(text(2))) {
