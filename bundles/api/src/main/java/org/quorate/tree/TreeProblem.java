@@ -19,6 +19,9 @@ public record TreeProblem(int nodeId, String node, String kind, String message, 
     /** The node's database is damaged, and the node waits for a copy from the other nodes. */
     public static final String STORE_DAMAGED = "store-damaged";
 
+    /** A merge has left conflicts that no administrator has acknowledged. Each node reports this under its own id. */
+    public static final String MERGE_CONFLICT = "merge-conflict";
+
     /** The node votes, but its replica is not in the group and the node reports no reason. */
     public static final String REPLICA_ABSENT = "replica-absent";
 }

@@ -66,7 +66,18 @@ public enum FaultClass {
     /** The time of day jumps. */
     CLOCK_JUMP,
     /** Clocks go too fast or too slow. */
-    CLOCK_DRIFT;
+    CLOCK_DRIFT,
+    /** The operator runs {@code pvecm expected 1} on a node whose peers are stopped or cut off. */
+    FORCED_QUORUM,
+    /** The operator stops a node and writes to it in local mode. */
+    LOCAL_MODE,
+    /** The link of a cluster with {@code two_node} fails, so that both nodes are quorate. Needs a cluster of two. */
+    TWO_NODE_SPLIT;
+
+    /** Returns whether the fault lets a minority write, which suspends the invariants that rest on a single quorum. */
+    public boolean overridesQuorum() {
+        return this == FORCED_QUORUM || this == LOCAL_MODE || this == TWO_NODE_SPLIT;
+    }
 
     /** As it is written by people, {@code one-way}. */
     public String label() {

@@ -35,7 +35,9 @@ public enum Invariant {
     /** Stability of membership. */
     I19("rings do not follow each other at network speed, whatever the faults"),
     /** Old copies. */
-    I21("a node with an old copy does not vote before it has caught up");
+    I21("a node with an old copy does not vote before it has caught up"),
+    /** Merging. */
+    I23("a write that was acknowledged without a majority is merged when the partitions meet");
 
     private final String text;
 

@@ -50,7 +50,10 @@ class CampaignTest {
     @ParameterizedTest
     @ValueSource(longs = {101_831, 102_064, 102_968})
     void whatWasFoundOnceDoesNotComeBack(long seed) {
-        assertThat(Simulator.run(Plan.of(seed, SECONDS)).failure()).isEmpty();
+        var faults = EnumSet.allOf(FaultClass.class);
+        faults.removeIf(FaultClass::overridesQuorum);
+        assertThat(Simulator.run(new Plan(seed, SECONDS, 0, faults, true)).failure())
+                .isEmpty();
     }
 
     @Test

@@ -105,6 +105,7 @@ class LayeringTest {
                 "org.quorate.clusterfs.tree..",
                 "org.quorate.clusterfs.wire..",
                 "org.quorate.clusterfs.replica..",
+                "org.quorate.clusterfs.merge..",
                 "org.quorate.status.log..",
                 "org.quorate.status.wire..",
                 "org.quorate.status.exchange..",
@@ -119,7 +120,8 @@ class LayeringTest {
                 List.of(
                         "org.quorate.clusterfs.tree..",
                         "org.quorate.clusterfs.wire..",
-                        "org.quorate.clusterfs.replica..");
+                        "org.quorate.clusterfs.replica..",
+                        "org.quorate.clusterfs.merge..");
             case "status" ->
                 List.of("org.quorate.status.log..", "org.quorate.status.wire..", "org.quorate.status.exchange..");
             case "ha" -> List.of("org.quorate.ha..", "org.quorate.spi.ha..");
@@ -205,6 +207,7 @@ class LayeringTest {
                                 "org.quorate.clusterfs.tree..",
                                 "org.quorate.clusterfs.wire..",
                                 "org.quorate.clusterfs.replica..",
+                                "org.quorate.clusterfs.merge..",
                                 "org.quorate.ha",
                                 "org.quorate.ha.control..",
                                 "org.quorate.ha.manager..",

@@ -59,39 +59,55 @@ class HistoryTest {
     }
 
     @Test
-    void aTreeThatWasChangedWithoutItsClusterAndLosesIsASnapshot() throws Exception {
+    void changesInLocalModeAreMergedAndConflictsAreKeptUntilAcknowledged() throws Exception {
         try (var cluster = TestCluster.start(folder)) {
             Files.writeString(cluster.file(1, "common"), "common");
             cluster.awaitContent(3, "common", "common");
             cluster.kill(3);
-            changeAlone(cluster, 3, "mine", "made on n3 alone");
+            changeAlone(cluster, 3, "made on n3 alone", "mine", "both");
+            Files.writeString(cluster.file(1, "both"), "made by the others");
             for (int i = 0; i < 40; i++) {
                 Files.writeString(cluster.file(1, "theirs"), "made by the others " + i);
             }
             cluster.restart(3);
             cluster.awaitContent(3, "theirs", "made by the others 39");
-            assertThat(cluster.file(3, "mine")).doesNotExist();
+            cluster.awaitContent(1, "mine", "made on n3 alone\n");
+
+            Await.until(
+                    "n1 reports the conflict",
+                    () -> shell(cluster, 1, "tree:status").contains("has 1 conflict"));
+            Await.until("it is logged", () -> shell(cluster, 2, "status:log").contains("conflicts: 1"));
+            var conflicts = shell(cluster, 1, "tree:conflicts");
+            assertThat(conflicts).contains("/both: changed on both sides");
+            var id = conflicts.split(" ")[1];
+            assertThat(cluster.file(1, "both")).hasContent("made by the others");
+            assertThat(cluster.file(1, "priv/merge-conflicts/" + id + "/files/both"))
+                    .hasContent("made on n3 alone");
+            shell(cluster, 1, "tree:acknowledge " + id);
+            assertThat(shell(cluster, 1, "tree:status")).doesNotContain("conflict");
 
             assertThat(shell(cluster, 3, "tree:snapshots")).contains("lost1");
             assertThat(shell(cluster, 1, "tree:snapshots")).doesNotContain("lost");
-            assertThat(shell(cluster, 3, "tree:diff / lost1")).contains("removed", "mine", "added", "theirs");
+            assertThat(shell(cluster, 3, "tree:diff / lost1")).contains("both", "added", "theirs");
             assertThat(Files.readString(cluster.file(3, ".history/lost1/mine"))).isEqualTo("made on n3 alone\n");
-            shell(cluster, 3, "tree:restore mine@lost1");
-            cluster.awaitContent(1, "mine", "made on n3 alone\n");
+            shell(cluster, 3, "tree:restore both@lost1");
+            cluster.awaitContent(1, "both", "made on n3 alone\n");
         }
     }
 
     /** As an administrator who cannot reach the others and needs to go on. */
-    private void changeAlone(TestCluster cluster, int node, String file, String line)
+    private void changeAlone(TestCluster cluster, int node, String line, String... files)
             throws IOException, InterruptedException {
         var program = Program.ofDistribution();
         var home = cluster.home(node).toString();
         var process = program.start(folder.resolve("alone"), "node", "--local", "--home", home, "--name", "n" + node);
         try {
-            Await.until(
-                    "n" + node + " is writable alone",
-                    () -> shell(cluster, node, "tree:put " + file + " '" + line + "'; tree:cat " + file)
-                            .equals(line + "\n"));
+            for (var file : files) {
+                Await.until(
+                        "n" + node + " is writable alone",
+                        () -> shell(cluster, node, "tree:put " + file + " '" + line + "'; tree:cat " + file)
+                                .equals(line + "\n"));
+            }
         } finally {
             process.destroy();
             process.onExit().join();

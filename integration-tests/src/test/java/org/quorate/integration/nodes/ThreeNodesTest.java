@@ -102,6 +102,32 @@ class ThreeNodesTest {
     }
 
     @Test
+    void writesWithForcedQuorumSurviveAMajorityThatBootsFirst() throws Exception {
+        try (var cluster = TestCluster.start(folder)) {
+            Files.writeString(cluster.file(1, "changed"), "before");
+            cluster.end(2);
+            cluster.end(3);
+            cluster.awaitMembers(1, 1);
+            assertThat(cluster.pvecm(1, "expected", "1").exitCode()).isZero();
+            Await.until("n1 is writable", () -> Files.exists(Files.writeString(cluster.file(1, "new"), "rescued")));
+            Files.writeString(cluster.file(1, "changed"), "rescued");
+            cluster.kill(1);
+
+            cluster.restart(2);
+            cluster.restart(3);
+            cluster.awaitVotes(2, 2);
+            cluster.restart(1);
+            for (int node = 1; node <= 3; node++) {
+                cluster.awaitContent(node, "new", "rescued");
+                cluster.awaitContent(node, "changed", "rescued");
+            }
+            assertThat(cluster.shell(2, "tree:status").output())
+                    .contains("Phase:")
+                    .doesNotContain("conflict");
+        }
+    }
+
+    @Test
     void nothingThatWasAcknowledgedIsLostWhenAllNodesAreKilled() throws Exception {
         try (var cluster = TestCluster.start(folder)) {
             for (int i = 0; i < 50; i++) {

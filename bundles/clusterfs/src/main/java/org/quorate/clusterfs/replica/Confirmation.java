@@ -40,6 +40,12 @@ final class Confirmation {
         return ring;
     }
 
+    /** Returns whether a member other than this one has confirmed a ring. */
+    boolean isClaimedBeside(Member self) {
+        return rings.entrySet().stream()
+                .anyMatch(said -> said.getValue() > 0 && !said.getKey().equals(self));
+    }
+
     boolean haveSpoken(Collection<Member> members) {
         return rings.keySet().containsAll(members);
     }

@@ -2,12 +2,16 @@ package org.quorate.clusterfs.replica;
 
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.merge.Lineage;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.DamagedTreeException;
 import org.quorate.clusterfs.tree.Dialect;
@@ -34,7 +38,8 @@ import org.quorate.clusterfs.wire.OperationCodec;
  *
  * <p>Members that are no originals confirm their ring to each other when they are synced. Once all have, the version of
  * the tree goes up to those of that ring, so that the highest version is the one of the last majority; and a member that
- * goes needs no round, since all others are known to have the same tree. See {@code docs/design/majority.md}.
+ * goes needs no round, since all others are known to have the same tree. Changes that no majority confirms are tracked by
+ * {@link Divergence}, and replayed by {@link Merger} if another tree wins. See {@code docs/design/majority.md}.
  */
 public final class Replica {
     /** Most bytes of changes that wait for a synchronisation. Beyond it, taking over a whole tree costs less. */
@@ -49,6 +54,8 @@ public final class Replica {
     private final Verification verification = new Verification();
     private final Confirmation confirmation = new Confirmation();
     private final LockTimers locks;
+    private final Divergence divergence;
+    private final Merger merger;
     private final TreeSet<Member> members = new TreeSet<>();
     private final Set<Member> synced = new HashSet<>();
     private Tree tree;
@@ -62,8 +69,19 @@ public final class Replica {
     private long syncArmedNanos;
     private long verifyTimer;
 
+    /**
+     * What a replica needs for merging.
+     *
+     * @param standalone whether the node belongs to no cluster; nothing is tracked for a merge then
+     * @param beforeUnacknowledged returns the tree before the oldest change of this node that other members are not
+     *     known to have, or null if there is no such change
+     */
+    public record Origin(Lineage lineage, boolean standalone, Supplier<@Nullable Tree> beforeUnacknowledged) {}
+
     /** A replica with the tree that this node has stored, outside the group. */
-    public Replica(Tree tree, Moment now) {
+    public Replica(Tree tree, Origin origin, Moment now) {
+        this.divergence = new Divergence(origin);
+        this.merger = new Merger(divergence);
         this.tree = tree;
         this.locks = new LockTimers(tree, now.nanos());
     }
@@ -80,7 +98,19 @@ public final class Replica {
 
     /** Where the replica is and what it waits for, in words. */
     public String text() {
-        return lacksTrees() ? Phase.Synced.textWithout(lacking()) : phase.text();
+        if (lacksTrees()) {
+            return Phase.Synced.textWithout(lacking());
+        }
+        return isMerging() ? "merging the changes that this node made while it was separated" : phase.text();
+    }
+
+    /** Returns whether changes of a replaced copy are being replayed. */
+    public boolean isMerging() {
+        return isWritable() && merger.isPending();
+    }
+
+    private boolean isWritable() {
+        return phase instanceof Phase.Synced && votes.quorate() && !lacksTrees();
     }
 
     /**
@@ -115,6 +145,7 @@ public final class Replica {
     public boolean makesNow(ReplicaEvent.Delivered event) {
         return phase instanceof Phase.Synced
                 && votes.quorate()
+                && !merger.isPending()
                 && synced.contains(event.sender())
                 && FrameCodec.isNormal(event.message());
     }
@@ -129,6 +160,10 @@ public final class Replica {
             case ReplicaEvent.Expelled(var why) -> expelled(why, effects);
             case ReplicaEvent.Counted(var count) -> counted(count, effects);
             case ReplicaEvent.TimerExpired(var timer, long token) -> expired(timer, token, effects);
+            case ReplicaEvent.Resubmitted(long batch, boolean acknowledged) -> merger.completed(batch, acknowledged);
+        }
+        if (merger.isPending() && isWritable()) {
+            merger.proceed(tree, self, effects);
         }
         return effects.inOrder();
     }
@@ -140,6 +175,8 @@ public final class Replica {
         waiting.take();
         afterUpdate.take();
         confirmation.forget();
+        divergence.joining(me.nodeId(), tree, effects);
+        merger.restart();
         move(new Phase.Start(), "joins as " + me, effects);
     }
 
@@ -156,6 +193,9 @@ public final class Replica {
         }
         boolean known = confirmation.haveSpoken(members) && members.containsAll(changed.members());
         confirmation.forget();
+        var staying = new ArrayList<>(changed.members());
+        staying.removeAll(changed.joined());
+        divergence.remaining(staying, self.nodeId(), tree, effects);
         var why = changed.members().stream().map(Member::toString).collect(Collectors.joining(", ", "members ", ""));
         if (known && member && changed.joined().isEmpty()) {
             goOn(changed.members(), why, effects);
@@ -196,6 +236,7 @@ public final class Replica {
     private void goOn(List<Member> left, String why, Effects effects) {
         members.retainAll(left);
         synced.retainAll(left);
+        followDivergence(divergence.acknowledged(tree), effects);
         move(phase, why, effects);
         if (isLowest() && members.size() > 1) {
             armVerify(effects);
@@ -208,6 +249,7 @@ public final class Replica {
         boolean before = votes.quorate();
         var lacked = lacking();
         votes = count;
+        followDivergence(divergence.acknowledged(tree), effects);
         if (!lacking().equals(lacked)) {
             move(phase, "the votes have changed", effects);
         }
@@ -217,9 +259,15 @@ public final class Replica {
         confirm(effects);
     }
 
+    private void followDivergence(Tree base, Effects effects) {
+        if (phase instanceof Phase.Synced) {
+            divergence.follow(tree, base, votes, members, self.nodeId(), isWritable(), effects);
+        }
+    }
+
     private void confirm(Effects effects) {
         if (phase instanceof Phase.Synced) {
-            long ring = votes.ringOfMajority(members);
+            long ring = divergence.ringToConfirm(tree, votes, members, confirmation.isClaimedBeside(self));
             if (confirmation.isNews(ring)) {
                 effects.add(
                         new ReplicaEffect.Send(new Frame.Confirm(effects.now().seconds(), ring, members.size())));
@@ -234,13 +282,20 @@ public final class Replica {
         switch (phase) {
             case Phase.Synced _, Phase.Behind _ -> {
                 long ring = confirmation.add(sender, confirm.ring(), members);
-                var raised = ring > 0 ? tree.inRing(ring) : tree;
-                if (phase instanceof Phase.Synced && raised != tree) {
-                    effects.add(new ReplicaEffect.Raised(tree, raised));
-                    tree = raised;
+                if (phase instanceof Phase.Synced && ring > 0) {
+                    raise(tree.inRing(ring), effects);
+                    divergence.confirmed(effects);
                 }
+                confirm(effects);
             }
             case Phase.StartSync _, Phase.Updating _, Phase.Start _, Phase.Left _ -> {} // of an earlier membership
+        }
+    }
+
+    private void raise(Tree raised, Effects effects) {
+        if (raised != tree) {
+            effects.add(new ReplicaEffect.Raised(tree, raised));
+            tree = raised;
         }
     }
 
@@ -277,6 +332,7 @@ public final class Replica {
             case Frame.Foreign(int protocol) -> foreign(sender, protocol, effects);
             case Frame.Confirm confirm -> confirmed(sender, confirm, effects);
             case Frame.SyncStart start -> syncStart(sender, start, effects);
+            case Frame.Origin origin -> told(origin, round -> round.add(sender, origin.ancestry()), effects);
             case Frame.Summary summary -> told(summary, round -> round.add(sender, summary.tree()), effects);
             case Frame.StateHead head -> told(head, round -> round.addHead(sender, head.bytes()), effects);
             case Frame.State state -> told(state, round -> round.add(sender, state.index()), effects);
@@ -338,6 +394,9 @@ public final class Replica {
                 tree = applied.after();
                 locks.follow(applied, effects.now().nanos());
                 effects.add(new ReplicaEffect.Made(sender.equals(self), frame.count(), applied));
+                if (sender.equals(self)) {
+                    merger.made(change, applied, effects);
+                }
             }
             case Operation.RequestUnlock(var checksum, var path) -> unlockRequested(checksum, path, effects);
         }
@@ -374,14 +433,21 @@ public final class Replica {
                     "synchronisation goes on without " + round.silent() + ", which sent no state; look there"));
         }
         var summary = tree.index().summary();
+        effects.add(
+                new ReplicaEffect.Send(new Frame.Origin(effects.now().seconds(), epoch, divergence.ancestry(tree))));
         effects.add(new ReplicaEffect.Send(new Frame.Summary(effects.now().seconds(), epoch, summary)));
         offerState(round, effects);
         armSync(effects);
     }
 
     private void offerState(StateRound round, Effects effects) {
-        if (round.isStateDue(self)) {
-            StateRound.frames(tree.index().bytes(), effects.now().seconds(), epoch)
+        if (!round.isStateDue(self)) {
+            return;
+        }
+        var presented = round.hasPmxcfs() ? divergence.presented(tree, round) : tree;
+        if (presented != null) {
+            round.stateSent();
+            StateRound.frames(presented.index().bytes(), effects.now().seconds(), epoch)
                     .forEach(frame -> effects.add(new ReplicaEffect.Send(frame)));
         }
     }
@@ -412,6 +478,9 @@ public final class Replica {
         for (var member : verdict.unreadable()) {
             effects.add(new ReplicaEffect.Report("state of " + member + " cannot be read"));
         }
+        if (round.hasPmxcfs()) {
+            divergence.metPmxcfs(effects);
+        }
         synced.addAll(verdict.synced());
         if (synced.containsAll(round.present())) {
             becomeSynced("all have version " + tree.version(), effects);
@@ -421,7 +490,11 @@ public final class Replica {
             (synced.contains(change.sender()) ? afterUpdate : waiting).add(change);
         }
         var why = verdict.leader() + " has version " + verdict.summary().version() + ", this node " + tree.version();
-        move(new Phase.Updating(new UpdateRound(verdict)), why, effects);
+        var leaders = round.ancestry(verdict.leader());
+        var own = round.ancestry(self);
+        boolean ancestor =
+                leaders != null && own != null && leaders.baseDigest().equals(own.digest());
+        move(new Phase.Updating(new UpdateRound(verdict, ancestor)), why, effects);
         armSync(effects);
         if (verdict.leader().equals(self)) {
             Updates.after(round, verdict, tree, effects.now().seconds(), epoch)
@@ -470,6 +543,7 @@ public final class Replica {
     private void takeOver(UpdateRound round, Effects effects) {
         if (synced.contains(self)) {
             synced.addAll(members);
+            raise(tree.atLeast(round.minimumVersion()), effects);
             becomeSynced("the others took over version " + tree.version(), effects);
             return;
         }
@@ -480,15 +554,26 @@ public final class Replica {
             leave("the tree of " + round.leader() + " cannot be taken over: " + e.getMessage(), effects);
             return;
         }
+        divergence.replaced(tree, replaced.after(), self.nodeId(), synced, effects);
         tree = replaced.after();
         locks.rebuild(tree, effects.now().nanos());
         effects.add(replaced);
+        divergence.takenOver();
+        merger.restart();
         synced.addAll(members);
-        becomeSynced("took over version " + tree.version() + " of " + round.leader(), effects);
+        becomeSynced("took over version " + tree.version() + " of " + round.leader(), tree, effects);
     }
 
     private void becomeSynced(String why, Effects effects) {
-        move(new Phase.Synced(), why, effects);
+        becomeSynced(why, divergence.acknowledged(tree), effects);
+    }
+
+    /** @param base where a branch starts, if the changes that follow need one */
+    private void becomeSynced(String why, Tree base, Effects effects) {
+        var before = phase;
+        phase = new Phase.Synced();
+        followDivergence(base, effects); // before the host acknowledges anything
+        effects.add(new ReplicaEffect.Moved(before.mode(), Mode.SYNCED, why));
         syncTimer = 0;
         if (isLowest() && members.size() > 1) {
             armVerify(effects);

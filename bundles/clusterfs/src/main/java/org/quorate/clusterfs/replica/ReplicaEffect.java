@@ -1,6 +1,8 @@
 package org.quorate.clusterfs.replica;
 
 import java.util.List;
+import org.quorate.clusterfs.merge.Lineage;
+import org.quorate.clusterfs.merge.Replay;
 import org.quorate.clusterfs.tree.Applied;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
@@ -31,8 +33,23 @@ public sealed interface ReplicaEffect {
      *
      * @param put entries that are new or other than before, without the root
      * @param removed entries that are gone, as they were
+     * @param ancestor whether the new tree is known to descend from the old one
      */
-    record Replaced(Tree before, Tree after, List<Entry> put, List<Entry> removed) implements ReplicaEffect {}
+    record Replaced(Tree before, Tree after, List<Entry> put, List<Entry> removed, boolean ancestor)
+            implements ReplicaEffect {}
+
+    /** Store the lineage durably: after all earlier changes of the tree are on disk, and before any later one is. */
+    record Save(Lineage lineage) implements ReplicaEffect {}
+
+    /** Submit each step as a request of this node; when all have ended, report {@link ReplicaEvent.Resubmitted}. */
+    record Resubmit(long batch, List<Replay.Step> steps) implements ReplicaEffect {}
+
+    /**
+     * A merge is complete.
+     *
+     * @param paths changed on the losing side, those in conflict included
+     */
+    record Merged(String id, int paths, int conflicts) implements ReplicaEffect {}
 
     /** The tree has a higher version, and is else the same: the changes that follow are made in another ring. */
     record Raised(Tree before, Tree after) implements ReplicaEffect {}

@@ -20,6 +20,13 @@ public sealed interface ReplicaEvent {
     /** The votes were counted anew. */
     record Counted(RingVotes votes) implements ReplicaEvent {}
 
+    /**
+     * All requests of a {@link ReplicaEffect.Resubmit} have ended.
+     *
+     * @param acknowledged false if one of them failed
+     */
+    record Resubmitted(long batch, boolean acknowledged) implements ReplicaEvent {}
+
     /** A timer ran out. */
     record TimerExpired(ReplicaTimer timer, long token) implements ReplicaEvent {}
 }

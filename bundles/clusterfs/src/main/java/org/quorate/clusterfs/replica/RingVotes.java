@@ -51,6 +51,12 @@ public record RingVotes(
         return quorate && 2 * present > all ? ring : 0;
     }
 
+    /** Returns whether every configured node is among these members. */
+    boolean hasAll(Collection<Member> members) {
+        return !configured.isEmpty()
+                && members.stream().map(Member::nodeId).toList().containsAll(configured.keySet());
+    }
+
     /** Who votes and is not among these members, ascending, if the ring is quorate only with such votes; else nobody. */
     List<Integer> neededBeside(Collection<Member> members) {
         if (!quorate) {
@@ -75,8 +81,6 @@ public record RingVotes(
                 .mapToInt(id -> configured.getOrDefault(id, 0))
                 .sum();
         int all = configured.values().stream().mapToInt(Integer::intValue).sum();
-        return quorate && configured.isEmpty()
-                || 2 * sum >= all && sum > 0
-                || !configured.isEmpty() && there.containsAll(configured.keySet());
+        return quorate && configured.isEmpty() || 2 * sum >= all && sum > 0 || hasAll(members);
     }
 }

@@ -3,6 +3,7 @@ package org.quorate.clusterfs.replica;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -20,6 +21,11 @@ public final class Sharing<C> {
     /** One was made here; nobody else is known to have it. */
     public void made(C change) {
         unshared.add(change);
+    }
+
+    /** Returns the oldest change that the other members are not known to have. */
+    public Optional<C> oldest() {
+        return unshared.stream().findFirst();
     }
 
     /** All members of the ring have received one. */

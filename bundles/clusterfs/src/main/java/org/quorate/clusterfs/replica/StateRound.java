@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -11,7 +12,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.tree.MalformedException;
+import org.quorate.clusterfs.tree.TreeIndex;
 import org.quorate.clusterfs.tree.TreeSummary;
+import org.quorate.clusterfs.wire.Ancestry;
 import org.quorate.clusterfs.wire.Epoch;
 import org.quorate.clusterfs.wire.Frame;
 
@@ -38,6 +41,7 @@ final class StateRound {
 
     private final List<Member> members;
     private final SortedMap<Member, TreeSummary> summaries = new TreeMap<>();
+    private final SortedMap<Member, Ancestry> ancestries = new TreeMap<>();
     private final SortedMap<Member, byte[]> states = new TreeMap<>();
     private final SortedMap<Member, byte[]> heads = new TreeMap<>();
     private final SortedSet<Member> silent = new TreeSet<>();
@@ -63,6 +67,7 @@ final class StateRound {
         }
         epoch = next;
         summaries.clear();
+        ancestries.clear();
         heads.clear();
         states.clear();
         stateSent = false;
@@ -76,6 +81,44 @@ final class StateRound {
     /** The first summary of a member counts. */
     void add(Member member, TreeSummary summary) {
         summaries.putIfAbsent(member, summary);
+    }
+
+    /** Takes a member's ancestry. It counts only before the member's summary, on which the choice of the leader may rest. */
+    void add(Member member, Ancestry ancestry) {
+        if (!summaries.containsKey(member)) {
+            ancestries.putIfAbsent(member, ancestry);
+        }
+    }
+
+    @Nullable
+    Ancestry ancestry(Member member) {
+        return ancestries.get(member);
+    }
+
+    /** Returns the members that have sent nothing in this round; none once the round has been restarted for them. */
+    List<Member> unheard() {
+        return repeated ? List.of() : without(without(members, summaries.keySet()), states.keySet());
+    }
+
+    /** Returns whether a member runs pmxcfs: it sent a state without a summary. */
+    boolean hasPmxcfs() {
+        return !summaries.keySet().containsAll(states.keySet());
+    }
+
+    /** Returns the versions of the members that run pmxcfs. */
+    Map<Member, Long> pmxcfsVersions() {
+        var versions = new TreeMap<Member, Long>();
+        for (var state : states.entrySet()) {
+            if (!summaries.containsKey(state.getKey())) {
+                try {
+                    versions.put(
+                            state.getKey(), TreeIndex.parse(state.getValue()).version());
+                } catch (MalformedException _) {
+                    // The verdict reports it.
+                }
+            }
+        }
+        return versions;
     }
 
     /** The frames in which an index is sent, in order. */
@@ -106,16 +149,18 @@ final class StateRound {
                 .array();
     }
 
-    /** Whether this node is to send its state now. From now on it has. */
+    /** Returns whether this node's state is needed and has not been sent. */
     boolean isStateDue(Member self) {
-        boolean due = !stateSent && asked().contains(self);
-        stateSent |= due;
-        return due;
+        return !stateSent && asked().contains(self);
+    }
+
+    void stateSent() {
+        stateSent = true;
     }
 
     /** Whether all send their states, so that all have the index of the leader. */
     boolean isFull() {
-        return repeated || !summaries.keySet().containsAll(states.keySet());
+        return repeated || hasPmxcfs();
     }
 
     /** Whose states are known to be needed. */
@@ -126,7 +171,7 @@ final class StateRound {
         if (summaries.size() < members.size()) {
             return List.of();
         }
-        var known = new HashSet<>(List.of(summaries.get(Verdict.leader(summaries))));
+        var known = new HashSet<>(List.of(summaries.get(Election.leader(summaries, ancestries))));
         return members.stream()
                 .filter(member -> known.add(summaries.get(member)))
                 .toList();
@@ -164,6 +209,6 @@ final class StateRound {
 
     /** Of a round that is complete. */
     Verdict verdict() throws MalformedException {
-        return Verdict.of(isFull() ? new TreeMap<>() : summaries, states);
+        return isFull() ? Verdict.of(new TreeMap<>(), states, Map.of()) : Verdict.of(summaries, states, ancestries);
     }
 }

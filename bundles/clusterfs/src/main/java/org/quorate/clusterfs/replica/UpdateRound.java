@@ -14,6 +14,8 @@ import org.quorate.clusterfs.tree.TreeSummary;
 final class UpdateRound {
     private final Member leader;
     private final TreeSummary summary;
+    private final long minimumVersion;
+    private final boolean ancestor;
 
     /** Of the leader's tree, ascending; none until they are known. */
     private long[] inodes = {};
@@ -21,7 +23,10 @@ final class UpdateRound {
     /** By the position of their inode. */
     private @Nullable Entry[] received = {};
 
-    UpdateRound(Verdict verdict) {
+    /** @param ancestor whether the leader's tree is known to descend from this node's */
+    UpdateRound(Verdict verdict, boolean ancestor) {
+        this.minimumVersion = verdict.minimumVersion();
+        this.ancestor = ancestor;
         this.leader = verdict.leader();
         this.summary = verdict.summary();
         var index = verdict.indexes().get(summary);
@@ -32,6 +37,10 @@ final class UpdateRound {
 
     Member leader() {
         return leader;
+    }
+
+    long minimumVersion() {
+        return minimumVersion;
     }
 
     /** The leader's tree has these inodes. Entries follow. */
@@ -83,7 +92,8 @@ final class UpdateRound {
                 removed.add(entry);
             }
         }
-        return new ReplicaEffect.Replaced(own, tree, List.copyOf(put), List.copyOf(removed));
+        return new ReplicaEffect.Replaced(
+                own, tree.atLeast(minimumVersion), List.copyOf(put), List.copyOf(removed), ancestor);
     }
 
     /** What was not sent is as this node has it. */

@@ -14,26 +14,32 @@ import org.quorate.clusterfs.tree.MalformedException;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreeIndex;
 import org.quorate.clusterfs.tree.TreeSummary;
+import org.quorate.clusterfs.wire.Ancestry;
 
 /**
- * Whose tree counts: the one with the highest version, then with the youngest root, then of the first member. The
- * others take it over as a whole; nothing is merged.
+ * Whose tree counts: the one with the highest version, then with the youngest root, then of the first member, unless the
+ * {@link Election} finds a better one. The others take it over as a whole, and then replay their own changes.
  *
  * @param leader who has it
  * @param summary of the leader's tree
  * @param synced members that have the same tree, the leader included
  * @param indexes those that were sent, each once
  * @param unreadable members whose state is damaged; for the others they have nothing
+ * @param minimumVersion to which all members raise the leader's tree, so that no member's version decreases
  */
 record Verdict(
         Member leader,
         TreeSummary summary,
         Set<Member> synced,
         Map<TreeSummary, TreeIndex> indexes,
-        List<Member> unreadable) {
+        List<Member> unreadable,
+        long minimumVersion) {
 
     /** Of what members have sent: at least one summary, or one state that is readable. */
-    static Verdict of(SortedMap<Member, TreeSummary> summaries, SortedMap<Member, byte[]> states)
+    static Verdict of(
+            SortedMap<Member, TreeSummary> summaries,
+            SortedMap<Member, byte[]> states,
+            Map<Member, Ancestry> ancestries)
             throws MalformedException {
         var known = new TreeMap<>(summaries);
         var indexes = new HashMap<TreeSummary, TreeIndex>();
@@ -49,12 +55,14 @@ record Verdict(
         if (known.isEmpty()) {
             throw new MalformedException("no member has a readable state");
         }
-        var leader = leader(known);
+        var leader = Election.leader(known, ancestries);
         var best = Objects.requireNonNull(known.get(leader));
         var synced = known.keySet().stream()
                 .filter(member -> best.equals(known.get(member)))
                 .collect(Collectors.toSet());
-        return new Verdict(leader, best, synced, indexes, unreadable);
+        var highest = Objects.requireNonNull(known.get(leader(known)));
+        long minimum = highest.equals(best) ? best.version() : highest.version() + 1;
+        return new Verdict(leader, best, synced, indexes, unreadable, minimum);
     }
 
     /** Among one member or more. */

@@ -176,7 +176,7 @@ public final class ClusterTreeService implements ClusterTree {
                 listeners,
                 temporaryNames,
                 timer);
-        monitor = new HealthMonitor(health, host, services, () -> votes);
+        monitor = new HealthMonitor(health, host, services, () -> votes, new MergeConflictService(this));
         long interval = HealthMonitor.INTERVAL.toMillis();
         timer.scheduleWithFixedDelay(monitor::poll, interval, interval, TimeUnit.MILLISECONDS);
         this.quorumEvents = quorumEvents;

@@ -60,6 +60,12 @@ final class Health {
         }
     }
 
+    /** Writes an event that is no lasting problem to the node's log and to the cluster log. */
+    synchronized void log(int priority, String message) {
+        LOG.log(priority == ClusterLog.ERROR ? Level.ERROR : Level.INFO, "clusterfs: {0}", message);
+        enqueue(new Entry(priority, message));
+    }
+
     boolean has(String kind) {
         return byKind.containsKey(kind);
     }

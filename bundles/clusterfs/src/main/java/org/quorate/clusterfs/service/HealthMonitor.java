@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.replica.RingVotes;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.node.NodeIdentity;
+import org.quorate.tree.MergeConflicts;
 import org.quorate.tree.TreeProblem;
 
 /** Finds the problems that no event announces, publishes this node's problems, and collects those of all ring members. */
@@ -30,12 +31,19 @@ final class HealthMonitor {
     private final ReplicaHost host;
     private final StatusFiles.Services services;
     private final Supplier<RingVotes> votes;
+    private final ConflictReminder conflicts;
     private volatile @Nullable NodeIdentity identity;
 
     /** For how many polls in a row each voter has been outside the group. */
     private volatile Map<Integer, Integer> absent = Map.of();
 
-    HealthMonitor(Health health, ReplicaHost host, StatusFiles.Services services, Supplier<RingVotes> votes) {
+    HealthMonitor(
+            Health health,
+            ReplicaHost host,
+            StatusFiles.Services services,
+            Supplier<RingVotes> votes,
+            MergeConflicts merges) {
+        this.conflicts = new ConflictReminder(merges, health);
         this.health = health;
         this.host = host;
         this.services = services;
@@ -51,6 +59,8 @@ final class HealthMonitor {
         countAbsent();
         var self = identity;
         if (self != null) {
+            var members = host.members();
+            conflicts.poll(!members.isEmpty() && members.getFirst().nodeId() == self.nodeId(), System.nanoTime());
             health.publish(self.nodeId(), services.status(), services.log());
         }
     }
@@ -94,6 +104,9 @@ final class HealthMonitor {
         var known = identity;
         var self = known == null ? new NodeIdentity(0, "localhost") : known;
         var problems = new ArrayList<>(health.own(self.nodeId(), self.name()));
+        for (var message : conflicts.messages()) {
+            problems.add(new TreeProblem(self.nodeId(), self.name(), TreeProblem.MERGE_CONFLICT, message, false));
+        }
         var names = new HashMap<Integer, String>();
         var status = services.status();
         if (status != null) {

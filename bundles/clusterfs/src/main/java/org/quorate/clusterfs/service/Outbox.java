@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -15,6 +16,7 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.replica.Sharing;
 import org.quorate.clusterfs.tree.Errno;
+import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.wire.Operation;
 import org.quorate.clusterfs.wire.OperationCodec;
 import org.quorate.group.GroupException;
@@ -268,6 +270,16 @@ final class Outbox {
         }
         request.awaitOneMore();
         group.whenHeldByAll(() -> shared(request));
+    }
+
+    /** Returns the tree before the oldest change that the other members are not known to have, or null. */
+    @Nullable
+    Tree beforeUnshared() {
+        Optional<Request> oldest;
+        synchronized (sharing) {
+            oldest = sharing.oldest();
+        }
+        return oldest.map(Request::before).orElse(null);
     }
 
     /** All members of the ring have it. After a change of the ring it still has to be seen whose tree counts. */

@@ -109,8 +109,9 @@ final class Recorders {
                 changed.add(entry); // the same in a directory with another name
             }
         }
-        boolean diverged = after.version() <= before.version()
-                || changed.stream().anyMatch(entry -> entry.version() <= before.version());
+        boolean diverged = !replaced.ancestor()
+                && (after.version() <= before.version()
+                        || changed.stream().anyMatch(entry -> entry.version() <= before.version()));
         var removed = left(before, after, changed, replaced.removed());
         tell(new TreeStep.TakenOver(version(after), placed(changed), removed, diverged));
     }

@@ -14,6 +14,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.merge.Lineage;
+import org.quorate.clusterfs.merge.Replay;
 import org.quorate.clusterfs.replica.Completeness;
 import org.quorate.clusterfs.replica.LockAge;
 import org.quorate.clusterfs.replica.Member;
@@ -36,6 +38,7 @@ import org.quorate.node.FatalErrors;
 import org.quorate.spi.history.TreeRecorder;
 import org.quorate.spi.store.StoreException;
 import org.quorate.spi.store.TreeStore;
+import org.quorate.status.ClusterLog;
 import org.quorate.tree.TreeListener;
 import org.quorate.tree.TreeProblem;
 
@@ -79,6 +82,7 @@ final class ReplicaHost {
     private final ScheduledExecutorService timer;
     private final Chores chores;
     private final Attendance attendance;
+    private final Resubmission resubmission;
 
     /** Their callers hear of it as soon as the guard is free. */
     private final Queue<Request> answered = new ConcurrentLinkedQueue<>();
@@ -91,6 +95,10 @@ final class ReplicaHost {
     private boolean wasOpen;
     private boolean lacksTrees;
     private boolean swept;
+    private boolean merging;
+
+    /** The lineage to be stored when a damaged store has been replaced. */
+    private @Nullable Lineage unsaved;
 
     /** Whether the store has recovered and the node may still lack changes from the time of the failure. */
     private boolean recovering;
@@ -134,7 +142,13 @@ final class ReplicaHost {
         this.attendance = new Attendance(this, guard, chores);
         this.outbox = new Outbox(ReplicaHost::seconds, () -> votes.get().quorate(), this::removeLeftOver, chores);
         this.writer = new StoreWriter(store, tree, mark::stored, this::storeFailed, this::storeRecovered);
-        this.replica = new Replica(tree, now());
+        this.resubmission = new Resubmission(outbox, new Deadlines(timer));
+        var stored = mark.lineage().load(message -> health.log(ClusterLog.ERROR, message));
+        var origin = new Replica.Origin(
+                Lineage.resume(stored, mark.version(), tree),
+                damage == null && mark.lineage().isStandalone(tree),
+                outbox::beforeUnshared);
+        this.replica = new Replica(tree, origin, now());
         this.completeness = new Completeness(mark.version(), tree.version());
         if (!completeness.isComplete()) {
             mark.incomplete(tree.version());
@@ -167,6 +181,9 @@ final class ReplicaHost {
     private void replaceDamaged(Session of) {
         if (damage.isThere() && replica.mode() == Mode.SYNCED && counted.ringOfMajority(replica.members()) > 0) {
             writer.replace(tree, damage.mended());
+            if (unsaved != null) {
+                save(unsaved);
+            }
             recorders.found(tree);
             opened(of);
         }
@@ -448,6 +465,10 @@ final class ReplicaHost {
         for (var effect : effects) {
             perform(of, effect);
         }
+        if (merging != replica.isMerging()) {
+            merging = !merging;
+            text = wasOpen ? replica.text() : text;
+        }
     }
 
     private void perform(Session of, ReplicaEffect effect) {
@@ -476,6 +497,10 @@ final class ReplicaHost {
                     before.cancel(false);
                 }
             }
+            case ReplicaEffect.Save(var lineage) -> save(lineage);
+            case ReplicaEffect.Resubmit(long batch, var steps) -> chores.execute(() -> resubmit(of, batch, steps));
+            case ReplicaEffect.Merged(var id, int paths, int conflicts) ->
+                ConflictReminder.merged(health, id, paths, conflicts);
             case ReplicaEffect.Moved moved -> moved(of, moved);
             case ReplicaEffect.Leave(var why, boolean forGood) -> left(of, why, forGood);
             case ReplicaEffect.Report(var report) -> LOG.log(Level.WARNING, "clusterfs: {0}", report);
@@ -511,6 +536,21 @@ final class ReplicaHost {
             writer.write(after, put, removed);
         }
         tellFullness(after);
+    }
+
+    private void save(Lineage lineage) {
+        unsaved = damage.isThere() ? lineage : null;
+        if (unsaved == null) {
+            writer.between(() -> mark.lineage().save(lineage));
+        }
+    }
+
+    /** A batch that failed is reported after a second, so that the replica does not retry it in a tight loop. */
+    private void resubmit(Session of, long batch, List<Replay.Step> steps) {
+        resubmission.submit(
+                steps,
+                acknowledged -> chores.later(
+                        acknowledged ? 0 : 1, () -> on(of, new ReplicaEvent.Resubmitted(batch, acknowledged))));
     }
 
     private void tellFullness(Tree of) {

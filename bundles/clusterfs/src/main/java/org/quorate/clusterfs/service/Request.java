@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.tree.Applied;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.Errno;
+import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.wire.Operation;
 import org.quorate.group.Urgency;
 import org.quorate.tree.Author;
@@ -31,6 +32,7 @@ final class Request {
     private int unconfirmed = 1;
     private boolean temporaryExists;
     private long version;
+    private @Nullable Tree before;
     private @Nullable Errno error;
     private Consumer<Applied> onDelivery = _ -> {};
 
@@ -165,6 +167,7 @@ final class Request {
 
     /** One message was delivered; true if it was the last that was missing. */
     synchronized boolean made(Applied applied) {
+        before = before == null ? applied.before() : before;
         if (applied.error() == null) {
             version = applied.after().version();
             for (var entry : applied.put()) {
@@ -189,6 +192,11 @@ final class Request {
         }
         unanswered -= messages;
         return unanswered == 0;
+    }
+
+    /** Returns the tree to which the first message was applied, or null if none has been delivered. */
+    synchronized @Nullable Tree before() {
+        return before;
     }
 
     /** The temporary file that is left over, or null. */

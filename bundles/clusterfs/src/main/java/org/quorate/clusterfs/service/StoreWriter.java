@@ -1,7 +1,9 @@
 package org.quorate.clusterfs.service;
 
+import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,6 +64,10 @@ final class StoreWriter {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition work = lock.newCondition();
     private final Condition room = lock.newCondition();
+
+    /** Batches that end with a barrier, oldest first. They precede {@link #waiting}. */
+    private final ArrayDeque<Batch> sealed = new ArrayDeque<>();
+
     private Batch waiting = new Batch();
 
     /** The thread looks by itself in a moment: what nobody waits for need not wake it. */
@@ -85,6 +91,11 @@ final class StoreWriter {
     /** Damage that is still to be repaired. */
     private @Nullable StoreException unrepaired;
 
+    /** A write to another file that must be ordered with the commits. */
+    interface Barrier {
+        void run() throws IOException;
+    }
+
     private static final class Batch {
         final Map<Long, Optional<Entry>> rows = new LinkedHashMap<>();
         final List<Request> requests = new ArrayList<>();
@@ -93,14 +104,18 @@ final class StoreWriter {
         @Nullable
         Tree tree;
 
+        /** Runs when the batch is on disk; null once it has run. */
+        @Nullable
+        Barrier barrier;
+
         long bytes;
 
         boolean isEmpty() {
-            return tree == null && requests.isEmpty();
+            return tree == null && requests.isEmpty() && barrier == null;
         }
 
         boolean isUnasked() {
-            return tree != null && requests.isEmpty();
+            return tree != null && requests.isEmpty() && barrier == null;
         }
     }
 
@@ -142,6 +157,20 @@ final class StoreWriter {
             if (first && !attentive || waiting.bytes > MAX_IDLE_BYTES) {
                 work.signal();
             }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Runs a barrier after all earlier changes are on disk and before any later one is committed. If it fails, the store has failed. */
+    void between(Barrier barrier) {
+        lock.lock();
+        try {
+            waiting.barrier = barrier;
+            sealed.add(waiting);
+            waiting = new Batch();
+            work.signal();
+            room.signalAll();
         } finally {
             lock.unlock();
         }
@@ -253,17 +282,13 @@ final class StoreWriter {
         while (true) {
             pause();
             boolean last = closing();
-            var later = take();
-            later.requests.forEach(request -> request.refuse(Errno.EIO));
+            refuseWaiting();
             if (last) {
                 return false;
             }
-            failing.rows.putAll(later.rows);
-            stored = later.tree == null ? stored : later.tree;
-            failing.tree = stored;
             try {
-                store(failing, true);
-            } catch (StoreException | RuntimeException e) {
+                catchUp(failing);
+            } catch (StoreException | IOException | RuntimeException e) {
                 LOG.log(Level.DEBUG, "clusterfs: the store still fails: {0}", e.getMessage());
                 retryNanos = Math.min(2 * retryNanos, MAX_RETRY_NANOS);
                 continue;
@@ -272,6 +297,44 @@ final class StoreWriter {
             recovered.run();
             return true;
         }
+    }
+
+    /** Later changes join the failed batch, but never across a barrier. */
+    private void catchUp(Batch failing) throws StoreException, IOException {
+        boolean more;
+        do {
+            if (failing.barrier == null) {
+                var later = take();
+                later.requests.forEach(request -> request.refuse(Errno.EIO));
+                failing.rows.putAll(later.rows);
+                failing.barrier = later.barrier;
+                stored = later.tree == null ? stored : later.tree;
+            }
+            more = failing.barrier != null;
+            failing.tree = stored;
+            store(failing, true);
+            pass(failing);
+            failing.rows.clear();
+        } while (more);
+    }
+
+    private static void pass(Batch batch) throws IOException {
+        if (batch.barrier != null) {
+            batch.barrier.run();
+            batch.barrier = null;
+        }
+    }
+
+    private void refuseWaiting() {
+        var requests = new ArrayList<Request>();
+        lock.lock();
+        try {
+            sealed.forEach(batch -> requests.addAll(batch.requests));
+            requests.addAll(waiting.requests);
+        } finally {
+            lock.unlock();
+        }
+        requests.forEach(request -> request.refuse(Errno.EIO));
     }
 
     private void pause() {
@@ -290,6 +353,9 @@ final class StoreWriter {
     private Batch take() {
         lock.lock();
         try {
+            if (!sealed.isEmpty()) {
+                return sealed.remove();
+            }
             var batch = waiting;
             waiting = new Batch();
             room.signalAll();
@@ -326,7 +392,7 @@ final class StoreWriter {
 
     /** Answers whether there is any; else it is time for something else. */
     private boolean awaitWork() throws InterruptedException {
-        while (waiting.isEmpty() && !closing && damage == null) {
+        while (waiting.isEmpty() && sealed.isEmpty() && !closing && damage == null) {
             long scrubbed = scrub.dueNanos() - System.nanoTime();
             if (work.awaitNanos(unforced ? Math.min(untilForced(), scrubbed) : scrubbed) <= 0) {
                 return false;
@@ -346,6 +412,7 @@ final class StoreWriter {
         while (left > 0
                 && !closing
                 && damage == null
+                && sealed.isEmpty()
                 && waiting.requests.isEmpty()
                 && waiting.bytes <= MAX_IDLE_BYTES) {
             left = work.awaitNanos(left);
@@ -361,7 +428,8 @@ final class StoreWriter {
         busySince = System.nanoTime();
         try {
             store(batch, force);
-        } catch (StoreException | RuntimeException e) {
+            pass(batch);
+        } catch (StoreException | IOException | RuntimeException e) {
             fail(Objects.toString(e.getMessage(), e.toString()));
         } finally {
             busySince = null;

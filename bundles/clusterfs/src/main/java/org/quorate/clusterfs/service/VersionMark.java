@@ -8,6 +8,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
@@ -35,6 +36,7 @@ public final class VersionMark {
 
     private final Path path;
     private final long version;
+    private final LineageFile lineage;
     private final Function<Abstention, Runnable> abstain;
     private @Nullable FileChannel file;
     private volatile String reason = "its tree is not with those of the others yet";
@@ -44,10 +46,14 @@ public final class VersionMark {
     /** Made by the component runtime; when the node starts, before the ring is opened. */
     @Activate
     public VersionMark(BundleContext context, @Reference NodeHome home) {
-        this(home.state(), context.getServiceReference(ProcessGroups.class) != null, abstention -> {
-            var registration = context.registerService(Abstention.class, abstention, null);
-            return registration::unregister;
-        });
+        this(
+                home.state(),
+                () -> Files.exists(home.configFile()),
+                context.getServiceReference(ProcessGroups.class) != null,
+                abstention -> {
+                    var registration = context.registerService(Abstention.class, abstention, null);
+                    return registration::unregister;
+                });
     }
 
     /**
@@ -57,6 +63,12 @@ public final class VersionMark {
      * @param abstain makes a reason known, and answers what takes it back
      */
     VersionMark(Path folder, boolean inRing, Function<Abstention, Runnable> abstain) {
+        this(folder, () -> true, inRing, abstain);
+    }
+
+    private VersionMark(
+            Path folder, BooleanSupplier configured, boolean inRing, Function<Abstention, Runnable> abstain) {
+        lineage = new LineageFile(folder, configured);
         this.abstain = abstain;
         path = folder.resolve("tree-version");
         version = open();
@@ -84,6 +96,11 @@ public final class VersionMark {
                 "clusterfs: {0} cannot be used ({1}); if the tree is ever restored from an old copy, nobody will know",
                 path,
                 e);
+    }
+
+    /** Returns the file that is kept alongside the mark. */
+    LineageFile lineage() {
+        return lineage;
     }
 
     /** What was stored in the lives of this node before this one; 0 if nothing. */

@@ -214,7 +214,8 @@ public final class Entry {
         return sum;
     }
 
-    static MessageDigest sha256() {
+    /** Returns a new SHA-256 digest. */
+    public static MessageDigest sha256() {
         try {
             return (MessageDigest) UNUSED.clone();
         } catch (CloneNotSupportedException _) {

@@ -4,6 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What follows from a path alone. */
 public final class Paths {
+    /** The cluster's configuration. A tree without it may belong to no cluster. */
+    public static final String CONFIGURATION = "corosync.conf";
+
     private static final String LOCKS = "priv/lock/";
     private static final String NODES = "nodes/";
     private static final String PRIVATE = "priv";

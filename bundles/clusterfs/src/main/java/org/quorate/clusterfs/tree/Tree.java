@@ -240,6 +240,13 @@ public final class Tree {
         return withRoot(Entry.root(next * VERSIONS_OF_A_RING, root.writer(), root.mtimeSeconds()));
     }
 
+    /** Returns this tree with at least that version. */
+    public Tree atLeast(long version) {
+        return version <= version() || version > MAX_VERSION
+                ? this
+                : withRoot(Entry.root(version, root.writer(), root.mtimeSeconds()));
+    }
+
     Tree with(Entry entry) {
         assert !entry.isRoot() : "the root goes with the version";
         var place = new Place(entry.parent(), entry.name());

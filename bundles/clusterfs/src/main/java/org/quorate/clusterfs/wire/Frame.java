@@ -47,6 +47,9 @@ public sealed interface Frame {
     /** What a member has, in short. It reads {@link Inodes} and {@link Bundle}s. Originals neither send nor heed it. */
     record Summary(int timeSeconds, Epoch epoch, TreeSummary tree) implements Sync {}
 
+    /** Precedes a member's {@link Summary}. pmxcfs and release 0.1.0 neither send nor read it. */
+    record Origin(int timeSeconds, Epoch epoch, Ancestry ancestry) implements Sync {}
+
     /** What a member has: an encoded index. */
     record State(int timeSeconds, Epoch epoch, byte[] index) implements Sync {}
 

@@ -24,6 +24,7 @@ import org.quorate.clusterfs.tree.TreeSummary;
  * 3: {@link Frame.Summary}: epoch of the round, version u64, mtime of the root u32, digest of 32 bytes
  * 4: {@link Frame.Inodes}: epoch of the round, inodes as {@link InodesCodec} packs them
  * 5: {@link Frame.StateHead}: epoch of the round, bytes
+ * 6: {@link Frame.Origin}: epoch of the round, ancestry as {@link AncestryCodec} packs it
  * </pre>
  */
 public final class FrameCodec {
@@ -45,6 +46,7 @@ public final class FrameCodec {
     private static final Epoch SUMMARY = new Epoch(0, 0, 0, 3);
     private static final Epoch INODES = new Epoch(0, 0, 0, 4);
     private static final Epoch STATE_HEAD = new Epoch(0, 0, 0, 5);
+    private static final Epoch ORIGIN = new Epoch(0, 0, 0, 6);
     private static final int SUMMARY_BYTES = Long.BYTES + Integer.BYTES + Entry.DIGEST_BYTES;
 
     private FrameCodec() {}
@@ -58,6 +60,8 @@ public final class FrameCodec {
                 parts(syncHeader(STATE, time, CONFIRM), number(ring), number(members));
             case Frame.Summary(int time, var epoch, var tree) ->
                 parts(syncHeader(STATE, time, SUMMARY), epoch(epoch), summary(tree));
+            case Frame.Origin(int time, var epoch, var ancestry) ->
+                parts(syncHeader(STATE, time, ORIGIN), epoch(epoch), AncestryCodec.encode(ancestry));
             case Frame.Inodes(int time, var epoch, var inodes) ->
                 parts(syncHeader(STATE, time, INODES), epoch(epoch), InodesCodec.encode(inodes));
             case Frame.Bundle(int time, var epoch, var entries) ->
@@ -199,6 +203,9 @@ public final class FrameCodec {
         }
         if (kind.equals(SUMMARY)) {
             return new Frame.Summary(time, readEpoch(in), readSummary(in));
+        }
+        if (kind.equals(ORIGIN)) {
+            return new Frame.Origin(time, readEpoch(in), AncestryCodec.decode(in));
         }
         if (kind.equals(INODES)) {
             return new Frame.Inodes(time, readEpoch(in), InodesCodec.decode(in));

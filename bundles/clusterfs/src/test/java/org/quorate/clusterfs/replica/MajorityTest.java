@@ -29,13 +29,13 @@ class MajorityTest {
 
     /** As pmxcfs does it: the tree with more changes wins. Its members could not follow another rule. */
     @Test
-    void withAnOriginalInTheGroupTheHighestVersionStillWins() {
+    void withPmxcfsInTheGroupTheHighestVersionWinsAndTheOthersMerge() {
         var group = SimulatedGroup.of(1, 2, 3, 4, 5).configured();
         group.node(3).original = true;
         group.start();
         onlyOne(group, 20);
         assertThat(cutOffAndBack(group).find("lone0")).isNotNull();
-        assertThat(group.agreed().find("kept")).isNull();
+        assertThat(group.agreed().find("kept")).isNotNull();
     }
 
     /** Delivered to it by a ring that ended before the others had them. */

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.quorate.clusterfs.tree.Change;
@@ -28,6 +31,7 @@ final class SimulatedGroup {
     final Random random;
     private long nanos = 1_000_000_000_000L;
     private long ring;
+    private final Set<Integer> forced = new HashSet<>();
     private Map<Integer, Integer> configured = Map.of();
 
     SimulatedGroup(long seed, int... ids) {
@@ -45,6 +49,13 @@ final class SimulatedGroup {
     SimulatedGroup configured() {
         configured = nodes.keySet().stream().collect(Collectors.toMap(id -> id, _ -> 1));
         return this;
+    }
+
+    /** Makes the partitions of these nodes quorate, as {@code pvecm expected 1} does, and no others. */
+    void forceQuorum(Integer... ids) {
+        forced.clear();
+        forced.addAll(List.of(ids));
+        reconfigure();
     }
 
     SimulatedNode node(int id) {
@@ -80,7 +91,10 @@ final class SimulatedGroup {
                     .filter(other -> other.alive && other.part == node.part)
                     .toList();
             boolean quorate = together.stream().filter(other -> other.inGroup).count() > nodes.size() / 2;
-            node.votes(new RingVotes(quorate, ring, configured, configured, 0));
+            quorate |= together.stream().anyMatch(other -> forced.contains(other.id));
+            var cast = new HashMap<>(configured);
+            cast.keySet().removeIf(id -> !together.contains(node(id)) || !node(id).inGroup);
+            node.votes(new RingVotes(quorate, ring, configured, cast, 0));
             if (node.inGroup) {
                 node.membership(together.stream()
                         .filter(other -> other.inGroup)

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.merge.Lineage;
+import org.quorate.clusterfs.merge.LineageCodec;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.DamagedTreeException;
 import org.quorate.clusterfs.tree.Entry;
@@ -37,6 +39,11 @@ final class SimulatedNode {
     /** Whether it behaves as pmxcfs. */
     boolean original;
 
+    /** Whether it behaves as release 0.1.0 in rounds: it neither sends nor reads an ancestry. */
+    boolean withoutAncestry;
+
+    final List<ReplicaEffect.Merged> merged = new ArrayList<>();
+
     /** How often it told what it has. */
     int rounds;
 
@@ -59,6 +66,14 @@ final class SimulatedNode {
     private final EnumMap<ReplicaTimer, Armed> timers = new EnumMap<>(ReplicaTimer.class);
     private List<Member> seen = List.of();
     private Tree stored = Tree.empty();
+
+    /** The tree after the last effect, which the next commit stores. */
+    private Tree written = stored;
+
+    private byte @Nullable [] lineage;
+    private long reached;
+    private final List<Asked> batch = new ArrayList<>();
+    private long batchNumber;
     private RingVotes votes = RingVotes.NONE;
     private long count;
     private int rejoinIn;
@@ -92,7 +107,24 @@ final class SimulatedNode {
         this.id = id;
         this.group = group;
         this.member = new Member(id, 1000);
-        this.replica = new Replica(stored, group.now());
+        this.replica = replica(stored);
+    }
+
+    private Replica replica(Tree tree) {
+        written = tree;
+        try {
+            var resumed = Lineage.resume(lineage == null ? null : LineageCodec.decode(lineage), reached, tree);
+            return new Replica(tree, new Replica.Origin(resumed, original, () -> null), group.now());
+        } catch (MalformedException e) {
+            throw new AssertionError("what was stored must load", e);
+        }
+    }
+
+    /** Replaces the home directory by a new one with this database. */
+    void reinstall(Tree tree) {
+        lineage = null;
+        reached = 0;
+        store(tree);
     }
 
     Tree tree() {
@@ -102,7 +134,7 @@ final class SimulatedNode {
     /** A disk with this tree in it. */
     void store(Tree tree) {
         stored = tree;
-        replica = new Replica(tree, group.now());
+        replica = replica(tree);
     }
 
     void start() {
@@ -112,11 +144,12 @@ final class SimulatedNode {
         try {
             var rows = new ArrayList<Entry>(List.of(stored.root()));
             stored.inodes().forEach(rows::add);
-            replica = new Replica(TreeLoader.load(rows, Guests.NONE), group.now());
+            replica = replica(TreeLoader.load(rows, Guests.NONE));
         } catch (DamagedTreeException e) {
             throw new AssertionError("what was stored must load", e);
         }
         votes = RingVotes.NONE;
+        batch.clear();
         held.clear();
         join();
     }
@@ -198,13 +231,21 @@ final class SimulatedNode {
         if (event != null && !(original && isUnknownToOriginals(event))) {
             replica.on(event, group.now()).forEach(this::perform);
         }
+        reportBatch();
+    }
+
+    private void reportBatch() {
+        if (!batch.isEmpty() && batch.stream().allMatch(request -> request.done)) {
+            inbox.add(new ReplicaEvent.Resubmitted(batchNumber, batch.stream().allMatch(Asked::acknowledged)));
+            batch.clear();
+        }
     }
 
     private static boolean isUnknownToOriginals(ReplicaEvent event) {
         try {
             return event instanceof ReplicaEvent.Delivered(var _, var message)
                     && switch (FrameCodec.decode(message)) {
-                        case Frame.Summary _, Frame.StateHead _, Frame.Inodes _, Frame.Bundle _ -> true;
+                        case Frame.Origin _, Frame.Summary _, Frame.StateHead _, Frame.Inodes _, Frame.Bundle _ -> true;
                         default -> false;
                     };
         } catch (MalformedException e) {
@@ -229,6 +270,7 @@ final class SimulatedNode {
     private void perform(ReplicaEffect effect) {
         switch (effect) {
             case ReplicaEffect.Send(Frame.Confirm _) when original -> {} // it does not know how
+            case ReplicaEffect.Send(Frame.Origin _) when original || withoutAncestry -> {}
             case ReplicaEffect.Send(Frame.Summary(int time, var epoch, var _))
             when original -> send(new Frame.State(time, epoch, tree().index().bytes()));
             case ReplicaEffect.Send(Frame.State _) when original -> {} // it has sent it at once
@@ -239,6 +281,7 @@ final class SimulatedNode {
                 outbox.add(
                         Bytes.join(OperationCodec.encode(operation, group.now().seconds(), ++count)));
             case ReplicaEffect.Made(boolean own, long made, var applied) -> {
+                written = applied.after();
                 group.log.add(this + " made " + applied.put() + " " + applied.error());
                 var request = own ? pending.remove(made) : null;
                 if (request != null) {
@@ -252,7 +295,19 @@ final class SimulatedNode {
                     request.end(error);
                 }
             }
-            case ReplicaEffect.Replaced _, ReplicaEffect.Raised _ -> {} // committed with the next commit
+            case ReplicaEffect.Replaced replaced -> written = replaced.after();
+            case ReplicaEffect.Raised raised -> written = raised.after();
+            case ReplicaEffect.Save(var next) -> {
+                stored = written;
+                reached = stored.version() > 1 ? stored.version() : 0;
+                lineage = LineageCodec.encode(next);
+            }
+            case ReplicaEffect.Resubmit(long number, var steps) -> {
+                batchNumber = number;
+                batch.clear();
+                steps.forEach(step -> step.changes().forEach(change -> batch.add(ask(change))));
+            }
+            case ReplicaEffect.Merged result -> merged.add(result);
             case ReplicaEffect.Arm(var timer, long token, long delay) ->
                 timers.put(timer, new Armed(token, group.now().nanos() + delay));
             case ReplicaEffect.Moved(var from, var to, var why) -> {
@@ -297,8 +352,10 @@ final class SimulatedNode {
 
     void commit() {
         stored = replica.tree();
+        reached = stored.version();
         uncommitted.forEach(request -> request.end(request.error));
         uncommitted.clear();
+        reportBatch();
     }
 
     private void endAll(Errno error) {

@@ -1,5 +1,6 @@
 package org.quorate.clusterfs.service;
 
+import org.quorate.clusterfs.tree.Tree;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,18 @@ final class FakeStore implements TreeStore {
 
     /** How often it was replaced. */
     volatile int replaced;
+
+    /** Returns the store of a node that has been in a confirmed majority, so that it confirms one without absent nodes. */
+    static FakeStore established() {
+        var store = new FakeStore();
+        var tree = Tree.empty().inRing(1);
+        store.rows.put(0L, Rows.version(tree));
+        var mark = new VersionMark(store.state, true, _ -> () -> {});
+        mark.complete();
+        mark.stored(tree.version());
+        mark.close();
+        return store;
+    }
 
     /** From now on commits wait. */
     void hold() {

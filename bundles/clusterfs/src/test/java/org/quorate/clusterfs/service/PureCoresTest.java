@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 
 class PureCoresTest {
     private static final String[] CORES = {
-        "org.quorate.clusterfs.tree..", "org.quorate.clusterfs.wire..", "org.quorate.clusterfs.replica.."
+        "org.quorate.clusterfs.tree..",
+        "org.quorate.clusterfs.wire..",
+        "org.quorate.clusterfs.replica..",
+        "org.quorate.clusterfs.merge.."
     };
 
     private final JavaClasses bundle = new ClassFileImporter()
@@ -28,6 +31,7 @@ class PureCoresTest {
                         "org.quorate.clusterfs.tree..",
                         "org.quorate.clusterfs.wire..",
                         "org.quorate.clusterfs.replica..",
+                        "org.quorate.clusterfs.merge..",
                         "java.lang..",
                         "java.util",
                         "java.util.function",

@@ -175,9 +175,9 @@ final class TestNode implements AutoCloseable, Quorum {
         }
     }
 
-    /** Whether a majority has confirmed a ring in its tree. */
+    /** Whether a majority has confirmed the ring of this test in its tree. */
     boolean isOfMajority() {
-        return Tree.ring(tree.status().version()) > 0;
+        return Tree.ring(tree.status().version()) >= status().ring().sequence();
     }
 
     /** Waits until a listener is told of something after which the condition holds. */

@@ -198,7 +198,7 @@ class VotesAndTreesTest {
     }
 
     private Two twoOfThree() throws InterruptedException {
-        var two = new Two(nodes.load(1, new FakeStore()), nodes.load(2, new FakeStore()));
+        var two = new Two(nodes.load(1, FakeStore.established()), nodes.load(2, FakeStore.established()));
         for (var node : List.of(two.writer, two.other)) {
             node.configured(3).ring(1, 2).needs(2).join();
         }

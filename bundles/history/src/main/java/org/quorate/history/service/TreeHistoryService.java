@@ -76,8 +76,8 @@ public final class TreeHistoryService implements TreeHistory {
 
     /** The one node that has it tells all. */
     private void lost(Lost tree) {
-        var message = "the tree of this node, version " + tree.version() + ", was replaced by version "
-                + tree.replacedBy() + " of the others and had changes of its own; it is kept here as " + tree.name();
+        var message = "this node's copy, version " + tree.version() + ", had changes of its own when version "
+                + tree.replacedBy() + " of the other nodes replaced it; it is kept on this node as " + tree.name();
         LOG.log(Level.WARNING, "history: {0}", message);
         tellAll(ClusterLog.ERROR, "root", message);
     }

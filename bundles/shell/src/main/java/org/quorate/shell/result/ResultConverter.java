@@ -24,6 +24,7 @@ import org.quorate.ring.LinkStatus;
 import org.quorate.ring.RingStatus;
 import org.quorate.status.LogRecord;
 import org.quorate.status.NodeValues;
+import org.quorate.tree.MergeConflicts.Unacknowledged;
 import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeLock;
 import org.quorate.tree.TreeStatus;
@@ -86,6 +87,7 @@ public final class ResultConverter implements Converter {
             case LoggerLevel _ -> ResultText.loggers(only(LoggerLevel.class, list));
             case CommandHelp _ -> ResultText.commands(only(CommandHelp.class, list));
             case TreeEntry _ -> ResultText.entries(only(TreeEntry.class, list));
+            case Unacknowledged _ -> MergeText.conflicts(only(Unacknowledged.class, list));
             case TreeLock _ -> StatusText.locks(only(TreeLock.class, list));
             case TreeChange _ -> HistoryText.changes(only(TreeChange.class, list));
             case Difference _ -> HistoryText.differences(only(Difference.class, list));

@@ -30,6 +30,7 @@ public final class Nemesis {
     private final PacketFaults packets;
     private final ProcessFaults processes;
     private final DiskFaults disks;
+    private final OperatorActions operator;
     private boolean over;
 
     /** What ends a fault. */
@@ -54,6 +55,7 @@ public final class Nemesis {
         packets = new PacketFaults(this, world);
         processes = new ProcessFaults(this, world);
         disks = new DiskFaults(this, world);
+        operator = new OperatorActions(this, world);
     }
 
     /** Makes the first appointments. */
@@ -109,6 +111,13 @@ public final class Nemesis {
             case SWIZZLE -> swizzle(chance);
             case CRASH, CRASH_IN_PHASE, PAUSE, RESTART_LOOP, LEAVE -> processes.begin(fault, chance);
             case LOST_WRITES, TORN_WRITE, FULL_DISK, OLD_COPY -> disks.begin(fault, chance);
+            case FORCED_QUORUM -> operator.forceQuorum(chance);
+            case LOCAL_MODE -> operator.localMode(chance);
+            case TWO_NODE_SPLIT -> {
+                if (world.setting().isTwoNode()) {
+                    cut(fault, Topology.apart(size, 1, chance), spell(chance));
+                }
+            }
             case CLOCK_JUMP -> jump(chance);
             case CLOCK_DRIFT -> throw new AssertionError("clocks drift all the time");
         }
@@ -163,6 +172,13 @@ public final class Nemesis {
     /** Cuts between two groups of nodes, by their indexes, until {@link #end()}. */
     public void cut(int[] part) {
         cut(FaultClass.HALVES, Topology.parts(part), FOR_EVER);
+    }
+
+    /** Cuts a node off from all others for a while. */
+    void isolate(SimulatedNode node, long nanos) {
+        var part = new int[world.nodes().size()];
+        part[node.index()] = 1;
+        undoAfter(nanos, onLinks(Topology.parts(part), link -> link.cuts++, link -> link.cuts--));
     }
 
     private void cut(FaultClass fault, boolean[][] cuts, long nanos) {

@@ -2,7 +2,9 @@ package org.quorate.simulator.invariant;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Tree;
@@ -22,6 +24,9 @@ final class AcknowledgedSurvives {
     private final StoredRings rings;
     private final List<Write> writes = new ArrayList<>();
 
+    /** The last tree that each minority has written, by its node and ring. */
+    private final Map<List<Object>, Tree> minorities = new HashMap<>();
+
     /** Who has an empty or an older store, and has not caught up, as bits. */
     private long old;
 
@@ -31,6 +36,7 @@ final class AcknowledgedSurvives {
     private static final class Write {
         final Copies copies;
         boolean acknowledged;
+        long version;
 
         Write(StoredRings rings) {
             copies = new Copies(rings);
@@ -72,12 +78,23 @@ final class AcknowledgedSurvives {
     }
 
     void acknowledged(SimulatedNode node, Request request) {
-        if (request.number() >= 0) {
+        if (request.number() >= 0 && request.hasConfirmedMajority()) {
             var write = write(request.number());
             write.acknowledged = true;
+            write.version = request.version();
             write.copies.acknowledged(node, world);
             judge.checked(Invariant.I4);
         }
+    }
+
+    void minorityWrote(SimulatedNode node, Tree tree) {
+        minorities.put(List.of(node, node.ring()), tree);
+    }
+
+    /** Returns whether a minority that lacked the write counted past it before its majority raised the version again. */
+    private boolean wasOvertaken(int number) {
+        return minorities.values().stream()
+                .anyMatch(tree -> tree.version() >= write(number).version && tree.find(Client.path(number)) == null);
     }
 
     /** Whether a write was acknowledged, and none of the known gaps may have taken it. */
@@ -129,6 +146,8 @@ final class AcknowledgedSurvives {
         for (var node : core) {
             var replica = node.tree().replica();
             if (replica != null
+                    && (core.size() == world.nodes().size()
+                            || core.stream().anyMatch(one -> one.tree().isEstablished()))
                     && rings.isMajority(nodes)
                     && Tree.ring(replica.tree().version()) < node.ring().sequence()) {
                 throw judge.violated(
@@ -155,6 +174,10 @@ final class AcknowledgedSurvives {
                     judge.gap(
                             Invariant.I4,
                             "write " + number + " was lost: a majority had an older store, or an empty one, at once");
+                } else if (wasOvertaken(number)) {
+                    judge.gap(
+                            Invariant.I4,
+                            "write " + number + " was lost: a node of its ring lacked it and was made writable alone");
                 } else if (write.copies.isKept()) {
                     throw judge.violated(
                             Invariant.I4,

@@ -39,7 +39,11 @@ public final class Judge {
     private final StrangersChangeNothing strangers;
     private final DamageIsRefused storage;
     private final OldCopiesDoNotVote copies;
+    private final MinorityWritesAreMerged merges;
     private final boolean liars;
+
+    /** Whether a minority may have been writable. One order of changes and one holder of a lock are not promised then. */
+    private boolean overridden;
 
     /**
      * Of a world.
@@ -63,6 +67,8 @@ public final class Judge {
         this.strangers = new StrangersChangeNothing(this);
         this.storage = new DamageIsRefused(this, world);
         this.copies = new OldCopiesDoNotVote(this, world);
+        this.merges = new MinorityWritesAreMerged(this);
+        this.overridden = world.setting().isTwoNode();
     }
 
     /** Whether a frame must change nothing at a node, as it is of an older ring or of somebody outside. */
@@ -189,7 +195,9 @@ public final class Judge {
     /** A node has counted. */
     public void counted(SimulatedNode node, VoteCount count) {
         if (!liars) {
-            quorum.counted(node, count);
+            if (!overridden) {
+                quorum.counted(node, count);
+            }
             copies.counted(node, count);
         }
     }
@@ -217,6 +225,9 @@ public final class Judge {
                 replicas.made(node, made.applied());
                 guests.made(node, made.applied());
                 versions.made(node, made.applied());
+                if (overridden && !node.tree().hasConfirmedMajority()) {
+                    writes.minorityWrote(node, made.applied().after());
+                }
             }
         }
     }
@@ -224,7 +235,9 @@ public final class Judge {
     /** A replica took over the tree of another. */
     public void replaced(SimulatedNode node, ReplicaEffect.Replaced replaced) {
         if (!liars) {
-            time.replaced(node, replaced);
+            if (!overridden) {
+                time.replaced(node, replaced);
+            }
             guests.has(node, replaced.after());
             versions.replaced(node, replaced);
             writes.replaced(node);
@@ -273,8 +286,31 @@ public final class Judge {
     /** Somebody was told that his change was made. */
     public void acknowledged(SimulatedNode node, Request request) {
         if (!liars) {
-            time.acknowledged(node, request);
+            if (!overridden) {
+                time.acknowledged(node, request);
+            }
             writes.acknowledged(node, request);
+            if (request.number() >= 0 && !request.hasConfirmedMajority()) {
+                merges.acknowledged(node, request.number(), request.wasAlone());
+            }
+        }
+    }
+
+    /** The operator lets a minority write. */
+    public void quorumOverridden() {
+        overridden = true;
+    }
+
+    /** A checked write was acknowledged in local mode. */
+    public void writtenLocally(SimulatedNode node, int number, Tree tree) {
+        merges.acknowledged(node, number, true);
+        writes.minorityWrote(node, tree);
+    }
+
+    /** A node has neither unconfirmed changes nor a pending merge any more. */
+    public void released(SimulatedNode node, Tree tree) {
+        if (!liars) {
+            merges.released(node, tree);
         }
     }
 
@@ -287,7 +323,7 @@ public final class Judge {
 
     /** Somebody has the lock. */
     public void acquired(SimulatedNode node, long version) {
-        if (!liars) {
+        if (!liars && !overridden && node.tree().isEstablished()) {
             lock.acquired(node, version);
         }
     }
@@ -300,6 +336,7 @@ public final class Judge {
             lock.diskChanged(node);
             versions.diskChanged(node);
             storage.diskChanged(node);
+            merges.diskChanged(node);
         }
     }
 
@@ -316,6 +353,7 @@ public final class Judge {
             quorum.atRest(core);
             replicas.atRest(core);
             groups(core);
+            merges.atRest(core);
             writes.atRest(core);
         }
     }

@@ -111,10 +111,15 @@ public final class Client {
             case 13, 14 -> guest(tree);
             case 15 -> configure(tree);
             default -> {
-                int number = created++;
+                int number = nextWrite();
                 tree.ask(new Change.Mkdir(path(number)), number);
             }
         }
+    }
+
+    /** Returns the number for a new checked write. */
+    int nextWrite() {
+        return created++;
     }
 
     private static byte[] content(int size) {

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.merge.Lineage;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Tree;
 
@@ -19,6 +21,7 @@ import org.quorate.clusterfs.tree.Tree;
 public final class Disk {
     private long ringSequence;
     private long reached;
+    private @Nullable Lineage lineage;
     private String configuration = ConfigurationFollower.FIRST;
     private Map<Long, Entry> rows = new HashMap<>();
 
@@ -51,6 +54,16 @@ public final class Disk {
 
     void persist(long sequence) {
         ringSequence = sequence;
+    }
+
+    @Nullable
+    Lineage lineage() {
+        return lineage;
+    }
+
+    /** Replaces the stored lineage atomically and durably. */
+    void save(Lineage next) {
+        lineage = next;
     }
 
     String configuration() {

@@ -1,9 +1,11 @@
 package org.quorate.simulator.node;
 
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.tree.Applied;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.Errno;
+import org.quorate.clusterfs.tree.Tree;
 
 /** A change that somebody on a node asks for, and what he is told. */
 public final class Request {
@@ -17,6 +19,13 @@ public final class Request {
     private long version;
     private boolean inOrder;
     private int unconfirmed = 1;
+    private Consumer<Boolean> ended = _ -> {};
+
+    /** The tree that the change was applied to; null before that. */
+    private @Nullable Tree before;
+
+    private boolean confirmedMajority;
+    private boolean alone;
 
     /**
      * Asked for now.
@@ -73,7 +82,30 @@ public final class Request {
         return version;
     }
 
-    void made(Applied applied) {
+    /** Calls back once, with whether the request succeeded. */
+    void whenEnded(Consumer<Boolean> callback) {
+        ended = callback;
+    }
+
+    @Nullable
+    Tree before() {
+        return before;
+    }
+
+    /** Returns whether the change was applied by a majority that raises the version for its ring. */
+    public boolean hasConfirmedMajority() {
+        return confirmedMajority;
+    }
+
+    /** Returns whether the node was the only member of its group when it applied the change. */
+    public boolean wasAlone() {
+        return alone;
+    }
+
+    void made(Applied applied, boolean confirmedMajority, boolean alone) {
+        this.confirmedMajority = confirmedMajority;
+        this.alone = alone;
+        before = applied.before();
         error = applied.error();
         version = applied.after().version();
         inOrder = after < 0 || applied.before().find(Client.path(after)) != null;
@@ -92,7 +124,11 @@ public final class Request {
     /** Its answer, the first one counts. Answers whether that is a success in time. */
     boolean answer(@Nullable Errno errno, long nanos) {
         boolean late = isOver(nanos);
-        answered = true;
-        return !late && errno == null && error == null;
+        boolean success = !late && errno == null && error == null;
+        if (!answered) {
+            answered = true;
+            ended.accept(success);
+        }
+        return success;
     }
 }

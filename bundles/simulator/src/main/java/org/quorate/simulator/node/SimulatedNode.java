@@ -167,6 +167,12 @@ public final class SimulatedNode implements Executive.Host {
         effectsToLive = effects;
     }
 
+    /** Does what {@code pvecm expected} does. */
+    public void expectVotes(int expected) {
+        votes.on(new VoteEvent.ExpectVotesRequested(expected));
+        afterRequest();
+    }
+
     /** It says goodbye and ends. */
     public void leave() {
         if (alive && !isPaused()) {

@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.merge.Lineage;
+import org.quorate.clusterfs.merge.Replay;
 import org.quorate.clusterfs.replica.Completeness;
 import org.quorate.clusterfs.replica.Member;
 import org.quorate.clusterfs.replica.Mode;
@@ -52,7 +54,13 @@ public final class TreeProcess implements CpgListener {
     private final Map<Long, Request> pending = new HashMap<>();
     private final Sharing<Request> sharing = new Sharing<>();
     private final long[] tokens = new long[ReplicaTimer.values().length];
+
+    /** Batches that a lineage separates from later changes. */
+    private final ArrayDeque<Batch> sealed = new ArrayDeque<>();
+
     private Batch waiting = new Batch();
+    private boolean tracksChanges;
+    private boolean established;
     private @Nullable Batch writing;
     private @Nullable Replica replica;
     private Completeness completeness = new Completeness(0, 0);
@@ -77,8 +85,12 @@ public final class TreeProcess implements CpgListener {
         @Nullable
         Entry root;
 
+        /** Stored after all earlier rows are forced; such a batch has no rows. */
+        @Nullable
+        Lineage lineage;
+
         boolean isEmpty() {
-            return root == null && requests.isEmpty();
+            return root == null && requests.isEmpty() && lineage == null;
         }
 
         boolean isForced() {
@@ -109,7 +121,8 @@ public final class TreeProcess implements CpgListener {
         var tree = Tree.empty();
         try {
             tree = TreeLoader.load(node.disk().rows(), Guests.NONE);
-            replica = new Replica(tree, now());
+            var lineage = Lineage.resume(node.disk().lineage(), node.disk().reached(), tree);
+            replica = new Replica(tree, new Replica.Origin(lineage, false, this::beforeUnacknowledged), now());
             node.world().judge().loaded(node, tree);
             configuration.look(tree);
         } catch (DamagedTreeException e) {
@@ -118,6 +131,15 @@ public final class TreeProcess implements CpgListener {
         }
         completeness = new Completeness(node.disk().reached(), tree.version());
         return node.disk().reached() == 0;
+    }
+
+    private @Nullable Tree beforeUnacknowledged() {
+        return sharing.oldest().map(Request::before).orElse(null);
+    }
+
+    /** Returns whether the node has been in a confirmed majority, so that it confirms one without absent nodes. */
+    public boolean isEstablished() {
+        return established;
     }
 
     /** The ring may be up before the tree is read. */
@@ -144,6 +166,11 @@ public final class TreeProcess implements CpgListener {
     /** Whether it is a member of the group, and has the tree. */
     public boolean isSynced() {
         return replica != null && replica.mode() == Mode.SYNCED;
+    }
+
+    /** Returns whether it is replaying changes of a replaced copy. */
+    public boolean isMerging() {
+        return replica != null && replica.isMerging();
     }
 
     /** Whether its tree has all that the node ever had, so that the node votes. */
@@ -315,10 +342,50 @@ public final class TreeProcess implements CpgListener {
                 tokens[which.ordinal()] = token;
                 node.armIn(which == ReplicaTimer.SYNC ? Slot.REPLICA_SYNC : Slot.REPLICA_VERIFY, delayNanos);
             }
+            case ReplicaEffect.Save(var lineage) -> save(lineage);
+            case ReplicaEffect.Resubmit(long batch, var steps) -> resubmit(batch, steps);
+            case ReplicaEffect.Merged merged -> node.world().note(() -> node + " has merged: " + merged);
             case ReplicaEffect.Moved moved -> moved(moved);
             case ReplicaEffect.Leave(var why, boolean forGood) -> left(why, forGood);
             case ReplicaEffect.Report(var text) -> node.world().note(() -> node + " reports: " + text);
         }
+    }
+
+    private void save(Lineage lineage) {
+        var batch = new Batch();
+        batch.lineage = lineage;
+        if (!waiting.isEmpty()) {
+            sealed.add(waiting);
+            waiting = new Batch();
+        }
+        sealed.add(batch);
+        write();
+        established = lineage.standing() == Lineage.Standing.ESTABLISHED;
+        boolean tracked = tracksChanges;
+        tracksChanges = lineage.branch() != null || !lineage.merges().isEmpty();
+        if (tracked && !tracksChanges && replica != null) {
+            node.world().judge().released(node, replica.tree());
+        }
+    }
+
+    private void resubmit(long batch, List<Replay.Step> steps) {
+        var changes = steps.stream().flatMap(step -> step.changes().stream()).toList();
+        var results = new ArrayList<Boolean>();
+        for (var change : changes) {
+            var request = new Request(change, -1, -1, node.now(), node.now() + DEADLINE_NANOS);
+            request.whenEnded(success -> {
+                results.add(success);
+                if (results.size() == changes.size()) {
+                    later(() -> on(new ReplicaEvent.Resubmitted(batch, !results.contains(false))));
+                }
+            });
+            submit(request);
+        }
+    }
+
+    /** Returns whether the group is a majority that raises the version for its ring. */
+    public boolean hasConfirmedMajority() {
+        return replica != null && established && votes.ringOfMajority(replica.members()) > 0;
     }
 
     private void send(ByteBuffer[] parts) {
@@ -335,7 +402,10 @@ public final class TreeProcess implements CpgListener {
         }
         var request = made.own() ? pending.remove(made.count()) : null;
         if (request != null) {
-            request.made(applied);
+            request.made(
+                    applied,
+                    hasConfirmedMajority(),
+                    replica != null && replica.members().size() == 1);
             if (request.isForced()) {
                 sharing.made(request);
                 request.awaitOneMore();
@@ -414,7 +484,9 @@ public final class TreeProcess implements CpgListener {
             var request = held.remove();
             if (!node.count().quorate()) {
                 request.answer(Errno.EACCES, node.now());
-            } else if (!request.isOver(node.now())) {
+            } else if (request.isOver(node.now())) {
+                request.answer(Errno.EBUSY, node.now());
+            } else {
                 send(request);
             }
         }
@@ -441,7 +513,11 @@ public final class TreeProcess implements CpgListener {
     /** Somebody wants a change, checked by its number if that is not negative. */
     public void ask(org.quorate.clusterfs.tree.Change change, int number) {
         long now = node.now();
-        var request = new Request(change, number, node.world().client().lastAcknowledged(), now, now + DEADLINE_NANOS);
+        submit(new Request(change, number, node.world().client().lastAcknowledged(), now, now + DEADLINE_NANOS));
+    }
+
+    private void submit(Request request) {
+        long now = node.now();
         if (!node.count().quorate()) {
             request.answer(Errno.EACCES, now);
         } else if (broken) {
@@ -488,10 +564,10 @@ public final class TreeProcess implements CpgListener {
 
     /** At once if somebody waits for it. */
     private void write() {
-        if (writing != null || waiting.isEmpty() || broken) {
+        if (writing != null || waiting.isEmpty() && sealed.isEmpty() || broken) {
             return;
         }
-        if (!waiting.requests.isEmpty()) {
+        if (!waiting.requests.isEmpty() || !sealed.isEmpty()) {
             beginToWrite();
         } else if (!node.isArmed(Slot.WRITE)) {
             node.armIn(Slot.WRITE, MAX_IDLE_NANOS);
@@ -499,12 +575,15 @@ public final class TreeProcess implements CpgListener {
     }
 
     private void beginToWrite() {
-        if (writing != null || waiting.isEmpty() || broken) {
+        if (writing != null || waiting.isEmpty() && sealed.isEmpty() || broken) {
             return;
         }
         node.disarm(Slot.WRITE);
-        writing = waiting;
-        waiting = new Batch();
+        writing = sealed.poll();
+        if (writing == null) {
+            writing = waiting;
+            waiting = new Batch();
+        }
         var chance = node.chance();
         long takes = node.disk().isSlow()
                 ? chance.between(World.SECOND, 5 * World.SECOND)
@@ -522,6 +601,13 @@ public final class TreeProcess implements CpgListener {
         if (root != null && node.disk().isFull()) {
             storeFailed();
             return;
+        }
+        var lineage = batch.lineage;
+        if (lineage != null) {
+            force();
+            if (!broken) {
+                node.disk().save(lineage);
+            }
         }
         if (root != null) {
             node.disk().commit(batch.put, batch.removed.keySet(), root);

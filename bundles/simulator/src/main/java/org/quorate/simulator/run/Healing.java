@@ -119,7 +119,8 @@ public final class Healing {
         return node.executive().isSynchronised()
                 && node.isQuorate()
                 && node.tree().isSynced()
-                && node.tree().isOpen();
+                && node.tree().isOpen()
+                && !node.tree().isMerging();
     }
 
     private static String unsynced(List<SimulatedNode> core) {

@@ -40,6 +40,15 @@ public record Setting(
     private static final long WAN_NANOS = 100_000_000;
     private static final long SECOND = 1_000_000_000L;
 
+    /** Most runs keep to the quorum, because several invariants can be checked only then. */
+    private static final int OVERRIDDEN_ONE_IN = 6;
+
+    private static final List<List<FaultClass>> OVERRIDES = List.of(
+            List.of(FaultClass.FORCED_QUORUM),
+            List.of(FaultClass.LOCAL_MODE),
+            List.of(FaultClass.FORCED_QUORUM, FaultClass.LOCAL_MODE),
+            List.of(FaultClass.TWO_NODE_SPLIT));
+
     /** Rules under which two rings must never be quorate at once. */
     public enum Rules {
         /** More than half of the nodes. */
@@ -78,7 +87,8 @@ public record Setting(
     public static Setting of(Plan plan) {
         var chance = new Chance(plan.seed(), 0);
         int drawn = SIZES[chance.below(SIZES.length)];
-        int count = plan.nodes() == 0 ? drawn : plan.nodes();
+        var faults = faults(plan, new Chance(plan.seed(), 1));
+        int count = plan.nodes() != 0 ? plan.nodes() : faults.contains(FaultClass.TWO_NODE_SPLIT) ? 2 : drawn;
         boolean far = chance.oneIn(4);
         long latency = far ? chance.magnitude(LAN_NANOS, WAN_NANOS) : LAN_NANOS + chance.below((int) LAN_NANOS);
         boolean busy = chance.oneIn(10);
@@ -88,7 +98,6 @@ public record Setting(
         boolean quick = chance.oneIn(3);
         int token = (quick ? 1000 : 3000) + Math.max(0, count - 2) * 650;
         var ids = ids(count, chance);
-        var faults = faults(plan, new Chance(plan.seed(), 1));
         return new Setting(ids, token, latency, writes, messages, rules, faults, withoutRelay(ids, chance));
     }
 
@@ -117,10 +126,14 @@ public record Setting(
         var faults = EnumSet.noneOf(FaultClass.class);
         int oneIn = 2 + chance.below(6);
         for (var fault : FaultClass.values()) {
-            if (chance.oneIn(oneIn) && plan.faults().contains(fault)) {
+            if (!fault.overridesQuorum() && chance.oneIn(oneIn)) {
                 faults.add(fault);
             }
         }
+        if (chance.oneIn(OVERRIDDEN_ONE_IN)) {
+            faults.addAll(OVERRIDES.get(chance.below(OVERRIDES.size())));
+        }
+        faults.retainAll(plan.faults());
         return faults;
     }
 
@@ -134,7 +147,7 @@ public record Setting(
     public VoteRules votes(int self) {
         var votes = new TreeMap<Integer, Integer>(Integer::compareUnsigned);
         for (int i = 0; i < ids.size(); i++) {
-            votes.put(ids.get(i), rules == Rules.WEIGHTS ? 1 + i % 3 : 1);
+            votes.put(ids.get(i), rules == Rules.WEIGHTS && !isTwoNode() ? 1 + i % 3 : 1);
         }
         boolean all = rules == Rules.WAIT_FOR_ALL
                 || rules == Rules.TIE_BREAKER_AND_WAIT_FOR_ALL
@@ -142,11 +155,11 @@ public record Setting(
         boolean tie = rules == Rules.TIE_BREAKER || rules == Rules.TIE_BREAKER_AND_WAIT_FOR_ALL;
         var options = new VoteOptions(
                 OptionalInt.empty(),
-                false,
+                isTwoNode(),
                 Optional.of(all),
-                rules == Rules.LAST_MAN_STANDING,
+                rules == Rules.LAST_MAN_STANDING && !isTwoNode(),
                 10_000,
-                tie ? Optional.of(new TieBreaker.Lowest()) : Optional.empty(),
+                tie && !isTwoNode() ? Optional.of(new TieBreaker.Lowest()) : Optional.empty(),
                 false,
                 false,
                 false,
@@ -156,6 +169,11 @@ public record Setting(
         } catch (UnusableRulesException e) {
             throw new AssertionError("rules of the simulator can be used", e);
         }
+    }
+
+    /** Returns whether the cluster has {@code two_node}. */
+    public boolean isTwoNode() {
+        return ids.size() == 2 && faults.contains(FaultClass.TWO_NODE_SPLIT);
     }
 
     /** Whether more than half of the nodes are quorate, whatever was before. */

@@ -33,8 +33,13 @@ record FormerFiles(Path home) {
 
     private List<Place> places(String end) {
         var places = new ArrayList<Place>();
-        for (var name :
-                List.of("etc/corosync.conf", "etc/authkey", "db/config.db", "db/history.db", "state/tree-version")) {
+        for (var name : List.of(
+                "etc/corosync.conf",
+                "etc/authkey",
+                "db/config.db",
+                "db/history.db",
+                "state/tree-version",
+                "state/tree-lineage")) {
             PARTS.forEach(part -> places.add(new Place(home.resolve(name + part), home.resolve(name + end + part))));
         }
         return places;

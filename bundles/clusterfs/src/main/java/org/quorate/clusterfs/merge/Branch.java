@@ -1,0 +1,141 @@
+package org.quorate.clusterfs.merge;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.tree.Entry;
+import org.quorate.clusterfs.tree.Paths;
+import org.quorate.clusterfs.tree.Tree;
+
+/**
+ * The part of this node's history that no majority has confirmed.
+ *
+ * @param base the tree before the first such change
+ * @param spans which other nodes applied which of the changes, oldest first
+ */
+public record Branch(Baseline base, List<Span> spans) {
+    /** Older spans are dropped. That can cause a needless conflict, but no loss. */
+    static final int MAX_SPANS = 256;
+
+    private static final long OPEN = Long.MAX_VALUE;
+
+    /**
+     * A node applied the changes with a version above {@code after}, up to and including {@code upTo}.
+     *
+     * @param sinceSeconds none of the changes is older; since the epoch, unsigned
+     */
+    public record Span(int node, long after, long upTo, int sinceSeconds) {
+        boolean contains(long version) {
+            return after < version && version <= upTo;
+        }
+    }
+
+    /** Keeps a copy of the most recent spans. */
+    public Branch {
+        spans = List.copyOf(spans.subList(Math.max(0, spans.size() - MAX_SPANS), spans.size()));
+    }
+
+    /** Starts a branch at a tree. */
+    public static Branch from(Tree base) {
+        return new Branch(new Baseline(base), List.of());
+    }
+
+    /** Records that these nodes apply the changes after a version, unless they do already. */
+    public Branch joinedBy(Collection<Integer> nodes, long version, int nowSeconds) {
+        var next = new ArrayList<>(spans);
+        for (int node : nodes) {
+            if (spans.stream().noneMatch(span -> span.node() == node && span.upTo() == OPEN)) {
+                next.add(new Span(node, version, OPEN, nowSeconds));
+            }
+        }
+        return new Branch(base, next);
+    }
+
+    /** Records that only these nodes remain; the others are known to have received the changes up to a version. */
+    public Branch leftBut(Collection<Integer> remaining, long version) {
+        return new Branch(
+                base,
+                spans.stream()
+                        .map(span -> remaining.contains(span.node()) || span.upTo() <= version
+                                ? span
+                                : new Span(span.node(), span.after(), version, span.sinceSeconds()))
+                        .filter(span -> span.after() < span.upTo())
+                        .toList());
+    }
+
+    /** Records changes of this node that departed members may or may not have received. */
+    public Branch inFlight(int self, Tree after, Tree upTo) {
+        var next = new ArrayList<>(spans);
+        if (after.version() < upTo.version()) {
+            next.add(
+                    new Span(self, after.version(), upTo.version(), after.root().mtimeSeconds()));
+        }
+        return new Branch(base, next);
+    }
+
+    /** Returns the nodes that applied a part of this branch. */
+    public Set<Integer> nodes() {
+        return spans.stream().map(Span::node).collect(Collectors.toSet());
+    }
+
+    /** Returns false if the tree cannot descend from the base, as after the database was replaced. */
+    public boolean leadsTo(Tree tree) {
+        for (var entry : tree.inodes()) {
+            if (entry.version() <= base.version() && !base.paths().containsKey(entry.path())) {
+                return false;
+            }
+        }
+        return tree.version() >= base.version();
+    }
+
+    /** Returns whether the operator separated the node from its cluster, by deleting {@code corosync.conf}. */
+    public boolean isSeparated(Tree tree) {
+        return tree.find(Paths.CONFIGURATION) == null && base.paths().containsKey(Paths.CONFIGURATION);
+    }
+
+    /**
+     * Returns the branch that continues when another copy replaces this node's, or null. It continues if the winner has
+     * grown from it and no majority has confirmed the winner: the changes that both share still need protection.
+     *
+     * @param winners ids of the nodes that have the winning copy
+     */
+    public @Nullable Branch continuedBy(Tree own, Tree winner, Collection<Integer> winners, int nowSeconds) {
+        long common = newestCommon(own, winner);
+        return common > base.version() && Tree.ring(winner.version()) == Tree.ring(own.version())
+                ? leftBut(Set.of(), common).joinedBy(winners, common, nowSeconds)
+                : null;
+    }
+
+    /** Returns the newest version of an entry that both copies have; both have applied every change up to it. */
+    long newestCommon(Tree own, Tree other) {
+        long newest = base.version();
+        for (var entry : own.inodes()) {
+            var theirs = entry.version() > newest ? other.entry(entry.inode()) : null;
+            if (theirs != null && Arrays.equals(entry.digest(), theirs.digest())) {
+                newest = entry.version();
+            }
+        }
+        return newest;
+    }
+
+    /** Returns whether one of these nodes applied the change with that version. */
+    boolean wasAppliedBy(Set<Integer> nodes, long version) {
+        return spans.stream().anyMatch(span -> span.contains(version) && nodes.contains(span.node()));
+    }
+
+    /**
+     * Returns whether an entry of another copy was written on this branch, by this node or a node that was with it. Version
+     * and writer are not enough: a reinstalled node uses versions again that it had used before.
+     */
+    boolean wrote(Entry entry, int self, long head) {
+        return entry.version() <= head
+                && spans.stream()
+                        .anyMatch(span -> span.contains(entry.version())
+                                && Integer.compareUnsigned(entry.mtimeSeconds(), span.sinceSeconds()) >= 0
+                                && (entry.writer() == self || entry.writer() == span.node()));
+    }
+}

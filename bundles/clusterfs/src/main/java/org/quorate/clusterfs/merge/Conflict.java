@@ -1,0 +1,36 @@
+package org.quorate.clusterfs.merge;
+
+/**
+ * A path where the changes of two partitions could not both be applied.
+ *
+ * @param kept the content that is not in effect
+ */
+public record Conflict(String path, Reason reason, Content kept) {
+    /** Why a change is not in effect. The order of the constants is part of the stored format. */
+    public enum Reason {
+        /** Both sides wrote different content. */
+        BOTH_CHANGED("changed on both sides"),
+        /** The losing side deleted what the winning side changed. */
+        DELETED("deleted in this partition, changed in the other"),
+        /** The winning side deleted what the losing side changed. */
+        DELETED_BY_OTHERS("changed in this partition, deleted in the other"),
+        /** The winning side removed the parent directory. */
+        NO_PARENT("its directory no longer exists"),
+        /** The winning side has entries in a directory that the losing side deleted. */
+        NOT_EMPTY("deleted in this partition, but the directory is not empty in the other"),
+        /** The winning side has, or had, the guest somewhere else. */
+        GUEST_ID("the other partition uses, changed or deleted this guest id"),
+        /** A write between planning and delivery of the replayed change was replaced by it. */
+        OVERWRITTEN("written during the merge and overwritten by it");
+
+        private final String text;
+
+        Reason(String text) {
+            this.text = text;
+        }
+
+        String text() {
+            return text;
+        }
+    }
+}

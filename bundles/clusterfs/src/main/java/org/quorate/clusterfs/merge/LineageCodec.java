@@ -1,0 +1,219 @@
+package org.quorate.clusterfs.merge;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.tree.MalformedException;
+import org.quorate.clusterfs.tree.Names;
+
+/**
+ * The stored form of a {@link Lineage}. Numbers are big-endian. A list, text or byte array starts with its length as u32;
+ * an optional value is a list of at most one element.
+ *
+ * <pre>
+ * lineage:     | "QLN1" | standing u8 | met: list of u32 | optional branch | list of merge | optional takeover | CRC-32C |
+ * branch:      | version u64 | digest | list of (path, fingerprint) | list of (node u32, after u64, up to u64, since u32) |
+ * merge:       | id | list of (path, fingerprint, content) | list of (path, reason u8, content) |
+ * takeover:    | digest | branch | merge id |
+ * content:     | fingerprint, 16 bytes | data |
+ * </pre>
+ */
+public final class LineageCodec {
+    private static final int MAGIC = 0x514C4E31;
+
+    private interface Writer<T> {
+        void write(DataOutputStream out, T value) throws IOException;
+    }
+
+    private interface Reader<T> {
+        T read(DataInputStream in) throws IOException;
+    }
+
+    private LineageCodec() {}
+
+    /** Encodes a lineage. */
+    public static byte[] encode(Lineage lineage) {
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new DataOutputStream(bytes)) {
+            out.writeInt(MAGIC);
+            out.writeByte(lineage.standing().ordinal());
+            writeAll(out, new TreeSet<>(lineage.met()), DataOutputStream::writeInt);
+            writeAll(out, optional(lineage.branch()), LineageCodec::writeBranch);
+            writeAll(out, lineage.merges(), LineageCodec::writeMerge);
+            writeAll(out, optional(lineage.takeover()), (to, takeover) -> {
+                writeText(to, takeover.digest());
+                writeBranch(to, takeover.branch());
+                writeText(to, takeover.mergeId());
+            });
+            out.writeInt(checksum(bytes.toByteArray(), bytes.size()));
+        } catch (IOException e) {
+            throw new AssertionError("writing to memory cannot fail", e);
+        }
+        return bytes.toByteArray();
+    }
+
+    /** Decodes a lineage, after verifying its checksum. */
+    public static Lineage decode(byte[] bytes) throws MalformedException {
+        int length = bytes.length - Integer.BYTES;
+        if (length < Integer.BYTES || ByteBuffer.wrap(bytes).getInt(length) != checksum(bytes, length)) {
+            throw new MalformedException("wrong checksum");
+        }
+        try (var in = new DataInputStream(new ByteArrayInputStream(bytes, 0, length))) {
+            if (in.readInt() != MAGIC) {
+                throw new MalformedException("unknown format");
+            }
+            var standing = readConstant(in, Lineage.Standing.values());
+            var met = Set.copyOf(readAll(in, DataInputStream::readInt));
+            var branch = readAll(in, LineageCodec::readBranch);
+            var merges = readAll(in, LineageCodec::readMerge);
+            var takeover = readAll(in, from -> new Lineage.Takeover(readText(from), readBranch(from), readText(from)));
+            return new Lineage(
+                    standing,
+                    met,
+                    branch.isEmpty() ? null : branch.getFirst(),
+                    merges,
+                    takeover.isEmpty() ? null : takeover.getFirst());
+        } catch (IOException e) {
+            throw new MalformedException("invalid content: " + e);
+        }
+    }
+
+    private static <T> List<T> optional(@Nullable T value) {
+        return value == null ? List.of() : List.of(value);
+    }
+
+    private static int checksum(byte[] bytes, int length) {
+        var sum = new CRC32C();
+        sum.update(bytes, 0, length);
+        return (int) sum.getValue();
+    }
+
+    private static void writeBranch(DataOutputStream out, Branch branch) throws IOException {
+        out.writeLong(branch.base().version());
+        writeText(out, branch.base().digest());
+        writeAll(out, branch.base().paths().entrySet(), (to, entry) -> {
+            writeText(to, entry.getKey());
+            writeFingerprint(to, entry.getValue());
+        });
+        writeAll(out, branch.spans(), (to, span) -> {
+            to.writeInt(span.node());
+            to.writeLong(span.after());
+            to.writeLong(span.upTo());
+            to.writeInt(span.sinceSeconds());
+        });
+    }
+
+    private static Branch readBranch(DataInputStream in) throws IOException {
+        long version = in.readLong();
+        var digest = readText(in);
+        var paths = new LinkedHashMap<String, Fingerprint>();
+        readAll(in, from -> Map.entry(readText(from), readFingerprint(from)))
+                .forEach(entry -> paths.put(entry.getKey(), entry.getValue()));
+        var spans =
+                readAll(in, from -> new Branch.Span(from.readInt(), from.readLong(), from.readLong(), from.readInt()));
+        return new Branch(new Baseline(version, digest, paths), spans);
+    }
+
+    private static void writeMerge(DataOutputStream out, Merge merge) throws IOException {
+        writeText(out, merge.id());
+        writeAll(out, merge.edits(), (to, edit) -> {
+            writeText(to, edit.path());
+            writeFingerprint(to, edit.expected());
+            writeContent(to, edit.wanted());
+        });
+        writeAll(out, merge.conflicts(), (to, conflict) -> {
+            writeText(to, conflict.path());
+            to.writeByte(conflict.reason().ordinal());
+            writeContent(to, conflict.kept());
+        });
+    }
+
+    private static Merge readMerge(DataInputStream in) throws IOException {
+        return new Merge(
+                readText(in),
+                readAll(in, from -> new Merge.Edit(readText(from), readFingerprint(from), readContent(from))),
+                readAll(
+                        in,
+                        from -> new Conflict(
+                                readText(from), readConstant(from, Conflict.Reason.values()), readContent(from))));
+    }
+
+    private static void writeContent(DataOutputStream out, Content content) throws IOException {
+        writeFingerprint(out, content.fingerprint());
+        writeBytes(out, content.data());
+    }
+
+    private static Content readContent(DataInputStream in) throws IOException {
+        return new Content(readFingerprint(in), readBytes(in));
+    }
+
+    private static void writeFingerprint(DataOutputStream out, Fingerprint fingerprint) throws IOException {
+        out.writeLong(fingerprint.high());
+        out.writeLong(fingerprint.low());
+    }
+
+    private static Fingerprint readFingerprint(DataInputStream in) throws IOException {
+        return new Fingerprint(in.readLong(), in.readLong());
+    }
+
+    private static void writeText(DataOutputStream out, String text) throws IOException {
+        writeBytes(out, Names.encode(text));
+    }
+
+    private static String readText(DataInputStream in) throws IOException {
+        return Names.decode(readBytes(in));
+    }
+
+    private static void writeBytes(DataOutputStream out, byte[] bytes) throws IOException {
+        out.writeInt(bytes.length);
+        out.write(bytes);
+    }
+
+    private static byte[] readBytes(DataInputStream in) throws IOException {
+        return in.readNBytes(readLength(in));
+    }
+
+    private static <T> void writeAll(DataOutputStream out, Collection<T> values, Writer<T> writer) throws IOException {
+        out.writeInt(values.size());
+        for (var value : values) {
+            writer.write(out, value);
+        }
+    }
+
+    private static <T> List<T> readAll(DataInputStream in, Reader<T> reader) throws IOException {
+        var values = new ArrayList<T>();
+        for (int left = readLength(in); left > 0; left--) {
+            values.add(reader.read(in));
+        }
+        return values;
+    }
+
+    private static int readLength(DataInputStream in) throws IOException {
+        int length = in.readInt();
+        if (length < 0 || length > in.available()) {
+            throw new EOFException("length " + length);
+        }
+        return length;
+    }
+
+    private static <T> T readConstant(DataInputStream in, T[] constants) throws IOException {
+        int index = in.readUnsignedByte();
+        if (index >= constants.length) {
+            throw new IOException("unknown constant " + index);
+        }
+        return constants[index];
+    }
+}

@@ -1,0 +1,34 @@
+package org.quorate.clusterfs.merge;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What remains to be done for a branch that another copy replaced.
+ *
+ * @param id names the losing copy; equal on all nodes that had it
+ * @param edits to be replayed: deletions from the leaves up, then the rest from the root down
+ * @param conflicts found so far
+ */
+public record Merge(String id, List<Edit> edits, List<Conflict> conflicts) {
+    /** Sets a path to {@code wanted}, provided that it still is {@code expected}. */
+    public record Edit(String path, Fingerprint expected, Content wanted) {}
+
+    /** Keeps copies of the lists. */
+    public Merge {
+        edits = List.copyOf(edits);
+        conflicts = List.copyOf(conflicts);
+    }
+
+    /** Returns this merge with other edits. */
+    public Merge with(List<Edit> remaining) {
+        return new Merge(id, remaining, conflicts);
+    }
+
+    /** Returns this merge with one more conflict. */
+    public Merge with(Conflict conflict) {
+        var all = new ArrayList<>(conflicts);
+        all.add(conflict);
+        return new Merge(id, edits, all);
+    }
+}

@@ -1,0 +1,141 @@
+package org.quorate.clusterfs.merge;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.merge.Conflict.Reason;
+import org.quorate.clusterfs.merge.Merge.Edit;
+import org.quorate.clusterfs.tree.Entry;
+import org.quorate.clusterfs.tree.GuestConfig;
+import org.quorate.clusterfs.tree.Tree;
+
+/**
+ * Compares this node's copy and the copy that replaces it with the base of the branch.
+ *
+ * <p>The winner may already contain a part of the branch, if other nodes were on it. Those changes must not be replayed:
+ * the winning side may have changed or deleted the files since.
+ */
+public final class ThreeWay {
+    private static final int ID_DIGITS = 8;
+
+    private final Branch branch;
+    private final Tree own;
+    private final Tree winner;
+    private final int self;
+    private final Set<Integer> winners;
+
+    /** Both copies have applied every change up to this version. */
+    private final long common;
+
+    private final Set<Integer> guestsDeleted = new HashSet<>();
+    private final List<Edit> edits = new ArrayList<>();
+    private final List<Conflict> conflicts = new ArrayList<>();
+
+    private ThreeWay(Branch branch, Tree own, Tree winner, int self, Set<Integer> winners) {
+        this.branch = branch;
+        this.own = own;
+        this.winner = winner;
+        this.self = self;
+        this.winners = winners;
+        this.common = branch.newestCommon(own, winner);
+    }
+
+    /**
+     * Returns the changes of the branch that the winner lacks.
+     *
+     * @param self this node's id
+     * @param winners ids of the nodes that have the winning copy
+     */
+    public static Merge of(Branch branch, Tree own, Tree winner, int self, Set<Integer> winners) {
+        return new ThreeWay(branch, own, winner, self, winners).compare();
+    }
+
+    private Merge compare() {
+        var deleted = new TreeSet<String>(Comparator.reverseOrder());
+        branch.base().paths().keySet().stream()
+                .filter(path -> own.find(path) == null)
+                .forEach(deleted::add);
+        for (var entry : winner.inodes()) {
+            if (isFromBranch(entry) && own.find(entry.path()) == null) {
+                deleted.add(entry.path());
+            }
+        }
+        var written = new ArrayList<Entry>();
+        for (var entry : own.inodes()) {
+            if (entry.version() > common && !Unmerged.contains(entry.path())) {
+                written.add(entry);
+            }
+        }
+        deleted.removeIf(Unmerged::contains);
+        deleted.forEach(this::deleted);
+        written.sort(Comparator.comparing(Entry::path));
+        written.forEach(this::written);
+        var id = own.version() + "-" + own.index().summary().digest().substring(0, ID_DIGITS);
+        return new Merge(id, edits, conflicts);
+    }
+
+    private boolean isFromBranch(@Nullable Entry theirs) {
+        return theirs != null
+                && theirs.version() > branch.base().version()
+                && branch.wrote(theirs, self, own.version());
+    }
+
+    private void deleted(String path) {
+        var guest = GuestConfig.of(path);
+        if (guest != null) {
+            guestsDeleted.add(guest.id());
+        }
+        var theirs = winner.find(path);
+        if (theirs == null) {
+            return;
+        }
+        var found = Fingerprint.of(theirs);
+        if (found.equals(branch.base().at(path)) || isFromBranch(theirs)) {
+            // The winner has the deletion if it has all of the branch; it has then created the entry again.
+            if (!isContained(own.version()) || theirs.version() <= own.version()) {
+                edits.add(new Edit(path, found, Content.ABSENT));
+            }
+        } else if (!isContained(own.version())) {
+            conflicts.add(new Conflict(path, Reason.DELETED, Content.ABSENT));
+        }
+    }
+
+    private void written(Entry entry) {
+        var path = entry.path();
+        var wanted = Content.of(entry);
+        var base = branch.base().at(path);
+        var theirs = winner.find(path);
+        var found = Fingerprint.of(theirs);
+        boolean fromBranch = isFromBranch(theirs);
+        if (wanted.fingerprint().equals(found) || wanted.fingerprint().equals(base) && !fromBranch) {
+            return;
+        }
+        // An older state of the path proves that the winner lacks the change, even if one of its nodes once applied it.
+        boolean older = theirs != null && theirs.version() < entry.version() && (fromBranch || found.equals(base));
+        if (!older && isContained(entry.version())) {
+            return;
+        }
+        if (!fromBranch && !found.equals(base)) {
+            conflicts.add(new Conflict(path, theirs == null ? Reason.DELETED_BY_OTHERS : Reason.BOTH_CHANGED, wanted));
+        } else if (movesDestroyedGuest(path)) {
+            conflicts.add(new Conflict(path, Reason.GUEST_ID, wanted));
+        } else {
+            edits.add(new Edit(path, found, wanted));
+        }
+    }
+
+    private boolean isContained(long version) {
+        return version <= common || branch.wasAppliedBy(winners, version);
+    }
+
+    private boolean movesDestroyedGuest(String path) {
+        var guest = GuestConfig.of(path);
+        return guest != null
+                && guestsDeleted.contains(guest.id())
+                && winner.guests().config(guest.id()) == null;
+    }
+}

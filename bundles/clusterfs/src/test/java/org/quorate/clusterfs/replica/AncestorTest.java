@@ -1,0 +1,154 @@
+package org.quorate.clusterfs.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.clusterfs.replica.Partitions.apply;
+import static org.quorate.clusterfs.replica.Partitions.conflicts;
+import static org.quorate.clusterfs.replica.Partitions.files;
+import static org.quorate.clusterfs.replica.Partitions.heal;
+import static org.quorate.clusterfs.replica.Partitions.put;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.clusterfs.tree.Change.Create;
+import org.quorate.clusterfs.tree.Change.Delete;
+import org.quorate.clusterfs.tree.Tree;
+import org.quorate.clusterfs.tree.Trees;
+
+/** A copy that is empty, or an ancestor of another member's, never replaces it. */
+class AncestorTest {
+    /** Writes on node 1 with forced quorum, then boots nodes 2 and 3 without it. */
+    private static SimulatedGroup rescued() {
+        var group = SimulatedGroup.of(1, 2, 3).configured().start();
+        put(group, 1, "old", "old");
+        put(group, 1, "gone", "gone");
+        group.nodes.values().forEach(SimulatedNode::commit);
+        group.node(2).crash();
+        group.node(3).crash();
+        group.forceQuorum(1);
+        group.settle();
+        put(group, 1, "old", "rescued");
+        put(group, 1, "new", "new");
+        apply(group, 1, new Delete("gone"));
+        group.node(1).crash();
+        group.forceQuorum();
+        group.node(2).start();
+        group.node(3).start();
+        return group.settle();
+    }
+
+    @Test
+    void aMajorityThatChangedNothingTakesOverTheRescuedCopy() {
+        var group = rescued();
+        long inode = Trees.find(group.node(1).tree(), "new").inode();
+        long raised = group.node(2).tree().version();
+        assertThat(raised).isGreaterThan(group.node(1).tree().version());
+
+        group.node(1).start();
+        var tree = group.settle().agreed();
+
+        assertThat(files(tree)).isEqualTo(Map.of("old", "rescued", "new", "new"));
+        assertThat(Trees.find(tree, "new").inode())
+                .as("taken over, not replayed")
+                .isEqualTo(inode);
+        assertThat(tree.version()).isGreaterThan(raised);
+        assertThat(group.node(1).merged).isEmpty();
+    }
+
+    @Test
+    void withAnOlderNodeInTheRoundTheRescuedChangesAreReplayed() {
+        var group = rescued();
+        group.node(2).withoutAncestry = true;
+        group.node(1).start();
+        assertThat(files(group.settle().agreed())).isEqualTo(Map.of("old", "rescued", "new", "new"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, empty, 0",
+        "true, old, 0",
+        "true, raised, 0",
+        "true, empty, 20",
+        "true, old, 20",
+        "true, raised, 20",
+        "false, empty, 0",
+        "false, old, 0",
+        "false, raised, 0",
+        "false, empty, 20",
+        "false, raised, 20"
+    })
+    void twoNewHomesThatMeetFirstKeepTheDataOfTheThirdNode(boolean pmxcfs, String database, int writes) {
+        var old = Trees.after(new Create("corosync.conf"), new Create("a"));
+        old = database.equals("raised") ? old.inRing(4) : old;
+        var group = SimulatedGroup.of(1, 2, 3).configured().pass(60);
+        group.node(3).original = pmxcfs;
+        group.node(3).store(Trees.after(old, new Create("b"), new Create("c")));
+        for (int id = 1; id <= 2; id++) {
+            group.node(id).reinstall(database.equals("empty") ? Tree.empty() : old);
+            group.node(id).start();
+        }
+        group.settle();
+        for (int i = 0; i < writes; i++) {
+            apply(group, 1, new Create("own" + i));
+        }
+        group.node(1).crash(); // a restart does not make it forget that it is new
+        group.node(1).start();
+        group.settle();
+
+        group.node(3).start();
+        var tree = group.settle().agreed();
+
+        assertThat(files(tree)).as("%s", group).containsKeys("a", "b", "c").hasSize(4 + writes);
+        assertThat(conflicts(tree)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void newHomesDoNotGiveWayToAnEmptyNode(boolean pmxcfs) {
+        var group = SimulatedGroup.of(1, 2, 3).configured();
+        group.node(3).original = pmxcfs;
+        group.node(1).start();
+        group.node(2).start();
+        put(group.settle(), 1, "ha/manager_status", "state");
+        group.node(3).start();
+        assertThat(files(group.settle().agreed())).containsKey("ha/manager_status");
+    }
+
+    @Test
+    void newHomesDoNotGiveWayToTheCopyOfAStandaloneNode() {
+        var group = SimulatedGroup.of(1, 2, 3).configured();
+        group.node(3).store(Trees.after(new Create("stray")));
+        group.node(1).start();
+        group.node(2).start();
+        put(group.settle(), 1, "user.cfg", "cluster");
+        group.node(3).start();
+        assertThat(files(group.settle().agreed())).containsOnlyKeys("user.cfg");
+    }
+
+    @Test
+    void aNewHomeFollowsAnEstablishedNodeInConfirmingTheRing() {
+        var group = SimulatedGroup.of(1, 2, 3).configured().start();
+        long ring = Tree.ring(group.agreed().version());
+        group.node(3).crash();
+        group.node(2).crash();
+        group.node(2).reinstall(Tree.empty());
+        group.node(2).start();
+        assertThat(Tree.ring(group.settle().agreed().version())).isGreaterThan(ring);
+    }
+
+    @Test
+    void nodesThatHaveSeenPmxcfsDoNotRaiseTheVersionWithoutIt() {
+        var group = SimulatedGroup.of(1, 2, 3).configured().start();
+        group.node(3).crash();
+        group.node(3).original = true;
+        group.node(3).start();
+        long version = group.settle().agreed().version();
+        group.parts(0, 0, 1);
+        group.forceQuorum(3);
+        put(group.settle(), 3, "rescued", "on pmxcfs");
+        assertThat(group.node(1).tree().version()).isEqualTo(version);
+        assertThat(files(heal(group))).containsKey("rescued");
+    }
+}
