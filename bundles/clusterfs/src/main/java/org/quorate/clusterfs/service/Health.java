@@ -28,7 +28,7 @@ final class Health {
      * {@link TreeProblem#blocksWrites}, and its message. It is never empty, because the other nodes keep the value of an
      * earlier process until it is replaced.
      */
-    static final String KEY = "clusterfs-problems";
+    static final String KEY = "tree-problems";
 
     private static final String FORMAT = "1";
     private static final int MAX_MESSAGE_CHARACTERS = 1000;
