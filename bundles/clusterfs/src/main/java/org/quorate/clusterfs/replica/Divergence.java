@@ -149,6 +149,8 @@ final class Divergence {
                     + " was deleted from its copy; see tree:snapshots for the replaced copy"));
         } else if (!merge.edits().isEmpty() || !merge.conflicts().isEmpty()) {
             merges.add(merge);
+            effects.add(new ReplicaEffect.Report("another copy replaces this node's, which has changes of its own;"
+                    + " they are merged as soon as the cluster file system is writable"));
         }
         var takeover = new Lineage.Takeover(own.index().summary().digest(), branch, merge.id());
         var next = branch.continuedBy(own, winner, ids(winners), effects.now().seconds());

@@ -82,7 +82,7 @@ final class LockDirectory implements ClusterLock {
             }
             tree.touch(path, 0); // asks for its removal if it has expired
             if (System.nanoTime() - deadline > 0) {
-                throw new TreeException(TreeError.EBUSY, "somebody else has the lock " + path + "; try again");
+                throw new TreeException(TreeError.EBUSY, "the lock " + path + " is held by another caller; try again");
             }
             Thread.sleep(PAUSE_MILLIS);
         }

@@ -22,6 +22,7 @@ import org.quorate.clusterfs.tree.Change.Delete;
 import org.quorate.clusterfs.tree.Change.Mkdir;
 import org.quorate.clusterfs.tree.Change.Rename;
 import org.quorate.clusterfs.tree.Change.Write;
+import org.quorate.clusterfs.wire.Bytes;
 
 /** Both sides of a partition have acknowledged changes. Node 1 is the losing side unless a test says otherwise. */
 class MergeTest {
@@ -165,6 +166,21 @@ class MergeTest {
         put(group.settle(), 1, "a/one", "1");
         put(group, 2, "two", "2");
         assertThat(files(heal(group))).containsOnlyKeys("a/one", "two");
+    }
+
+    /** With {@code two_node}, the survivor acknowledges a change that was in flight when its peer disappeared. */
+    @Test
+    void aChangeThatThePeerNeverReceivedIsMerged() {
+        var group = SimulatedGroup.of(1, 2).configured().start();
+        var one = group.node(1);
+        one.beforeUnacknowledged = one.tree();
+        one.inbox.add(
+                new ReplicaEvent.Delivered(one.member, Bytes.join(SimulatedGroup.change(new Create("in-flight"), 1))));
+        group.settle().parts(0, 1);
+        group.forceQuorum(1, 2);
+        put(group.settle(), 2, "theirs", "theirs");
+        one.beforeUnacknowledged = null;
+        assertThat(files(heal(group))).containsOnlyKeys("in-flight", "theirs");
     }
 
     @Test

@@ -42,6 +42,10 @@ final class SimulatedNode {
     /** Whether it behaves as release 0.1.0 in rounds: it neither sends nor reads an ancestry. */
     boolean withoutAncestry;
 
+    /** The tree before a change of this node that the other members have not received. */
+    @Nullable
+    Tree beforeUnacknowledged;
+
     final List<ReplicaEffect.Merged> merged = new ArrayList<>();
 
     /** How often it told what it has. */
@@ -114,7 +118,7 @@ final class SimulatedNode {
         written = tree;
         try {
             var resumed = Lineage.resume(lineage == null ? null : LineageCodec.decode(lineage), reached, tree);
-            return new Replica(tree, new Replica.Origin(resumed, original, () -> null), group.now());
+            return new Replica(tree, new Replica.Origin(resumed, original, () -> beforeUnacknowledged), group.now());
         } catch (MalformedException e) {
             throw new AssertionError("what was stored must load", e);
         }

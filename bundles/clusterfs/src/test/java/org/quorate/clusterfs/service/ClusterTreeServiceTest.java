@@ -142,7 +142,7 @@ class ClusterTreeServiceTest {
             assertThat(done(second.tree.sync())).isPositive();
             assertThat(second.has("priv/lock/users")).isTrue();
             assertThatThrownBy(() -> second.tree.lock("users", Duration.ZERO))
-                    .hasMessageContaining("somebody else has the lock priv/lock/users");
+                    .hasMessageContaining("the lock priv/lock/users is held by another caller");
         }
         second.tree.lock("users", Duration.ZERO).close();
         assertThat(second.has("priv/lock/users")).isFalse();

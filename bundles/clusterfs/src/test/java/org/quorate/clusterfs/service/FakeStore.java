@@ -1,6 +1,5 @@
 package org.quorate.clusterfs.service;
 
-import org.quorate.clusterfs.tree.Tree;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.tree.Tree;
 import org.quorate.spi.store.Durability;
 import org.quorate.spi.store.StoreChange;
 import org.quorate.spi.store.StoreException;

@@ -139,8 +139,9 @@ class StoreFailureTest {
 
     /** These members of a cluster of three, with everything stored. */
     private List<TestNode> cluster(Integer... ids) throws Exception {
-        var cluster =
-                List.of(ids).stream().map(id -> nodes.load(id, FakeStore.established())).toList();
+        var cluster = List.of(ids).stream()
+                .map(id -> nodes.load(id, FakeStore.established()))
+                .toList();
         for (var node : cluster) {
             var status = new Status(node.id);
             node.tree.bindIdentity(new NodeIdentity(node.id, "n" + node.id));
