@@ -11,15 +11,15 @@ public record Conflict(String path, Reason reason, Content kept) {
         /** Both sides wrote different content. */
         BOTH_CHANGED("changed on both sides"),
         /** The losing side deleted what the winning side changed. */
-        DELETED("deleted in this partition, changed in the other"),
+        DELETED("deleted on the losing side, changed on the winning side"),
         /** The winning side deleted what the losing side changed. */
-        DELETED_BY_OTHERS("changed in this partition, deleted in the other"),
+        DELETED_BY_OTHERS("changed on the losing side, deleted on the winning side"),
         /** The winning side removed the parent directory. */
         NO_PARENT("its directory no longer exists"),
         /** The winning side has entries in a directory that the losing side deleted. */
-        NOT_EMPTY("deleted in this partition, but the directory is not empty in the other"),
+        NOT_EMPTY("deleted on the losing side, but not empty on the winning side"),
         /** The winning side has, or had, the guest somewhere else. */
-        GUEST_ID("the other partition uses, changed or deleted this guest id"),
+        GUEST_ID("the winning side uses, changed or deleted this guest id"),
         /** A write between planning and delivery of the replayed change was replaced by it. */
         OVERWRITTEN("written during the merge and overwritten by it");
 

@@ -64,9 +64,9 @@ public final class ConflictRecord {
 
     private static String report(Merge merge, int node) {
         var text = new StringBuilder()
-                .append("# Changes from the partition of node ")
+                .append("# Changes that could not be merged. Node ")
                 .append(Integer.toUnsignedString(node))
-                .append(" that could not be merged. Its copies of the files are in files/.\n")
+                .append(" was on the losing side; its files are in files/.\n")
                 .append("# Copy what you need into place, then run: tree:acknowledge ")
                 .append(merge.id())
                 .append('\n');

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ import org.quorate.clusterfs.wire.Ancestry;
 final class Divergence {
     private final boolean standalone;
     private final Supplier<@Nullable Tree> beforeUnacknowledged;
+    private final Predicate<Tree> foreign;
     private Lineage lineage;
     private boolean saved;
     private boolean withPmxcfs;
@@ -32,6 +34,7 @@ final class Divergence {
     Divergence(Replica.Origin origin) {
         this.standalone = origin.standalone();
         this.beforeUnacknowledged = origin.beforeUnacknowledged();
+        this.foreign = origin.foreign();
         this.lineage = standalone ? Lineage.NEW : origin.lineage();
     }
 
@@ -139,6 +142,12 @@ final class Divergence {
     /** Keeps the changes that the winner lacks when its copy replaces this one. */
     void replaced(Tree own, Tree winner, int self, Collection<Member> winners, Effects effects) {
         var branch = lineage.branch();
+        if (foreign.test(own)) {
+            effects.add(new ReplicaEffect.Report("this node's copy comes from another cluster and is replaced without"
+                    + " a merge; see tree:snapshots for the replaced copy"));
+            update(Lineage.NEW, effects);
+            return;
+        }
         if (branch == null) {
             return;
         }
@@ -177,6 +186,7 @@ final class Divergence {
                 branch == null ? tree.version() : branch.base().version(),
                 isNew && branch != null,
                 !isNew || tree.find(Paths.CONFIGURATION) != null,
+                foreign.test(tree),
                 lineage.met(),
                 branch == null ? Set.of() : branch.nodes());
     }

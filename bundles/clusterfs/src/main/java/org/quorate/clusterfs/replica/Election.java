@@ -10,9 +10,10 @@ import org.quorate.clusterfs.tree.TreeSummary;
 import org.quorate.clusterfs.wire.Ancestry;
 
 /**
- * Chooses the leader among members that have all sent their ancestry. The highest version leads, with two exceptions:
+ * Chooses the leader among members that have all sent their ancestry. The highest version leads, with three exceptions:
  *
  * <ul>
+ *   <li>a copy from another cluster never replaces one of this cluster;
  *   <li>a copy that is exactly the base of another member's changes is that member's ancestor, whatever its version;
  *   <li>newcomers, which can merge their changes, give way to a member that has changes they have never seen.
  * </ul>
@@ -36,9 +37,14 @@ final class Election {
 
     /** Returns the leader among one member or more. Without the ancestry of each, the highest version leads. */
     static Member leader(SortedMap<Member, TreeSummary> summaries, Map<Member, Ancestry> ancestries) {
-        return ancestries.keySet().containsAll(summaries.keySet())
-                ? new Election(summaries, ancestries).leader()
-                : Verdict.leader(summaries);
+        if (!ancestries.keySet().containsAll(summaries.keySet())) {
+            return Verdict.leader(summaries);
+        }
+        var all = new Election(summaries, ancestries);
+        var own = all.where(member -> !all.ancestry(member).foreign());
+        boolean hasOwnData =
+                own.keySet().stream().anyMatch(member -> all.ancestry(member).clustered());
+        return (hasOwnData ? new Election(own, ancestries) : all).leader();
     }
 
     private Member leader() {

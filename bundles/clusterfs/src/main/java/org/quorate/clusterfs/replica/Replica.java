@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -75,8 +76,13 @@ public final class Replica {
      * @param standalone whether the node belongs to no cluster; nothing is tracked for a merge then
      * @param beforeUnacknowledged returns the tree before the oldest change of this node that other members are not
      *     known to have, or null if there is no such change
+     * @param foreign returns whether a tree comes from another cluster
      */
-    public record Origin(Lineage lineage, boolean standalone, Supplier<@Nullable Tree> beforeUnacknowledged) {}
+    public record Origin(
+            Lineage lineage,
+            boolean standalone,
+            Supplier<@Nullable Tree> beforeUnacknowledged,
+            Predicate<Tree> foreign) {}
 
     /** A replica with the tree that this node has stored, outside the group. */
     public Replica(Tree tree, Origin origin, Moment now) {

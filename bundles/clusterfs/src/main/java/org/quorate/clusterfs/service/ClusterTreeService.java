@@ -172,6 +172,7 @@ public final class ClusterTreeService implements ClusterTree {
                 errors,
                 () -> votes,
                 this::hasAllNodes,
+                this::isForeign,
                 promises,
                 listeners,
                 temporaryNames,
@@ -356,6 +357,14 @@ public final class ClusterTreeService implements ClusterTree {
         }
         var there = members.stream().map(Member::nodeId).collect(Collectors.toSet());
         return counted.status().nodes().stream().allMatch(node -> there.contains(node.nodeId()));
+    }
+
+    private boolean isForeign(Tree tree) {
+        var active = services.configuration;
+        return active != null
+                && tree.find(Paths.CONFIGURATION) != null
+                && ForeignCopy.is(
+                        tree, active.cluster(), active.members().local().name());
     }
 
     private List<Integer> memberIds() {

@@ -110,6 +110,7 @@ final class ReplicaHost {
      * @param mark what this node has had before; told when it may vote
      * @param votes of this node's ring, as they are counted now
      * @param complete whether the group has all the nodes of the ring
+     * @param foreign whether a tree comes from another cluster
      */
     ReplicaHost(
             TreeStore store,
@@ -121,6 +122,7 @@ final class ReplicaHost {
             FatalErrors errors,
             Supplier<RingVotes> votes,
             Predicate<List<Member>> complete,
+            Predicate<Tree> foreign,
             Promises promises,
             Listeners listeners,
             TemporaryNames temporaryNames,
@@ -147,7 +149,8 @@ final class ReplicaHost {
         var origin = new Replica.Origin(
                 Lineage.resume(stored, mark.version(), tree),
                 damage == null && mark.lineage().isStandalone(tree),
-                outbox::beforeUnshared);
+                outbox::beforeUnshared,
+                foreign);
         this.replica = new Replica(tree, origin, now());
         this.completeness = new Completeness(mark.version(), tree.version());
         if (!completeness.isComplete()) {

@@ -10,6 +10,7 @@ import java.util.Set;
  * @param baseVersion the version of that tree
  * @param newcomer whether it has never been in a confirmed majority, and can merge all changes since its base
  * @param clustered whether its copy is known to come from a cluster, not from a standalone node
+ * @param foreign whether its copy comes from another cluster
  * @param met nodes with which a newcomer has been synchronized
  * @param companions nodes that applied some of its unconfirmed changes
  */
@@ -19,6 +20,7 @@ public record Ancestry(
         long baseVersion,
         boolean newcomer,
         boolean clustered,
+        boolean foreign,
         Set<Integer> met,
         Set<Integer> companions) {
     /** Keeps copies of the sets. */

@@ -11,14 +11,16 @@ import org.quorate.clusterfs.tree.MalformedException;
 /**
  * An {@link Ancestry} on the wire, little endian.
  * <pre>
- * | digest, 32 bytes | base digest, 32 bytes | base version u64 | flags u32: 1 newcomer, 2 clustered |
+ * | digest, 32 bytes | base digest, 32 bytes | base version u64 | flags u32                          |
  * | count u32, node ids u32: met             | count u32, node ids u32: companions                   |
  * </pre>
+ * Flags: 1 newcomer, 2 clustered, 4 foreign.
  */
 final class AncestryCodec {
     private static final int FIXED_BYTES = 2 * Entry.DIGEST_BYTES + Long.BYTES + Integer.BYTES;
     private static final int NEWCOMER = 1;
     private static final int CLUSTERED = 2;
+    private static final int FOREIGN = 4;
 
     private AncestryCodec() {}
 
@@ -29,7 +31,9 @@ final class AncestryCodec {
                 .put(HexFormat.of().parseHex(ancestry.digest()))
                 .put(HexFormat.of().parseHex(ancestry.baseDigest()))
                 .putLong(ancestry.baseVersion())
-                .putInt((ancestry.newcomer() ? NEWCOMER : 0) | (ancestry.clustered() ? CLUSTERED : 0));
+                .putInt((ancestry.newcomer() ? NEWCOMER : 0)
+                        | (ancestry.clustered() ? CLUSTERED : 0)
+                        | (ancestry.foreign() ? FOREIGN : 0));
         put(out, ancestry.met());
         put(out, ancestry.companions());
         return out.flip();
@@ -54,6 +58,7 @@ final class AncestryCodec {
                 baseVersion,
                 (flags & NEWCOMER) != 0,
                 (flags & CLUSTERED) != 0,
+                (flags & FOREIGN) != 0,
                 nodes(in),
                 nodes(in));
     }

@@ -128,6 +128,20 @@ class AncestorTest {
     }
 
     @Test
+    void aCopyFromAnotherClusterLosesWhateverItsVersion() {
+        var group = SimulatedGroup.of(1, 2, 3).configured().start();
+        group.node(3).crash();
+        put(group.settle(), 1, "guest", "of this cluster");
+        var foreign = Trees.after(Tree.empty().inRing(999), new Create(SimulatedNode.FOREIGN));
+        group.node(3).store(foreign);
+        group.node(3).start();
+        var tree = group.settle().agreed();
+        assertThat(files(tree)).containsOnlyKeys("guest");
+        assertThat(tree.version()).isGreaterThan(foreign.version());
+        assertThat(group.node(3).reports).anyMatch(report -> report.contains("another cluster"));
+    }
+
+    @Test
     void aNewHomeFollowsAnEstablishedNodeInConfirmingTheRing() {
         var group = SimulatedGroup.of(1, 2, 3).configured().start();
         long ring = Tree.ring(group.agreed().version());

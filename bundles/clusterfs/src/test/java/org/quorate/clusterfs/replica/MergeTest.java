@@ -103,9 +103,9 @@ class MergeTest {
                 .containsExactly(
                         "/both: changed on both sides",
                         "/dir/line\\x0abreak: its directory no longer exists",
-                        "/full: deleted in this partition, but the directory is not empty in the other",
-                        "/i-delete: deleted in this partition, changed in the other",
-                        "/they-delete: changed in this partition, deleted in the other");
+                        "/full: deleted on the losing side, but not empty on the winning side",
+                        "/i-delete: deleted on the losing side, changed on the winning side",
+                        "/they-delete: changed on the losing side, deleted on the winning side");
     }
 
     @Test

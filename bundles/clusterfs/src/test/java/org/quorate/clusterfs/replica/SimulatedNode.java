@@ -27,6 +27,9 @@ import org.quorate.clusterfs.wire.OperationCodec;
 
 /** A node with its replica and a disk that loses what was not committed. */
 final class SimulatedNode {
+    /** A file that marks a tree as that of another cluster. */
+    static final String FOREIGN = "foreign";
+
     final int id;
     final ArrayDeque<ReplicaEvent> inbox = new ArrayDeque<>();
     final ArrayDeque<ByteBuffer> outbox = new ArrayDeque<>();
@@ -118,7 +121,11 @@ final class SimulatedNode {
         written = tree;
         try {
             var resumed = Lineage.resume(lineage == null ? null : LineageCodec.decode(lineage), reached, tree);
-            return new Replica(tree, new Replica.Origin(resumed, original, () -> beforeUnacknowledged), group.now());
+            return new Replica(
+                    tree,
+                    new Replica.Origin(
+                            resumed, original, () -> beforeUnacknowledged, copy -> copy.find(FOREIGN) != null),
+                    group.now());
         } catch (MalformedException e) {
             throw new AssertionError("what was stored must load", e);
         }

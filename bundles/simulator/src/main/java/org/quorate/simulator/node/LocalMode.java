@@ -31,7 +31,7 @@ public final class LocalMode {
     private LocalMode(SimulatedNode node, Tree tree) {
         this.node = node;
         var lineage = Lineage.resume(node.disk().lineage(), node.disk().reached(), tree);
-        this.replica = new Replica(tree, new Replica.Origin(lineage, false, () -> null), now());
+        this.replica = new Replica(tree, new Replica.Origin(lineage, false, () -> null, _ -> false), now());
     }
 
     /** Makes checked writes on a stopped node. Returns false, without writing, if its store is damaged or cannot be written. */

@@ -122,7 +122,8 @@ public final class TreeProcess implements CpgListener {
         try {
             tree = TreeLoader.load(node.disk().rows(), Guests.NONE);
             var lineage = Lineage.resume(node.disk().lineage(), node.disk().reached(), tree);
-            replica = new Replica(tree, new Replica.Origin(lineage, false, this::beforeUnacknowledged), now());
+            replica = new Replica(
+                    tree, new Replica.Origin(lineage, false, this::beforeUnacknowledged, _ -> false), now());
             node.world().judge().loaded(node, tree);
             configuration.look(tree);
         } catch (DamagedTreeException e) {
