@@ -17,7 +17,10 @@ import org.quorate.ha.manager.Place;
  *
  * <p>A node is <em>down</em> if it was fenced, or left in order, since it last took part together with this one. It then starts nothing
  * without a majority until it has met or fenced this node. A node is <em>seen</em> if both took part in one ring since this process
- * started. Two partitions never both account for each other; see {@code docs/design/claims.md}. Used by the polling thread only.
+ * started. Two partitions never both account for each other; see {@code docs/design/claims.md}.
+ *
+ * <p>A new process takes none of this from its predecessor, even in the same boot: while no process ran here, a node that was down may
+ * have returned and taken over. Used by the polling thread only.
  */
 final class StartupFencing {
     private final Place self;
@@ -34,14 +37,6 @@ final class StartupFencing {
     StartupFencing(Place self, Ports ports) {
         this.self = self;
         this.ports = ports;
-        // Without a watchdog, others take over only by fencing this machine. So what it knew in this boot is still
-        // true.
-        if (ports.watchdog().isEmpty()) {
-            ports.store()
-                    .node(self.node())
-                    .filter(status -> status.boot().equals(self.boot()))
-                    .ifPresent(status -> down.addAll(status.startup().down()));
-        }
         ports.host().partition().nodes().forEach(node -> isNewlyFenced(node.name()));
     }
 

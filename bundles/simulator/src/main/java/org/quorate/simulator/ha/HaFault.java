@@ -27,5 +27,10 @@ public enum HaFault {
     /** The operator runs {@code pvecm expected 1} on a node without quorum. */
     EXPECTED_VOTES,
     /** The operator restarts a node in local mode and removes the other nodes' directories. */
-    SEPARATE
+    SEPARATE,
+    /**
+     * All processes stop in order, one after another, and start again without a reboot. The last one returns late and behind a broken
+     * link, after the operator has stopped its services by hand and acknowledged it as fenced.
+     */
+    STAGGERED_RESTART
 }

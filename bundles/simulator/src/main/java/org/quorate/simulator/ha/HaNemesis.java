@@ -101,7 +101,36 @@ final class HaNemesis {
             case OPERATOR -> operator.act(machine, chance);
             case EXPECTED_VOTES -> lowerExpectedVotes(machine);
             case SEPARATE -> !rescue && !isAnySeparated() && exit(machine, false, () -> separate(machine, chance));
+            case STAGGERED_RESTART -> !rescue && !isAnySeparated() && restartAll(machine, chance);
         };
+    }
+
+    private boolean restartAll(Machine last, Chance chance) {
+        if (last.process().isEmpty()) {
+            return false;
+        }
+        var others = world.machines.stream().filter(other -> other != last).toList();
+        others.forEach(other -> exit(other, false, () -> other.startProcessAfter(chance.between(8000, 12_000))));
+        after(chance.between(2000, 5000), () -> exit(last, false, () -> returnLate(last, others.getFirst(), chance)));
+        return true;
+    }
+
+    private void returnLate(Machine machine, Machine witness, Chance chance) {
+        long acknowledged = chance.between(15_000, 25_000);
+        long returns = acknowledged + chance.between(5000, 20_000);
+        after(acknowledged, () -> {
+            if (machine.process().isEmpty() && !witness.separated) {
+                world.note("the operator stops the services of " + machine);
+                machine.services.clear();
+                witness.process().ifPresent(process -> new SimulatedDevices(world, process).acknowledge(machine));
+            }
+        });
+        after(returns - 1, () -> {
+            if (!rescue) {
+                breakLinks(chance);
+            }
+        });
+        machine.startProcessAfter(returns);
     }
 
     private boolean losePower(Machine machine, Chance chance) {

@@ -51,6 +51,27 @@ class HaMutantTest {
                         "BROKEN_LINK,EXPECTED_VOTES,OPERATOR",
                         HaInvariant.ONE_NODE),
                 argumentSet(
+                        "a restarted process trusts what its predecessor knew about absent nodes",
+                        Edit.call(
+                                "ha.control.StartupFencing",
+                                "<init>",
+                                "forEach",
+                                (code, call) -> code.with(call)
+                                        .aload(0)
+                                        .getfield(
+                                                ClassDesc.of("org.quorate.ha.control.StartupFencing"),
+                                                "down",
+                                                ConstantDescs.CD_Set)
+                                        .aload(1)
+                                        .aload(2)
+                                        .invokestatic(
+                                                ClassDesc.of(HaReverts.class.getName()),
+                                                "inheritDown",
+                                                HaReverts.INHERIT_DOWN)),
+                        "TWO_NODE",
+                        "STAGGERED_RESTART",
+                        HaInvariant.ONE_NODE),
+                argumentSet(
                         "fenced nodes are always switched on again",
                         Edit.body(
                                 "ha.control.Partition",
