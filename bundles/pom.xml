@@ -97,25 +97,20 @@
                   </arguments>
                 </configuration>
               </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <!-- bnd reads a baseline only from a Maven repository. Unlike a file: repository, this works with mirrors and offline. -->
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-install-plugin</artifactId>
-            <executions>
               <execution>
                 <id>provide-baseline</id>
                 <phase>${baseline.phase}</phase>
                 <goals>
-                  <goal>install-file</goal>
+                  <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <file>${maven.multiModuleProjectDirectory}/cnf/baseline/${baseline.version}/${project.artifactId}.jar</file>
-                  <groupId>org.quorate.baseline</groupId>
-                  <artifactId>${project.artifactId}</artifactId>
-                  <version>${baseline.version}</version>
-                  <packaging>jar</packaging>
+                  <executable>sh</executable>
+                  <arguments>
+                    <argument>${maven.multiModuleProjectDirectory}/cnf/release/provide-baseline</argument>
+                    <argument>${maven.multiModuleProjectDirectory}/cnf/baseline/${baseline.version}</argument>
+                    <argument>${project.artifactId}</argument>
+                    <argument>${settings.localRepository}</argument>
+                  </arguments>
                 </configuration>
               </execution>
             </executions>
