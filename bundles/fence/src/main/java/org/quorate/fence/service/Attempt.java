@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import org.quorate.fence.FenceAction;
 import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.sequence.Escalation;
@@ -49,7 +50,24 @@ final class Attempt {
         this.permission = permission;
     }
 
-    Result run(FenceAction action) throws InterruptedException {
+    /**
+     * Switches the node.
+     *
+     * @param aborted receives the reason if this method throws; a device may have acted by then, or may still act
+     */
+    Result run(FenceAction action, Consumer<String> aborted) throws InterruptedException {
+        try {
+            return escalate(action);
+        } catch (InterruptedException e) {
+            aborted.accept("was interrupted");
+            throw e;
+        } catch (RuntimeException | Error e) {
+            aborted.accept("was aborted by " + e);
+            throw e;
+        }
+    }
+
+    private Result escalate(FenceAction action) throws InterruptedException {
         var fabric = levels.stream()
                 .map(calls -> calls.stream().anyMatch(Call::fabric))
                 .toList();

@@ -164,8 +164,15 @@ public final class FenceService implements Fencing {
             permit(request); // meanwhile the node may have come back
             long version = version();
             long began = System.nanoTime();
-            var result = new Attempt(levels(request.node()), patience, lock::refresh, () -> permit(request))
-                    .run(request.action());
+            var attempt = new Attempt(levels(request.node()), patience, lock::refresh, () -> permit(request));
+            // The only trace if this process is killed before the devices answer.
+            LOG.log(
+                    Level.INFO,
+                    "fence: {0} begins to switch {1} ({2})",
+                    request.user(),
+                    request.node(),
+                    word(request.action()));
+            var result = attempt.run(request.action(), reason -> logUnknownOutcome(request, reason));
             if (result.calls().isEmpty()) {
                 tell(Level.ERROR, request.node() + " " + word(request.action()) + " failed: " + result.text());
                 return new FenceOutcome.Unknown(result.text());
@@ -186,6 +193,14 @@ public final class FenceService implements Fencing {
         } catch (TreeException e) {
             throw new FenceRefusedException(request.node() + " was not fenced: " + e.getMessage());
         }
+    }
+
+    private void logUnknownOutcome(FenceRequest request, String reason) {
+        var message = request.node() + " " + word(request.action()) + " " + reason
+                + ", outcome unknown: a device may have switched the node. Run 'fence:check " + request.node()
+                + "', and repeat the command if needed";
+        LOG.log(Level.ERROR, "fence: {0} (requested by {1})", message, request.user());
+        log(ClusterLog.ERROR, request.user(), message);
     }
 
     private Optional<FenceProof> last(String node) {

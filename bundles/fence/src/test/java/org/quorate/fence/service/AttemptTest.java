@@ -1,11 +1,13 @@
 package org.quorate.fence.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.quorate.fence.FenceAction;
 import org.quorate.fence.FenceRefusedException;
@@ -22,6 +24,7 @@ class AttemptTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final List<String> asked = new CopyOnWriteArrayList<>();
+    private final List<String> aborted = new CopyOnWriteArrayList<>();
 
     /** A plug that is on. */
     private class Plug implements FenceAgent {
@@ -58,7 +61,7 @@ class AttemptTest {
     }
 
     private Attempt.Result run(FenceAction action, List<List<Call>> levels) throws InterruptedException {
-        return new Attempt(levels, PATIENCE, () -> asked.add("-"), () -> {}).run(action);
+        return new Attempt(levels, PATIENCE, () -> asked.add("-"), () -> {}).run(action, aborted::add);
     }
 
     @Test
@@ -67,6 +70,7 @@ class AttemptTest {
         assertThat(result.calls()).hasSize(2);
         assertThat(result.text()).isEmpty();
         assertThat(asked).containsSubsequence("a OFF", "a STATUS", "-", "a ON").hasSize(10);
+        assertThat(aborted).isEmpty();
         assertThat(asked.subList(1, 5)).containsExactlyInAnyOrder("a OFF", "a STATUS", "b OFF", "b STATUS");
     }
 
@@ -103,7 +107,7 @@ class AttemptTest {
                         throw new FenceRefusedException("it works");
                     }
                 })
-                .run(FenceAction.OFF);
+                .run(FenceAction.OFF, aborted::add);
         assertThat(result.calls()).isEmpty();
         assertThat(result.text()).isEqualTo("bad: no route; it works");
         assertThat(asked).doesNotContain("c OFF");
@@ -120,6 +124,40 @@ class AttemptTest {
         var result = run(FenceAction.OFF, List.of(List.of(call(liar))));
         assertThat(result.calls()).isEmpty();
         assertThat(result.text()).contains("says that it was done, and then that the node is on");
+    }
+
+    @Test
+    void anInterruptAfterTheDeviceHasActedIsReported() {
+        var caller = Thread.currentThread();
+        var slow = new Plug("slow") {
+            @Override
+            AgentAnswer switchTo(boolean next) {
+                var answer = super.switchTo(next);
+                caller.interrupt();
+                while (!Thread.currentThread().isInterrupted()) {
+                    LockSupport.park();
+                }
+                return answer;
+            }
+        };
+        assertThatThrownBy(() -> run(FenceAction.OFF, List.of(List.of(call(slow)))))
+                .isInstanceOf(InterruptedException.class);
+        assertThat(slow.on).isFalse();
+        assertThat(aborted).containsExactly("was interrupted");
+    }
+
+    @Test
+    void anUnexpectedFailureAfterTheDeviceHasActedIsReported() {
+        var broken = new Plug("broken") {
+            @Override
+            AgentAnswer switchTo(boolean next) {
+                on = next;
+                throw new NoClassDefFoundError("Missing");
+            }
+        };
+        assertThatThrownBy(() -> run(FenceAction.OFF, List.of(List.of(call(broken)))))
+                .isInstanceOf(IllegalStateException.class);
+        assertThat(aborted).singleElement().asString().startsWith("was aborted by ");
     }
 
     @Test
