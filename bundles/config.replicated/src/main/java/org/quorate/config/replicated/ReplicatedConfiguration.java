@@ -26,8 +26,8 @@ import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
 /**
- * Uses the {@code corosync.conf} of the tree if its version is higher than that in use. A node that starts and is not in it any more was
- * removed meanwhile, and must not go on as what it was.
+ * Uses the {@code corosync.conf} of the tree if its version is higher than that in use. A node that such a file no longer lists
+ * was removed from the cluster, and stops.
  */
 @Component(
         service = {},
@@ -37,14 +37,19 @@ public final class ReplicatedConfiguration {
 
     private static final String NAME = "corosync.conf in the tree";
 
+    /** The write that removes a running node may need that node's confirmation, so it does not stop at once. */
+    private static final Duration STOP_DELAY = Duration.ofSeconds(2);
+
+    /** An older file is visible for a moment during a synchronization or a merge. It is reported if it stays this long. */
+    private static final Duration OUTDATED_DELAY = Duration.ofSeconds(10);
+
     private final ClusterTree tree;
     private final ActiveConfiguration configuration;
     private final FatalErrors errors;
     private final TreeChanges changes;
     private final Report report = new Report();
     private final Rollout rollout;
-    private final ScheduledExecutorService worker =
-            Supervised.executor(Thread.ofVirtual().name("quorate-configuration").factory());
+    private final ScheduledExecutorService worker;
     private final AtomicBoolean waiting = new AtomicBoolean();
     private volatile @Nullable ClusterLog log;
 
@@ -64,6 +69,24 @@ public final class ReplicatedConfiguration {
             @Reference FatalErrors errors,
             @Reference ClusterReload reload,
             @Reference TreeChanges changes) {
+        this(
+                tree,
+                configuration,
+                errors,
+                reload,
+                changes,
+                Supervised.executor(
+                        Thread.ofVirtual().name("quorate-configuration").factory()));
+    }
+
+    ReplicatedConfiguration(
+            ClusterTree tree,
+            ActiveConfiguration configuration,
+            FatalErrors errors,
+            ClusterReload reload,
+            TreeChanges changes,
+            ScheduledExecutorService worker) {
+        this.worker = worker;
         this.tree = tree;
         this.errors = errors;
         this.configuration = configuration;
@@ -114,25 +137,56 @@ public final class ReplicatedConfiguration {
             boolean first = seen.length == 0;
             seen = content;
             var text = new String(content, StandardCharsets.UTF_8);
-            if (!changes.isIgnored(text) && (!first || !isWithoutThisNode(text))) {
+            if (!changes.isIgnored(text) && !stopIfRemoved(text, first)) {
                 use(text, editedHere);
             }
         }
     }
 
-    private boolean isWithoutThisNode(String text) {
+    /** Returns whether the file removes this node, which then stops: at once if it is starting, otherwise after a delay. */
+    private boolean stopIfRemoved(String text, boolean starting) {
+        ClusterConfig shared;
         try {
-            var shared = ClusterConfig.parse(text, NAME);
-            var self = configuration.members().local().name();
-            if (!shared.isNewerThan(configuration.cluster())
-                    || shared.nodes().isEmpty()
-                    || shared.nodes().stream().anyMatch(node -> node.name().equals(self))) {
-                return false;
-            }
-            errors.stopNode(configuration.members().removal(NAME, shared.configVersion()), 2);
-            return true;
+            shared = ClusterConfig.parse(text, NAME);
         } catch (ConfigurationException e) {
             return false; // told when it is to be used
+        }
+        var self = configuration.members().local().name();
+        if (starting
+                && shared.isNewerThan(configuration.cluster())
+                && !shared.nodes().isEmpty()
+                && shared.nodes().stream().noneMatch(node -> node.name().equals(self))) {
+            stopUnlessSuperseded(shared);
+            return true;
+        }
+        if (Removal.removes(configuration.cluster(), shared, self)) {
+            schedule(STOP_DELAY, () -> stopUnlessSuperseded(shared));
+            return true;
+        }
+        return false;
+    }
+
+    private void stopUnlessSuperseded(ClusterConfig removing) {
+        if (removing.isNewerThan(configuration.cluster())) {
+            errors.stopNode(configuration.members().removal(NAME, removing.configVersion()), 2);
+        }
+    }
+
+    private void reportNotNewer(String text) throws ConfigurationException {
+        var content = seen;
+        Runnable warning = () -> {
+            if (Arrays.equals(content, seen)) {
+                LOG.log(
+                        Level.WARNING,
+                        "{0}: is not used, as its config_version is not higher than {1}, which is in use; raise it",
+                        NAME,
+                        version());
+            }
+        };
+        if (configuration.cluster().isNewerThan(ClusterConfig.parse(text, NAME))) {
+            schedule(OUTDATED_DELAY, warning);
+        } else {
+            warning.run();
         }
     }
 
@@ -140,11 +194,7 @@ public final class ReplicatedConfiguration {
         try {
             if (!rollout.begin(text, NAME, editedHere)
                     && !text.equals(configuration.cluster().document().text())) {
-                LOG.log(
-                        Level.WARNING,
-                        "{0}: is not used, as its config_version is not higher than {1}, which is in use; raise it",
-                        NAME,
-                        version());
+                reportNotNewer(text);
             }
         } catch (ConfigurationException e) {
             report.refused(e);

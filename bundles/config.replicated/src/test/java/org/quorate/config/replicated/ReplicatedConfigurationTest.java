@@ -11,6 +11,8 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
@@ -51,7 +53,18 @@ class ReplicatedConfigurationTest {
         public void close() {}
     };
 
+    private final BlockingQueue<Runnable> delayed = new LinkedBlockingQueue<>();
+
+    /** Holds delayed tasks back until {@link #letTimePass}. */
+    private final ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(1) {
+        @Override
+        public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
+            return super.schedule(delay == 0 ? task : () -> delayed.add(task), 0, unit);
+        }
+    };
+
     private volatile @Nullable String file;
+    private volatile String inUse = text(2);
 
     @BeforeEach
     void listen() {
@@ -92,6 +105,75 @@ class ReplicatedConfigurationTest {
         assertThat(next())
                 .startsWith("fatal node 127.0.0.1 was removed from the cluster: corosync.conf in the tree has");
         component.close();
+    }
+
+    @Test
+    void aRunningNodeStopsAfterAFileWithoutItArrives() throws Exception {
+        var component = runningWithSecondNode();
+        show(withoutThisNode(3));
+        assertThat(heard).as("the node first confirms the write").isEmpty();
+        letTimePass();
+        assertThat(heard).singleElement().asString().startsWith("fatal node 127.0.0.1 was removed from the cluster");
+        component.close();
+    }
+
+    @Test
+    void aNodeThatIsAddedAgainInTimeKeepsRunning() throws Exception {
+        var component = runningWithSecondNode();
+        show(withoutThisNode(3));
+        inUse = text(4);
+        letTimePass();
+        assertThat(heard).isEmpty();
+        component.close();
+    }
+
+    @Test
+    void aLeavingNodeIsNotStoppedByItsOwnFile() throws Exception {
+        var component = runningWithSecondNode();
+        changes.ignore(withoutThisNode(3));
+        show(withoutThisNode(3));
+        letTimePass();
+        assertThat(heard).isEmpty();
+        component.close();
+    }
+
+    @Test
+    void anOlderFileIsReportedOnlyIfItStays() throws Exception {
+        var component = component();
+        show(text(1));
+        show(text(2));
+        letTimePass();
+        assertThat(heard).isEmpty();
+        show(text(1));
+        letTimePass();
+        assertThat(heard).singleElement().asString().contains("its config_version is not higher");
+        component.close();
+    }
+
+    private ReplicatedConfiguration runningWithSecondNode() throws Exception {
+        inUse = text(2).replace("  }\n}", "  }\n  node {\n    ring0_addr: 127.0.0.2\n    nodeid: 2\n  }\n}");
+        var component = component();
+        show(text(2));
+        heard.clear();
+        return component;
+    }
+
+    private static String withoutThisNode(int version) {
+        return text(version).replace("127.0.0.1", "127.0.0.2").replace("nodeid: 1", "nodeid: 2");
+    }
+
+    /** Returns when the component has handled the file. */
+    private void show(String text) throws Exception {
+        file = text;
+        changes.allChanged();
+        worker.submit(() -> {}).get();
+    }
+
+    private void letTimePass() throws Exception {
+        worker.submit(() -> {}).get();
+        for (var task = delayed.poll(); task != null; task = delayed.poll()) {
+            worker.submit(task).get();
+        }
     }
 
     @Test
@@ -160,7 +242,7 @@ class ReplicatedConfigurationTest {
         return new ReplicatedConfiguration(
                 proxy(ClusterTree.class, (_, method, _) -> ofTree(method.getName())),
                 proxy(ActiveConfiguration.class, (_, method, arguments) -> switch (method.getName()) {
-                    case "cluster" -> ClusterConfig.parse(text(2), "in use");
+                    case "cluster" -> ClusterConfig.parse(inUse, "in use");
                     case "members" ->
                         new ClusterMembers(
                                 1, List.of(new ClusterMembers.ResolvedNode(1, "127.0.0.1", 1, new TreeMap<>())));
@@ -169,7 +251,8 @@ class ReplicatedConfigurationTest {
                 }),
                 (message, _) -> heard.add("fatal " + message),
                 proxy(ClusterReload.class, (_, _, _) -> false),
-                changes);
+                changes,
+                worker);
     }
 
     private Object ofTree(String method) throws TreeException {
@@ -189,7 +272,7 @@ class ReplicatedConfigurationTest {
         if (text.equals("bad")) {
             throw new ConfigurationException(List.of(new Problem(name, 1, "k", "bad", "must be good", "")));
         }
-        if (text.startsWith(text(2))) {
+        if (text.startsWith(text(2)) || text.equals(text(1))) {
             return false;
         }
         heard.add("used " + text);
