@@ -8,6 +8,8 @@ import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.Parameter;
 import org.apache.felix.service.command.annotations.GogoCommand;
 import org.jspecify.annotations.Nullable;
+import org.osgi.framework.BundleContext;
+import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
@@ -52,6 +54,13 @@ public final class NodelistCommands {
             policy = ReferencePolicy.DYNAMIC,
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable Invitations invitations;
+
+    private volatile RestApiWait restApi = new RestApiWait(null);
+
+    @Activate
+    void activate(BundleContext context) {
+        restApi = new RestApiWait(context.getProperty(RestApiWait.LISTEN));
+    }
 
     /** An address for each link that the cluster has. */
     @Descriptor("Adds a node to the configuration of the cluster; it has votes when it has come")
@@ -176,12 +185,7 @@ public final class NodelistCommands {
         if (minutes < 1 || minutes > MOST_MINUTES) {
             throw new CommandFailedException("token: minutes: found " + minutes + ", must be 1 to " + MOST_MINUTES);
         }
-        var service = invitations;
-        if (service == null) {
-            throw new CommandFailedException(
-                    "token: machines join over the REST API, which this node does not have, or not yet;"
-                            + " start it with 'quorate node --rest 8006'");
-        }
+        Invitations service = restApi.await(() -> invitations);
         try {
             return service.invite(Duration.ofMinutes(minutes));
         } catch (AccessRefusedException e) {
