@@ -33,7 +33,7 @@ public final class ResourcesFile {
             try {
                 resources.put(section.id(), resource(section));
             } catch (HaConfigException e) {
-                problems.add("line " + section.line() + ": " + section.id() + ": " + e.getMessage());
+                problems.add(section.describe(e));
             }
         }
         if (!problems.isEmpty()) {
@@ -74,7 +74,7 @@ public final class ResourcesFile {
             case "started", "stopped", "disabled", "ignored" -> RequestedState.valueOf(word.toUpperCase(Locale.ROOT));
             default ->
                 throw new HaConfigException(
-                        "state '" + word + "' must be 'started', 'stopped', 'disabled' or 'ignored'");
+                        STATE, "state '" + word + "' must be 'started', 'stopped', 'disabled' or 'ignored'");
         };
     }
 
@@ -83,7 +83,7 @@ public final class ResourcesFile {
             case null -> true;
             case "", "1" -> true;
             case "0" -> false;
-            default -> throw new HaConfigException("failback '" + word + "' must be 0 or 1");
+            default -> throw new HaConfigException("failback", "failback '" + word + "' must be 0 or 1");
         };
     }
 
@@ -93,7 +93,7 @@ public final class ResourcesFile {
             return 1;
         }
         if (!text.matches("[0-9]{1,2}") || Integer.parseInt(text) > MOST) {
-            throw new HaConfigException(key + " '" + text + "' must be 0 to " + MOST);
+            throw new HaConfigException(key, key + " '" + text + "' must be 0 to " + MOST);
         }
         return Integer.parseInt(text);
     }

@@ -37,7 +37,7 @@ public final class RulesFile {
                     default -> throw new HaConfigException("must be 'node-affinity' or 'resource-affinity'");
                 }
             } catch (HaConfigException e) {
-                problems.add("line " + section.line() + ": " + section.id() + ": " + e.getMessage());
+                problems.add(section.describe(e));
             }
         }
         if (!problems.isEmpty()) {
@@ -53,7 +53,7 @@ public final class RulesFile {
         for (var word : words(section, "nodes", 1)) {
             var node = NODE.matcher(word);
             if (!node.matches()) {
-                throw new HaConfigException("nodes: '" + word + "' must be NODE or NODE:PRIORITY");
+                throw new HaConfigException("nodes", "nodes: '" + word + "' must be NODE or NODE:PRIORITY");
             }
             nodes.put(
                     node.group(1),
@@ -69,7 +69,7 @@ public final class RulesFile {
         var services = services(section, 2);
         var affinity = section.values().getOrDefault("affinity", "");
         if (!affinity.equals("positive") && !affinity.equals("negative")) {
-            throw new HaConfigException("affinity '" + affinity + "' must be 'positive' or 'negative'");
+            throw new HaConfigException("affinity", "affinity '" + affinity + "' must be 'positive' or 'negative'");
         }
         return isSet(section, "disable")
                 ? Optional.empty()
@@ -79,7 +79,7 @@ public final class RulesFile {
     private static void check(Section section, Set<String> known) throws HaConfigException {
         for (var key : section.values().keySet()) {
             if (!known.contains(key)) {
-                throw new HaConfigException("'" + key + "' is unknown, there are "
+                throw new HaConfigException(key, "'" + key + "' is unknown, there are "
                         + String.join(", ", known.stream().sorted().toList()));
             }
         }
@@ -89,7 +89,7 @@ public final class RulesFile {
         var services = words(section, "resources", least);
         for (var service : services) {
             if (!SERVICE.matcher(service).matches()) {
-                throw new HaConfigException("resources: '" + service + "' must be TYPE:NAME");
+                throw new HaConfigException("resources", "resources: '" + service + "' must be TYPE:NAME");
             }
         }
         return services;
@@ -100,7 +100,7 @@ public final class RulesFile {
                 List.of(section.values().getOrDefault(key, "").strip().split("[,;\\s]+")));
         words.remove("");
         if (words.size() < least) {
-            throw new HaConfigException(key + " must name " + (least == 1 ? "one or more" : "two or more"));
+            throw new HaConfigException(key, key + " must name " + (least == 1 ? "one or more" : "two or more"));
         }
         return words;
     }
@@ -109,7 +109,7 @@ public final class RulesFile {
         return switch (section.values().getOrDefault(key, "0")) {
             case "", "1" -> true;
             case "0" -> false;
-            default -> throw new HaConfigException(key + " must be 0 or 1");
+            default -> throw new HaConfigException(key, key + " must be 0 or 1");
         };
     }
 }

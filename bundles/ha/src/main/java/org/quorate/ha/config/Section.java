@@ -17,14 +17,20 @@ import java.util.regex.Pattern;
  *
  * @param line number of the first one
  * @param values by their keys; a switch has an empty one
+ * @param keyLines line numbers by key
  */
-record Section(int line, String type, String name, Map<String, String> values) {
+record Section(int line, String type, String name, Map<String, String> values, Map<String, Integer> keyLines) {
     private static final Pattern HEAD = Pattern.compile("([a-z][a-z0-9-]*):\\s*([A-Za-z0-9][A-Za-z0-9_.-]*)\\s*");
     private static final Pattern VALUE = Pattern.compile("\\s+([A-Za-z][A-Za-z0-9_-]*)(?:\\s+(.*?))?\\s*");
 
     /** Type and name, by which others refer to it. */
     String id() {
         return type + ":" + name;
+    }
+
+    /** Describes an error with the line of its key, or with the first line if the section lacks that key. */
+    String describe(HaConfigException error) {
+        return "line " + keyLines.getOrDefault(error.key(), line) + ": " + id() + ": " + error.getMessage();
     }
 
     /** All of a file, or nothing: with each line that is wrong. */
@@ -38,7 +44,7 @@ record Section(int line, String type, String name, Map<String, String> values) {
                 continue;
             }
             var problem = Character.isWhitespace(line.charAt(0))
-                    ? addValue(sections, line)
+                    ? addValue(sections, number, line)
                     : addSection(sections, number, line);
             if (!problem.isEmpty()) {
                 problems.add("line " + number + ": " + problem);
@@ -55,7 +61,7 @@ record Section(int line, String type, String name, Map<String, String> values) {
         if (!head.matches()) {
             return "must be 'TYPE: NAME', or begin with a blank and be 'KEY VALUE'";
         }
-        var section = new Section(number, head.group(1), head.group(2), new LinkedHashMap<>());
+        var section = new Section(number, head.group(1), head.group(2), new LinkedHashMap<>(), new LinkedHashMap<>());
         var before = sections.stream()
                 .filter(other -> other.id().equals(section.id()))
                 .findFirst();
@@ -64,7 +70,7 @@ record Section(int line, String type, String name, Map<String, String> values) {
                 .orElse("");
     }
 
-    private static String addValue(List<Section> sections, String line) {
+    private static String addValue(List<Section> sections, int number, String line) {
         var value = VALUE.matcher(line);
         if (!value.matches()) {
             return "must be 'KEY VALUE'";
@@ -74,6 +80,7 @@ record Section(int line, String type, String name, Map<String, String> values) {
         }
         var key = value.group(1);
         var text = Optional.ofNullable(value.group(2)).orElse("");
+        sections.getLast().keyLines().putIfAbsent(key, number);
         return sections.getLast().values().putIfAbsent(key, text) == null ? "" : key + " stands there twice";
     }
 }

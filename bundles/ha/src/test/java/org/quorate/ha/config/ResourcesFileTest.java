@@ -61,7 +61,7 @@ class ResourcesFileTest {
                 ocf: b
                 	max_restart 11
                 """))
-                .hasMessage("line 1: ocf:a: state 'on' must be 'started', 'stopped', 'disabled' or 'ignored'; "
-                        + "line 3: ocf:b: max_restart '11' must be 0 to 10");
+                .hasMessage("line 2: ocf:a: state 'on' must be 'started', 'stopped', 'disabled' or 'ignored'; "
+                        + "line 4: ocf:b: max_restart '11' must be 0 to 10");
     }
 }

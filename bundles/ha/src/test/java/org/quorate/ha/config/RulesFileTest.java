@@ -50,10 +50,10 @@ class RulesFileTest {
                 	affinity none
                 """))
                 .hasMessage("line 1: affinity:a: must be 'node-affinity' or 'resource-affinity'; "
-                        + "line 2: node-affinity:b: resources: 'web' must be TYPE:NAME; "
-                        + "line 4: node-affinity:c: nodes: 'n1:high' must be NODE or NODE:PRIORITY; "
-                        + "line 7: node-affinity:d: 'node' is unknown, there are comment, disable, nodes, resources, strict; "
-                        + "line 10: resource-affinity:e: resources must name two or more; "
-                        + "line 12: resource-affinity:f: affinity 'none' must be 'positive' or 'negative'");
+                        + "line 3: node-affinity:b: resources: 'web' must be TYPE:NAME; "
+                        + "line 6: node-affinity:c: nodes: 'n1:high' must be NODE or NODE:PRIORITY; "
+                        + "line 9: node-affinity:d: 'node' is unknown, there are comment, disable, nodes, resources, strict; "
+                        + "line 11: resource-affinity:e: resources must name two or more; "
+                        + "line 14: resource-affinity:f: affinity 'none' must be 'positive' or 'negative'");
     }
 }
