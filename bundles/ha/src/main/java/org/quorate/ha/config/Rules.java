@@ -21,7 +21,7 @@ public record Rules(List<NodeAffinity> nodes, List<ResourceAffinity> resources) 
      * @param nodes with their priorities; the highest of those that are there is taken
      * @param strict whether they may run nowhere else; else other nodes have the lowest priority
      */
-    public record NodeAffinity(Set<String> services, Map<String, Integer> nodes, boolean strict) {
+    public record NodeAffinity(String name, Set<String> services, Map<String, Integer> nodes, boolean strict) {
         /** Takes copies. */
         public NodeAffinity {
             services = Set.copyOf(services);
@@ -34,7 +34,7 @@ public record Rules(List<NodeAffinity> nodes, List<ResourceAffinity> resources) 
      *
      * @param together else apart
      */
-    public record ResourceAffinity(Set<String> services, boolean together) {
+    public record ResourceAffinity(String name, Set<String> services, boolean together) {
         /** Takes a copy. */
         public ResourceAffinity {
             services = Set.copyOf(services);

@@ -61,7 +61,7 @@ public final class RulesFile {
         }
         return isSet(section, "disable")
                 ? Optional.empty()
-                : Optional.of(new NodeAffinity(services, nodes, isSet(section, "strict")));
+                : Optional.of(new NodeAffinity(section.name(), services, nodes, isSet(section, "strict")));
     }
 
     private static Optional<ResourceAffinity> resourceAffinity(Section section) throws HaConfigException {
@@ -73,14 +73,16 @@ public final class RulesFile {
         }
         return isSet(section, "disable")
                 ? Optional.empty()
-                : Optional.of(new ResourceAffinity(services, affinity.equals("positive")));
+                : Optional.of(new ResourceAffinity(section.name(), services, affinity.equals("positive")));
     }
 
     private static void check(Section section, Set<String> known) throws HaConfigException {
         for (var key : section.values().keySet()) {
             if (!known.contains(key)) {
-                throw new HaConfigException(key, "'" + key + "' is unknown, there are "
-                        + String.join(", ", known.stream().sorted().toList()));
+                throw new HaConfigException(
+                        key,
+                        "'" + key + "' is unknown, there are "
+                                + String.join(", ", known.stream().sorted().toList()));
             }
         }
     }

@@ -3,7 +3,6 @@ package org.quorate.ha.control;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +21,7 @@ import org.quorate.ha.manager.NodeView;
 import org.quorate.ha.manager.NodeView.Presence;
 import org.quorate.ha.manager.Place;
 import org.quorate.ha.manager.Plan;
+import org.quorate.ha.manager.Relocations;
 import org.quorate.ha.manager.Request;
 import org.quorate.ha.manager.World;
 import org.quorate.tree.TreeException;
@@ -238,19 +238,15 @@ final class Master {
             throw new HaRefusedException(
                     "there is no node " + node + "; there are " + String.join(", ", nodes.keySet()));
         }
-        if (request instanceof Request.Relocate(var service, var _)) {
+        if (request instanceof Request.Relocate relocate) {
             var plan = store.plan();
-            var last = plan.services().get(service);
-            if (last == null) {
+            var service = relocate.service();
+            if (!plan.services().containsKey(service)) {
                 throw new HaRefusedException("there is no service " + service + "; 'ha:status' lists them");
             }
-            var world = world(nodes, store.claims(), gate);
-            var next = Manager.plan(world, request.in(plan));
-            if (!next.services().getOrDefault(service, last).isRunOn(node)) {
-                var reason = "it is " + last.state().name().toLowerCase(Locale.ROOT) + ", " + node
-                        + " is not there or in maintenance, or a rule is against it";
-                throw new HaRefusedException(
-                        service + " cannot go to " + node + ": " + (world.hold().isEmpty() ? reason : world.hold()));
+            var refusal = Relocations.refusal(world(nodes, store.claims(), gate), plan, relocate);
+            if (refusal.isPresent()) {
+                throw new HaRefusedException(service + " cannot go to " + node + ": " + refusal.get());
             }
         }
     }

@@ -52,9 +52,7 @@ final class Placement {
     Optional<String> choose(String service, String current, boolean failback, Set<String> tried) {
         var left = new TreeSet<>(usable);
         left.removeAll(tried);
-        var affinity = rules.nodes().stream()
-                .filter(rule -> rule.services().contains(service))
-                .findFirst();
+        var affinity = affinity(service);
         affinity.filter(NodeAffinity::strict)
                 .ifPresent(rule -> left.retainAll(rule.nodes().keySet()));
         partners(service, false).forEach(left::remove);
@@ -70,6 +68,41 @@ final class Placement {
             left.retainAll(Set.of(mostFrequent(companions)));
         }
         return left.contains(current) ? Optional.of(current) : left.stream().min(Comparator.comparingLong(this::load));
+    }
+
+    private Optional<NodeAffinity> affinity(String service) {
+        return rules.nodes().stream()
+                .filter(rule -> rule.services().contains(service))
+                .findFirst();
+    }
+
+    /** Returns the rule that makes {@link #choose} take a service away from a usable node; empty if none does. */
+    Optional<String> objection(String service, String node, boolean failback) {
+        var affinity = affinity(service);
+        var chosen = choose(service, node, failback, Set.of()).orElse("");
+        if (chosen.equals(node)) {
+            return Optional.empty();
+        }
+        return affinity.filter(rule -> rule.strict() && !rule.nodes().containsKey(node))
+                .map(rule -> "the strict rule '" + rule.name() + "' allows only "
+                        + String.join(", ", new TreeSet<>(rule.nodes().keySet())))
+                .or(() -> partnerRule(service, false, node))
+                .or(() -> affinity.filter(_ -> failback && priority(affinity, chosen) > priority(affinity, node))
+                        .map(rule -> "the rule '" + rule.name() + "' prefers " + chosen
+                                + "; to override it, run 'ha:set " + service + " failback=0'"))
+                .or(() -> partnerRule(service, true, chosen));
+    }
+
+    /** Describes a rule that ties the service to another one on that node, or separates it from one. */
+    private Optional<String> partnerRule(String service, boolean together, String node) {
+        return rules.resources().stream()
+                .filter(rule -> rule.together() == together && rule.services().contains(service))
+                .flatMap(rule -> rule.services().stream()
+                        .filter(partner -> !partner.equals(service) && node.equals(nodes.get(partner)))
+                        .sorted()
+                        .map(partner -> "the rule '" + rule.name() + "' keeps it "
+                                + (together ? "together with " : "apart from ") + partner + ", which is on " + node))
+                .findFirst();
     }
 
     /** Of several, the first by name, so that all go there. */

@@ -27,8 +27,9 @@ class RulesFileTest {
                 	disable
                 """))
                 .isEqualTo(new Rules(
-                        List.of(new NodeAffinity(Set.of("ocf:web", "vm:100"), Map.of("n1", 2, "n2", 1, "n3", 0), true)),
-                        List.of(new ResourceAffinity(Set.of("vm:100", "vm:101"), false))));
+                        List.of(new NodeAffinity(
+                                "web-on-big", Set.of("ocf:web", "vm:100"), Map.of("n1", 2, "n2", 1, "n3", 0), true)),
+                        List.of(new ResourceAffinity("apart", Set.of("vm:100", "vm:101"), false))));
     }
 
     @Test

@@ -55,7 +55,7 @@ class ManagerSimulationTest {
     }
 
     private static Rules rule(boolean together) {
-        return new Rules(List.of(), List.of(new ResourceAffinity(Set.of("sim:s0", "sim:s1"), together)));
+        return new Rules(List.of(), List.of(new ResourceAffinity("pair", Set.of("sim:s0", "sim:s1"), together)));
     }
 
     private static RequestedState state(Random random) {
