@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.clusterfs.service.TestNode.done;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -19,7 +19,7 @@ import org.quorate.tree.Author;
 class RecordersTest {
     private final FakeGroups medium = new FakeGroups();
     private final List<TestNode> nodes = new ArrayList<>();
-    private final List<TreeStep> steps = Collections.synchronizedList(new ArrayList<>());
+    private final List<TreeStep> steps = new CopyOnWriteArrayList<>();
 
     @AfterEach
     void closeAll() {
