@@ -59,12 +59,11 @@ class ClusterTreeServiceTest {
         var third = nodes.start(3);
         second.until(node -> node.has("a"));
         done(second.tree.put("b", bytes("2")));
-        third.until(node -> node.has("b"));
+        third.until(node -> node.has("b") && node.tree.status().phase().equals("synced"));
         assertThat(third.text("a") + third.text("b")).isEqualTo("12");
         assertThat(third.tree.status().checksum())
                 .isEqualTo(second.tree.status().checksum());
         assertThat(third.tree.status().members()).containsExactly(1, 2, 3);
-        assertThat(third.tree.status().phase()).isEqualTo("synced");
     }
 
     @Test
@@ -98,13 +97,20 @@ class ClusterTreeServiceTest {
         }
         ahead.close();
         var node = nodes.start(1);
+        done(node.tree.mkdir("priv"));
+        done(node.tree.mkdir("priv/lock"));
         medium.slow(true);
-        var change = node.tree.mkdir("lock");
-        node.until(changed -> changed.has("lock"));
+        var change = node.tree.mkdir("priv/lock/held");
+        node.until(changed -> changed.has("priv/lock/held"));
         var back = nodes.load(2, ahead.store).quorate(true).join();
         node.until(replaced -> replaced.has("d9"));
         assertThat(error(change)).isEqualTo(TreeError.EBUSY);
-        assertThat(back.has("lock")).isFalse();
+        medium.slow(false);
+        node.until(merged ->
+                merged.has("priv/lock") && merged.tree.status().phase().equals("synced"));
+        done(back.tree.sync());
+        assertThat(back.has("priv/lock")).isTrue();
+        assertThat(back.has("priv/lock/held")).isFalse();
     }
 
     @Test
