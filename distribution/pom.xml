@@ -16,208 +16,187 @@
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.tools</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.pve.formats</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.provisioning</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.tasks</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.inventory</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
       <artifactId>org.quorate.launcher</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.api</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.spi</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.config</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.config.replicated</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.settings.replicated</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.netcheck</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.node.runtime</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.matrix</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.shell</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.bench</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.totem</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.group</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.group.corosync</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.group.local</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.status</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.datagram</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.link</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.transport.session</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.transport.knet</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.transport.udpu</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.transport.udp</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.quorum</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.clusterfs</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.compression.lz4</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.compression.zstd</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.clusterfs.sqlite</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.clusterfs.fuse</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.quorum.qnetd</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.history</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.ha</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.ha.ocf</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.fence</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.fence.exec</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.fence.ipmi</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.access</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.rest</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.console</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.access.ldap</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.shell.ssh</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.clusterfs.nio</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
@@ -333,6 +312,14 @@
     <dependency>
       <groupId>org.osgi</groupId>
       <artifactId>org.osgi.util.function</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.github.java-diff-utils</groupId>
+      <artifactId>java-diff-utils</artifactId>
     </dependency>
   </dependencies>
 

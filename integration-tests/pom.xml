@@ -24,6 +24,10 @@
           <groupId>org.quorate</groupId>
           <artifactId>org.quorate.launcher</artifactId>
         </exclusion>
+        <exclusion>
+          <groupId>org.quorate</groupId>
+          <artifactId>org.quorate.tools</artifactId>
+        </exclusion>
       </exclusions>
     </dependency>
 
@@ -31,21 +35,18 @@
       <!-- Deployed into running nodes by a test; here so that it is built before. -->
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.example.transport</artifactId>
-      <version>${project.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
       <!-- Deployed into a node with the REST API. -->
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.example.rest</artifactId>
-      <version>${project.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
       <!-- Deployed into nodes that are in a ring with real corosync nodes. -->
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.probe.group</artifactId>
-      <version>${project.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -20,33 +20,35 @@
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.provisioning</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.spi</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.clusterfs</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
       <artifactId>org.quorate.config</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.quorate</groupId>
-      <artifactId>org.quorate.shell</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.quorate</groupId>
-      <artifactId>org.quorate.netcheck</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.quorate</groupId>
-      <artifactId>org.quorate.simulator</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.clusterfs.sqlite</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.clusterfs.fuse</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.eclipse.parsson</groupId>
@@ -67,11 +69,10 @@
         <configuration>
           <archive combine.self="override">
             <manifestEntries>
-              <Main-Class>org.quorate.launcher.Main</Main-Class>
               <!-- For bundles that call C: epoll, SQLite, /dev/fuse. -->
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
               <!-- What only import, export, pvecm add and the mount guard need is that of the node. -->
-              <Class-Path>org.quorate.api.jar org.quorate.config.jar org.quorate.shell.jar org.quorate.netcheck.jar org.quorate.simulator.jar org.quorate.totem.jar org.quorate.quorum.jar org.quorate.clusterfs.jar org.apache.felix.framework.jar ../system/org.quorate.spi-${project.version}.jar ../system/org.quorate.ha-${project.version}.jar ../system/org.quorate.fence-${project.version}.jar ../system/org.quorate.clusterfs.sqlite-${project.version}.jar ../system/org.quorate.clusterfs.fuse-${project.version}.jar ../system/sqlite-jdbc-${sqlite.version}.jar ../system/jakarta.json-${parsson.version}.jar</Class-Path>
+              <Class-Path>org.quorate.api.jar picocli.jar ../system/org.quorate.pve.formats-${project.version}.jar ../system/org.quorate.provisioning-${project.version}.jar org.quorate.config.jar org.quorate.clusterfs.jar org.apache.felix.framework.jar ../system/org.quorate.spi-${project.version}.jar ../system/org.quorate.clusterfs.sqlite-${project.version}.jar ../system/org.quorate.clusterfs.fuse-${project.version}.jar ../system/sqlite-jdbc-${sqlite.version}.jar ../system/jakarta.json-${parsson.version}.jar</Class-Path>
             </manifestEntries>
           </archive>
         </configuration>

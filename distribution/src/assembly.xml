@@ -35,7 +35,6 @@
       <excludes>
         <exclude>aopalliance-*</exclude>
         <exclude>asm-*</exclude>
-        <exclude>bcprov-*</exclude>
         <exclude>hk2-*</exclude>
         <exclude>jakarta.activation-*</exclude>
         <exclude>jakarta.annotation-*</exclude>
@@ -66,7 +65,6 @@
       <includes>
         <include>aopalliance-*</include>
         <include>asm-*</include>
-        <include>bcprov-*</include>
         <include>hk2-*</include>
         <include>jakarta.activation-*</include>
         <include>jakarta.annotation-*</include>
@@ -135,6 +133,9 @@
       <fileMode>0644</fileMode>
       <includes>
         <include>org.quorate:org.quorate.launcher</include>
+        <include>org.quorate:org.quorate.cli</include>
+        <include>org.quorate:org.quorate.tools</include>
+        <include>info.picocli:picocli</include>
         <include>org.quorate:org.quorate.api</include>
         <include>org.quorate:org.quorate.config</include>
         <include>org.quorate:org.quorate.shell</include>

@@ -27,7 +27,7 @@ if QUORATE_JAVA_OPTS="-XX:ArchiveClassesAtExit=$node" \
     "$distribution/bin/quorate" demo --nodes 1 --no-mount --dir "$home" --detach >"$home/out" 2>&1; then
     # With the options of bin/quorate, which the JVM compares.
     "$java" -XX:AOTCacheOutput="$client" -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
-        -jar "$distribution/lib/org.quorate.launcher.jar" pvecm --home "$home/n1" status >"$home/client" 2>&1
+        -jar "$distribution/lib/org.quorate.cli.jar" pvecm --home "$home/n1" status >"$home/client" 2>&1
     # The node writes its classes when it ends; on a busy machine that takes longer than a demo waits for an end.
     pid=$(cat "$home/n1/run/quorate.pid")
     kill "$pid"

@@ -16,7 +16,7 @@ import org.quorate.config.ConfigurationException;
 import org.quorate.config.LocalAddresses;
 import org.quorate.config.NameResolver;
 import org.quorate.config.Problem;
-import org.quorate.launcher.transfer.HomeTree;
+import org.quorate.launcher.home.HomeTree;
 
 /** Everything about {@code corosync.conf} that can be known before the node starts. */
 public final class ConfigurationCheck {

@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.fuse.kernel.MountGuard;
-import org.quorate.launcher.demo.Mounts;
 
 /** Holds the {@link MountGuard} until the node's process exits, across bundle updates and restarts of the framework. Thread safe. */
 final class MountProtection implements AutoCloseable {

@@ -9,11 +9,11 @@ import java.util.OptionalInt;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.quorate.config.ClusterMembers;
-import org.quorate.launcher.client.JoinHome;
-import org.quorate.launcher.client.LeaveHome;
+import org.quorate.launcher.home.JoinHome;
+import org.quorate.launcher.home.LeaveHome;
 
 /** Runs one node in the foreground until it is stopped. */
-final class NodeProgram {
+public final class NodeProgram {
     /** System property: exit code of a node that stops itself, set by {@code org.quorate.node.runtime}. */
     private static final String EXIT_CODE = "quorate.exit";
 
@@ -23,7 +23,7 @@ final class NodeProgram {
     private NodeProgram() {}
 
     /** Whether the node has met something that it cannot go on with, and has said so, or is about to start again. */
-    static boolean endsItself() {
+    public static boolean endsItself() {
         return System.getProperty(EXIT_CODE) != null || Boolean.getBoolean(AGAIN);
     }
 
@@ -43,7 +43,7 @@ final class NodeProgram {
      *
      * @param distribution the folder with {@code system/}
      */
-    static int run(Path distribution, List<String> words) throws StartException {
+    public static int run(Path distribution, List<String> words) throws StartException {
         askForNamesAnew();
         var initial = new JvmState();
         try (var mount = new MountProtection()) {

@@ -83,7 +83,7 @@ class ComponentCirclesTest {
 
     private static List<Component> components() throws Exception {
         var components = new HashMap<String, Component>();
-        try (var bundles = Files.list(Path.of("../bundles"))) {
+        try (var bundles = Files.walk(Path.of("../bundles"), 2)) {
             for (var bundle : bundles.toList()) {
                 var folder = bundle.resolve("target/classes/OSGI-INF");
                 for (var description : descriptions(folder)) {

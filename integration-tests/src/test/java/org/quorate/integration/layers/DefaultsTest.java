@@ -35,7 +35,7 @@ class DefaultsTest {
     }
 
     private static List<Path> bundlesWithDefaults() throws IOException {
-        try (var bundles = Files.list(Path.of("../bundles"))) {
+        try (var bundles = Files.walk(Path.of("../bundles"), 2)) {
             return bundles.map(bundle -> bundle.resolve("target/classes/OSGI-INF"))
                     .filter(folder -> Files.exists(defaults(folder)))
                     .toList();

@@ -72,7 +72,7 @@ class LayeringTest {
     };
 
     private static JavaClasses importAll() {
-        try (var bundles = Files.list(BUNDLES)) {
+        try (var bundles = Files.walk(BUNDLES, 2)) {
             var folders = new ArrayList<Path>();
             bundles.map(bundle -> bundle.resolve("target/classes"))
                     .filter(Files::isDirectory)

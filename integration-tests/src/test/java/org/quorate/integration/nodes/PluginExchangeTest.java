@@ -80,7 +80,7 @@ class PluginExchangeTest {
     void aSecondTransportTakesOverWhenTheFirstIsStopped() throws Exception {
         try (var cluster = TestCluster.start(folder, TOKEN_MILLIS);
                 var jars = Files.newDirectoryStream(
-                        Path.of("transport.example/target"), "org.quorate.example.transport-*.jar")) {
+                        Path.of("examples/transport/target"), "org.quorate.example.transport-*.jar")) {
             var jar = jars.iterator().next();
             Files.copy(jar, cluster.home(2).resolve("deploy").resolve(jar.getFileName()));
             Await.until(

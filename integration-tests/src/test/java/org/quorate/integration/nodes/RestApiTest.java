@@ -264,7 +264,7 @@ class RestApiTest {
     /** That of a bundle that comes and goes. */
     private void addResource(ApiClient api) throws IOException, InterruptedException {
         expect(404, "message", api.call("GET", "hello?name=Ann", ""));
-        try (var jars = Files.newDirectoryStream(Path.of("rest.example/target"), "org.quorate.example.rest-*.jar")) {
+        try (var jars = Files.newDirectoryStream(Path.of("examples/rest/target"), "org.quorate.example.rest-*.jar")) {
             var jar = jars.iterator().next();
             var deployed = folder.resolve("n1/deploy").resolve(jar.getFileName());
             Files.copy(jar, deployed);

@@ -1,0 +1,5 @@
+/** Inventory. */
+@NullMarked
+package org.quorate.inventory.service;
+
+import org.jspecify.annotations.NullMarked;

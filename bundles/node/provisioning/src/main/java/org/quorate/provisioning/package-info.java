@@ -1,0 +1,5 @@
+/** Provisioning. */
+@NullMarked
+package org.quorate.provisioning;
+
+import org.jspecify.annotations.NullMarked;

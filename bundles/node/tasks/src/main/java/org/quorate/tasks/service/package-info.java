@@ -1,0 +1,5 @@
+/** Tasks. */
+@NullMarked
+package org.quorate.tasks.service;
+
+import org.jspecify.annotations.NullMarked;

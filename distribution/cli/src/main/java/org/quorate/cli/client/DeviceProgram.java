@@ -1,0 +1,132 @@
+package org.quorate.cli.client;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.quorate.input.LimitedInput;
+import org.quorate.launcher.Arguments;
+import org.quorate.launcher.Reason;
+import org.quorate.launcher.StartException;
+
+/**
+ * {@code pvecm qdevice setup ADDRESS}: the node makes a key, the arbiter signs its certificate over SSH, for which somebody may have to
+ * type a password here, and the node gives both to the cluster. One that is broken off has changed nothing there.
+ */
+final class DeviceProgram {
+    private static final String COMMAND = "pvecm qdevice";
+    private static final String FORCE = "--force";
+
+    /** It is a word of SSH's command line, and a value in {@code corosync.conf}. */
+    private static final Pattern HOST = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.:_-]*|::[A-Fa-f0-9:.]+");
+
+    /** It is a word for the shell there, and part of a file name. */
+    private static final Pattern CLUSTER = Pattern.compile("[A-Za-z0-9._-]+");
+
+    /**
+     * For the shell of the arbiter, with the name of the cluster and the request; it answers the certificates of the authority and of the cluster.
+     * The tool ends well also if it could not sign, and leaves an empty file.
+     */
+    private static final String SIGN = """
+            set -e
+            db=/etc/corosync/qnetd/nssdb
+            if ! command -v corosync-qnetd-certutil >/dev/null; then echo 'there is no corosync-qnetd; install it' >&2; exit 1; fi
+            if [ ! -e $db/qnetd-cacert.crt ]; then
+                said=$(corosync-qnetd-certutil -i 2>&1) || { echo "$said" >&2; exit 1; }
+                systemctl restart corosync-qnetd || true
+            fi
+            request=$(mktemp)
+            trap 'rm -f "$request"' EXIT
+            echo %2$s | base64 -d >"$request"
+            corosync-qnetd-certutil -s -c "$request" -n %1$s >/dev/null
+            [ -s $db/cluster-%1$s.crt ]
+            base64 -w 0 $db/qnetd-cacert.crt; echo
+            base64 -w 0 $db/cluster-%1$s.crt; echo
+            """;
+
+    private DeviceProgram() {}
+
+    static int run(List<String> words) throws StartException {
+        var arguments = Arguments.parse(COMMAND, words, Set.of("--home", "--network"), Set.of(FORCE, Outcome.JSON));
+        var rest = arguments.rest().subList(1, arguments.rest().size());
+        var home = NodeSocket.home("pvecm", arguments.value("--home"));
+        if (rest.equals(List.of("remove"))) {
+            var command = "pvecm:qdevice remove";
+            return ask(home, arguments.has(Outcome.JSON) ? CommandClient.json(command) : command, "");
+        }
+        if (rest.size() != 2 || !rest.getFirst().equals("setup")) {
+            throw StartException.usage(COMMAND + ": give setup and the address of the arbiter, or remove");
+        }
+        var host = rest.getLast();
+        if (!HOST.matcher(host).matches()) {
+            throw StartException.usage(COMMAND + " setup: found " + host + ", must be an address or a host name");
+        }
+        return setUp(home, host, arguments);
+    }
+
+    private static int setUp(Path home, String host, Arguments arguments) throws StartException {
+        var begun = CommandClient.ask(home, "pvecm:qdevice request" + (arguments.has(FORCE) ? " " + FORCE : ""));
+        if (begun.exitCode() != 0) {
+            throw StartException.environment(begun.errors().strip());
+        }
+        var request = begun.output().lines().toList();
+        if (!CLUSTER.matcher(request.getFirst()).matches()) {
+            throw StartException.environment(COMMAND + " setup: the arbiter cannot sign for a cluster with the name "
+                    + request.getFirst() + ", as it would be that of a file");
+        }
+        var certificates = signed("root@" + host, request.getFirst(), request.getLast());
+        int code = ask(home, "pvecm:qdevice add '" + host + "'", certificates);
+        if (code == 0) {
+            new Outcome(
+                            "All nodes ask " + host + " from now on; 'pvecm status' shows whether it votes.",
+                            Map.of("host", host))
+                    .print(arguments);
+        }
+        return code;
+    }
+
+    private static String signed(String target, String cluster, String request) throws StartException {
+        try {
+            var process = new ProcessBuilder("ssh", "-o", "ConnectTimeout=20", target, SIGN.formatted(cluster, request))
+                    .redirectInput(Redirect.INHERIT)
+                    .redirectError(Redirect.INHERIT)
+                    .start();
+            var answer = new String(new LimitedInput(process.getInputStream()).readAllBytes(), US_ASCII);
+            int status = process.waitFor();
+            if (status != 0 || answer.lines().count() != 2) {
+                throw StartException.environment(COMMAND + " setup: " + target
+                        + " has not signed the certificate of the cluster (exit status " + status
+                        + " of ssh); nothing was changed in the cluster");
+            }
+            return answer;
+        } catch (LimitedInput.TooLargeException e) {
+            throw StartException.environment(
+                    "the output of ssh is " + e.getMessage() + "; check the login scripts of " + target);
+        } catch (IOException e) {
+            throw StartException.environment("ssh cannot be started: " + Reason.of(e) + "; install openssh-client");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw StartException.environment("interrupted; nothing was changed in the cluster");
+        }
+    }
+
+    private static int ask(Path home, String command, String input) throws StartException {
+        InputStream lines = new ByteArrayInputStream(input.getBytes(UTF_8));
+        return CommandClient.run(
+                home,
+                command,
+                lines,
+                new FileOutputStream(FileDescriptor.out),
+                new FileOutputStream(FileDescriptor.err));
+    }
+}

@@ -1,0 +1,107 @@
+package org.quorate.cli.client;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.quorate.input.LimitedInput;
+import org.quorate.launcher.StartException;
+import org.quorate.shell.wire.FrameChannel;
+import org.quorate.shell.wire.ShellSocket;
+
+/** The way to the node that runs in a home. */
+final class NodeSocket {
+    private static final String HOME = "QUORATE_HOME";
+
+    /** For a node that was started a moment ago, on a slow machine. */
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private static final long LOOK_MILLIS = 100;
+
+    private NodeSocket() {}
+
+    /** Whether the environment names the home of a node. */
+    static boolean isGiven() {
+        return System.getenv(HOME) != null;
+    }
+
+    /**
+     * The home of the node that a program is to ask: what was given, else what the environment says.
+     *
+     * @param program for messages
+     */
+    static Path home(String program, Optional<String> given) throws StartException {
+        return given.or(() -> Optional.ofNullable(System.getenv(HOME)))
+                .map(text -> Path.of(text).toAbsolutePath().normalize())
+                .orElseThrow(() -> StartException.usage(
+                        program + ": --home DIR is missing; give it, or set " + HOME + " to the home of the node"));
+    }
+
+    /**
+     * Connects. A node that is starting is waited for: who has just started it means to talk to it.
+     *
+     * @throws StartException if no node answers there
+     */
+    static FrameChannel connect(Path home) throws StartException {
+        return connect(home, PATIENCE);
+    }
+
+    /** Connects; a node that runs and does not answer has the given time to begin with it. */
+    static FrameChannel connect(Path home, Duration patience) throws StartException {
+        Path run = home.resolve("run");
+        long begun = System.nanoTime();
+        while (true) {
+            try {
+                return ShellSocket.connect(run);
+            } catch (IOException | UnsupportedOperationException _) {
+                if (!isSilent(home, run) || System.nanoTime() - begun >= patience.toNanos()) {
+                    throw StartException.environment(refused(home, run));
+                }
+            }
+            pause();
+        }
+    }
+
+    private static void pause() throws StartException {
+        try {
+            Thread.sleep(LOOK_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw StartException.environment("interrupted while the node was starting");
+        }
+    }
+
+    private static String refused(Path home, Path run) {
+        if (!Files.isDirectory(home)) {
+            return "there is no folder " + home + "; give --home the home of a node";
+        }
+        if (isClosed(run)) {
+            return "the node in " + home + " belongs to another user; try as that user";
+        }
+        if (isRunning(home)) {
+            return "the node in " + home + " is starting or stopping; try again in a moment";
+        }
+        return "no node runs in " + home + "; start it with 'quorate node --home " + home + "'";
+    }
+
+    private static boolean isClosed(Path run) {
+        return Files.exists(run) && !Files.isExecutable(run);
+    }
+
+    /** Whether a node that does not answer may do so soon. */
+    private static boolean isSilent(Path home, Path run) {
+        return !isClosed(run) && isRunning(home);
+    }
+
+    /** Whether the process of a node is there, even if it does not answer yet. */
+    static boolean isRunning(Path home) {
+        try {
+            long pid = Long.parseLong(
+                    LimitedInput.text(home.resolve("run/quorate.pid")).strip());
+            return ProcessHandle.of(pid).map(ProcessHandle::isAlive).orElse(false);
+        } catch (IOException | NumberFormatException _) {
+            return false;
+        }
+    }
+}

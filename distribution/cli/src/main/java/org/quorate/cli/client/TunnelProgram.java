@@ -1,0 +1,168 @@
+package org.quorate.cli.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import jakarta.json.Json;
+import jakarta.json.JsonException;
+import jakarta.json.JsonObject;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.StringReader;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.quorate.config.LocalAddresses;
+import org.quorate.input.LimitedInput;
+import org.quorate.launcher.Arguments;
+import org.quorate.launcher.Reason;
+import org.quorate.launcher.StartException;
+
+/**
+ * {@code pvecm mtunnel}: what the node that sends a guest asks the one that gets it, over SSH. It answers in lines that begin with a fixed
+ * word.
+ */
+final class TunnelProgram {
+    private static final String COMMAND = "pvecm mtunnel";
+    private static final String NETWORK = "--migration_network";
+    private static final String GET_IP = "--get_migration_ip";
+    private static final String RUN = "--run-command";
+    private static final Pattern CONFIGURED = Pattern.compile("(?m)^migration:.*\\bnetwork=([^,\\s]+)");
+
+    /** Firewalls of Proxmox VE let these through. */
+    private static final int FIRST_PORT = 60_000;
+
+    private static final int LAST_PORT = 60_049;
+    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int NOT_QUORATE = 2;
+
+    private TunnelProgram() {}
+
+    static int run(List<String> words) throws StartException {
+        var arguments = Arguments.parse(COMMAND, words, Set.of("--home", NETWORK), Set.of(GET_IP, RUN));
+        var command = arguments.rest().subList(1, arguments.rest().size());
+        if (arguments.has(GET_IP) && arguments.has(RUN) || arguments.has(RUN) == command.isEmpty()) {
+            throw StartException.usage(
+                    COMMAND + ": give " + RUN + " with a command, or neither; and not together with " + GET_IP);
+        }
+        var home = NodeSocket.home("pvecm", arguments.value("--home"));
+        if (CommandClient.ask(home, "pvecm:status").exitCode() == NOT_QUORATE) {
+            System.out.println("no quorum");
+            return 0;
+        }
+        if (arguments.has(GET_IP)) {
+            System.out.println(migrationAddress(home, arguments.value(NETWORK))
+                    .map(address -> "ip: '" + address.getHostAddress() + "'")
+                    .orElse("no ip"));
+            return 0;
+        }
+        if (arguments.has(RUN)) {
+            var address = migrationAddress(home, arguments.value(NETWORK))
+                    .orElseThrow(() -> StartException.environment(COMMAND + ": this node has no address there"));
+            return receive(address, command);
+        }
+        System.out.println("tunnel online");
+        awaitEnd();
+        return 0;
+    }
+
+    private static void awaitEnd() throws StartException {
+        var input = new BufferedReader(new InputStreamReader(new LimitedInput(System.in), UTF_8));
+        try {
+            for (var line = input.readLine(); line != null && !line.equals("quit"); ) {
+                line = input.readLine();
+            }
+        } catch (IOException e) {
+            throw StartException.environment(COMMAND + ": the input: " + Reason.of(e));
+        }
+    }
+
+    // ---- the address
+
+    /** That of this machine in the network for migrations, or, where there is none, that of the node. */
+    private static Optional<InetAddress> migrationAddress(Path home, Optional<String> given) throws StartException {
+        var network = given.or(() -> configured(home));
+        if (network.isEmpty()) {
+            return Optional.of(ownAddress(home));
+        }
+        var found = Optional.of(network.get())
+                .filter(text -> text.contains("/"))
+                .flatMap(Network::of)
+                .orElseThrow(() ->
+                        StartException.usage(COMMAND + ": found network " + network.get() + ", must be as 10.0.0.0/24"))
+                .of(LocalAddresses.system());
+        if (found.size() > 1) {
+            throw StartException.environment(COMMAND + ": this machine has several addresses in " + network.get() + ": "
+                    + found.stream().map(InetAddress::getHostAddress).collect(Collectors.joining(", ")));
+        }
+        return found.stream().findFirst();
+    }
+
+    private static Optional<String> configured(Path home) {
+        try {
+            var options = CONFIGURED.matcher(
+                    CommandClient.ask(home, "tree:cat datacenter.cfg").output());
+            return options.find() ? Optional.of(options.group(1)) : Optional.empty();
+        } catch (StartException e) {
+            return Optional.empty(); // the node has just ended; whatever follows says so
+        }
+    }
+
+    /** As the cluster knows it. */
+    private static InetAddress ownAddress(Path home) throws StartException {
+        var members = CommandClient.ask(home, "tree:cat .members").output();
+        try (var reader = Json.createReader(new StringReader(members))) {
+            var file = reader.readObject();
+            if (file.get("nodelist") instanceof JsonObject nodes
+                    && nodes.get(file.getString("nodename", "")) instanceof JsonObject own) {
+                return InetAddress.getByName(own.getString("ip", ""));
+            }
+        } catch (JsonException | UnknownHostException e) {
+            // said below
+        }
+        throw StartException.environment(COMMAND + ": the node does not know its own address; see .members");
+    }
+
+    // ---- the connection
+
+    /** Hands one connection to a command as its input. */
+    private static int receive(InetAddress address, List<String> command) throws StartException {
+        try (var server = listen(address)) {
+            server.setSoTimeout(PATIENCE_MILLIS);
+            System.out.println("ip: '" + address.getHostAddress() + "'");
+            System.out.println("port: '" + server.getLocalPort() + "'");
+            try (var connection = server.accept()) {
+                var process = new ProcessBuilder(command)
+                        .redirectOutput(ProcessBuilder.Redirect.INHERIT)
+                        .redirectError(ProcessBuilder.Redirect.INHERIT)
+                        .start();
+                try (var input = process.getOutputStream()) {
+                    connection.getInputStream().transferTo(input);
+                }
+                return process.onExit().join().exitValue();
+            }
+        } catch (SocketTimeoutException e) {
+            throw StartException.environment(COMMAND + ": nobody has connected for " + PATIENCE_MILLIS / 1000 + " s");
+        } catch (IOException e) {
+            throw StartException.environment(COMMAND + ": " + command.getFirst() + ": " + Reason.of(e));
+        }
+    }
+
+    private static ServerSocket listen(InetAddress address) throws IOException {
+        for (int port = FIRST_PORT; port <= LAST_PORT; port++) {
+            try {
+                return new ServerSocket(port, 1, address);
+            } catch (IOException e) {
+                // in use
+            }
+        }
+        throw new IOException("no port from " + FIRST_PORT + " to " + LAST_PORT + " is free");
+    }
+}

@@ -1,0 +1,21 @@
+package org.quorate.cli.client;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.launcher.StartException;
+
+class SshKeysProgramTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void aMachineWithoutKeysIsToldHowToMakeThem() {
+        assertThatThrownBy(() -> SshKeysProgram.run(List.of("sshkeys", "--user-keys", folder.toString())))
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining("has no id_*.pub; make one with 'ssh-keygen -t ed25519'");
+    }
+}

@@ -1,0 +1,78 @@
+package org.quorate.tools.demo;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import org.quorate.cli.client.CommandClient;
+import org.quorate.launcher.Reason;
+import org.quorate.launcher.StartException;
+
+/** The REST API of a demo: gives {@code root@pam} a password, and says where the nodes listen. */
+final class DemoApi {
+    private static final String FILE = "etc/demo-password";
+    private static final int SECRET_BYTES = 12;
+    private static final Duration BOUND = Duration.ofSeconds(90);
+    private static final long POLL_MILLIS = 200;
+
+    private DemoApi() {}
+
+    /** What the user should know; nothing of it keeps the demo from going on. */
+    static List<String> open(DemoCluster cluster) throws StartException, InterruptedException {
+        var lines = new ArrayList<String>();
+        var first = cluster.nodes().getFirst().home();
+        try {
+            var password = password(cluster);
+            var errors = new ByteArrayOutputStream();
+            var input = new ByteArrayInputStream((password + "\n").getBytes(StandardCharsets.UTF_8));
+            if (CommandClient.run(first, "pveum:passwd root@pam", input, errors, errors) != 0) {
+                return List.of("The REST API has no password: " + errors.toString(StandardCharsets.UTF_8));
+            }
+            lines.add("The REST API, for root@pam with the password " + password + " (" + first.resolve(FILE)
+                    + "); a browser finds the console there without /api2/json:");
+        } catch (IOException e) {
+            return List.of("The REST API has no password: " + Reason.of(e));
+        }
+        long end = System.nanoTime() + BOUND.toNanos();
+        for (var node : cluster.nodes()) {
+            var port = CommandClient.ask(node.home(), "rest:port");
+            while (port.exitCode() != 0 && System.nanoTime() < end) {
+                Thread.sleep(POLL_MILLIS);
+                port = CommandClient.ask(node.home(), "rest:port");
+            }
+            lines.add("  "
+                    + (port.exitCode() == 0
+                            ? "https://127.0.0.1:" + port.output().strip() + "/api2/json"
+                            : node.name() + " does not listen yet; " + node.home() + "/log/quorate.log says why"));
+        }
+        return lines;
+    }
+
+    /** That of an earlier start, if there is one. */
+    private static String password(DemoCluster cluster) throws IOException {
+        var first = cluster.nodes().getFirst().home().resolve(FILE);
+        byte[] random = new byte[SECRET_BYTES];
+        new SecureRandom().nextBytes(random);
+        var password = Files.exists(first)
+                ? Files.readString(first).strip()
+                : HexFormat.of().formatHex(random);
+        for (var node : cluster.nodes()) {
+            write(node.home().resolve(FILE), password);
+        }
+        return password;
+    }
+
+    private static void write(Path file, String password) throws IOException {
+        Files.deleteIfExists(file);
+        Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.writeString(file, password + "\n");
+    }
+}

@@ -1,0 +1,94 @@
+package org.quorate.tools.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.launcher.StartException;
+import org.quorate.tools.bench.FileLoad.Operation;
+
+class FileThreadsTest {
+    private static final Duration TIME = Duration.ofMillis(50);
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void aCreateIsAFileOfItsOwnEachTime() throws Exception {
+        var result = new FileThreads().run(List.of(folder.resolve("c")), Operation.CREATE, 2, TIME);
+        try (var files = Files.list(folder.resolve("c"))) {
+            assertThat(files.count()).isEqualTo(result.operations());
+        }
+        assertThat(result.p99()).isGreaterThanOrEqualTo(result.p50()).isPositive();
+    }
+
+    @Test
+    void anOverwriteLeavesOneFileForEachWriter() throws Exception {
+        new FileThreads().run(List.of(folder), Operation.OVERWRITE, 4, TIME);
+        assertThat(files()).hasSize(4).allSatisfy(file -> assertThat(file).hasSize(Operation.SMALL_BYTES));
+    }
+
+    @Test
+    void aWriterThatBeginsWhenTheTimeIsOverMakesOneOperation() throws Exception {
+        assertThat(new FileThreads()
+                        .run(List.of(folder), Operation.OVERWRITE, 4, Duration.ZERO)
+                        .operations())
+                .isEqualTo(4);
+        assertThat(files()).hasSize(4);
+    }
+
+    @Test
+    void theWritersAreSpreadOverTheFolders() throws Exception {
+        var folders = List.of(folder.resolve("n1"), folder.resolve("n2"));
+        new FileThreads().run(folders, Operation.OVERWRITE, 3, TIME);
+        assertThat(folders.getFirst()).isDirectoryContaining("glob:**0").isDirectoryContaining("glob:**2");
+        assertThat(folders.getLast()).isDirectoryContaining("glob:**1");
+    }
+
+    @Test
+    void aLargeOverwriteHas128KiB() throws Exception {
+        new FileThreads().run(List.of(folder), Operation.OVERWRITE_LARGE, 1, Duration.ZERO);
+        assertThat(files()).singleElement().satisfies(file -> assertThat(file).hasSize(131_072));
+    }
+
+    @Test
+    void aReplaceLeavesNoTemporaryFile() throws Exception {
+        new FileThreads().run(List.of(folder), Operation.REPLACE, 1, TIME);
+        assertThat(files()).hasSize(1);
+    }
+
+    @Test
+    void readersFindTheirFilesAndAddNone() throws Exception {
+        for (var operation : List.of(Operation.READ, Operation.LIST, Operation.LIST_ATTRIBUTES)) {
+            new FileThreads().run(List.of(folder), operation, 2, TIME);
+            assertThat(files()).hasSize(Operation.STOCK);
+        }
+    }
+
+    @Test
+    void whatFailsIsNamed() throws Exception {
+        Path file = Files.createFile(folder.resolve("file"));
+        assertThatThrownBy(() -> new FileThreads().run(List.of(file), Operation.CREATE, 1, TIME))
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining(file.toString());
+    }
+
+    @Test
+    void theFloorOfTheDiskLeavesNothingBehind() throws Exception {
+        var floor = DiskFloor.of(folder);
+        assertThat(floor.millis()).isSorted().isNotEmpty();
+        assertThat(floor.toString()).startsWith(floor.fileSystem() + ", a forced write of 4 KiB takes p50 ");
+        assertThat(files()).isEmpty();
+    }
+
+    private List<Path> files() throws Exception {
+        try (var files = Files.list(folder)) {
+            return files.toList();
+        }
+    }
+}
