@@ -8,6 +8,24 @@
 
   <fileSets>
     <fileSet>
+      <directory>tools/peer-scripts</directory>
+      <outputDirectory>share/peer-scripts</outputDirectory>
+      <includes>
+        <include>*.sh</include>
+        <include>*.py</include>
+      </includes>
+      <fileMode>0755</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>tools/peer-scripts</directory>
+      <outputDirectory>share/peer-scripts</outputDirectory>
+      <excludes>
+        <exclude>*.sh</exclude>
+        <exclude>*.py</exclude>
+      </excludes>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
       <directory>src/bin</directory>
       <outputDirectory>bin</outputDirectory>
       <excludes>

@@ -147,7 +147,9 @@ final class NodeFramework {
             return;
         }
         try {
-            bundle.start();
+            // Only our own bundles may ask for lazy activation; some libraries declare it but must be active.
+            boolean own = bundle.getSymbolicName().startsWith("org.quorate.");
+            bundle.start(own ? Bundle.START_ACTIVATION_POLICY : 0);
         } catch (BundleException e) {
             LOG.log(Level.SEVERE, "bundle " + bundle.getSymbolicName() + " does not start", e);
         }
