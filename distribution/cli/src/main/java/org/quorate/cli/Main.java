@@ -9,6 +9,7 @@ import org.quorate.cli.client.CorosyncTool;
 import org.quorate.cli.client.PvecmProgram;
 import org.quorate.cli.client.ShellProgram;
 import org.quorate.cli.netcheck.NetcheckProgram;
+import org.quorate.cli.options.Commands;
 import org.quorate.cli.transfer.TransferProgram;
 import org.quorate.launcher.NodeProgram;
 import org.quorate.launcher.StartException;
@@ -68,12 +69,17 @@ public final class Main {
             case "export", "import" -> TransferProgram.run(command, rest);
             case "netcheck" -> NetcheckProgram.run(rest);
             case "help", "--help", "-h" -> print(Help.ALL);
-            default ->
-                ServiceLoader.load(Tools.class)
-                        .findFirst()
-                        .orElseThrow(() -> StartException.usage("unknown command " + command + "; see 'quorate help'"))
-                        .run(distribution(), command, rest);
+            default -> tool(command, rest);
         };
+    }
+
+    private static int tool(String name, List<String> arguments) throws StartException {
+        var tools = ServiceLoader.load(Tools.class)
+                .findFirst()
+                .orElseThrow(() -> StartException.usage("unknown command " + name + "; see 'quorate help'"));
+        return tools.names().contains(name)
+                ? Commands.run("quorate " + name, tools.command(distribution(), name), arguments)
+                : tools.run(distribution(), name, arguments);
     }
 
     private static int print(String help) {

@@ -60,7 +60,7 @@ public final class Arguments {
                 var known = new TreeSet<>(valued);
                 known.addAll(plain);
                 throw StartException.usage(
-                        command + ": unknown option " + text + "; known are " + String.join(", ", known));
+                        command + ": unknown option " + text + "; valid options are " + String.join(", ", known));
             } else {
                 rest.add(text);
             }

@@ -15,7 +15,7 @@ import org.quorate.shell.corosync.Options.Syntax;
 /** The options that each program takes: those of Quorate tell it who gives a wrong one. */
 public final class KnownOptions {
     private static final String WRONG = "--no-such-option";
-    private static final String KNOWN = "; known are ";
+    private static final String KNOWN = "; valid options are ";
 
     private static final List<String> OF_PVECM =
             List.of("status", "create", "import", "add", "sshkeys", "mtunnel", "keygen", "apiver", "help");

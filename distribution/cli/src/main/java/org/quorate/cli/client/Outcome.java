@@ -14,7 +14,10 @@ record Outcome(String text, Map<String, Object> facts) {
     static final String JSON = "--json";
 
     void print(Arguments arguments) {
-        System.out.println(
-                arguments.has(JSON) ? Json.createObjectBuilder(facts).build().toString() : text);
+        print(arguments.has(JSON));
+    }
+
+    void print(boolean json) {
+        System.out.println(json ? Json.createObjectBuilder(facts).build().toString() : text);
     }
 }

@@ -5,6 +5,7 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -13,6 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.access.Invitation;
 import org.quorate.cli.netcheck.NetcheckProgram;
+import org.quorate.cli.options.Commands;
 import org.quorate.config.AuthKey;
 import org.quorate.config.LocalAddresses;
 import org.quorate.launcher.Arguments;
@@ -97,10 +99,8 @@ public final class PvecmProgram {
     /** Those that do more than to ask the node, or need none. A switch, as a table would load what each of them needs. */
     private static OptionalInt local(String name, List<String> words) throws StartException {
         return switch (name) {
-            case "create" -> OptionalInt.of(CreateProgram.run(words));
+            case "create", "add", "leave" -> OptionalInt.of(membership(name, words));
             case "import" -> OptionalInt.of(ImportProgram.run(words));
-            case "add" -> OptionalInt.of(JoinProgram.run(words));
-            case "leave" -> OptionalInt.of(LeaveProgram.run(words));
             case "sshkeys" -> OptionalInt.of(SshKeysProgram.run(words));
             case "qdevice" -> OptionalInt.of(DeviceProgram.run(words));
             case "mtunnel" -> OptionalInt.of(TunnelProgram.run(words));
@@ -109,6 +109,16 @@ public final class PvecmProgram {
             case "help" -> OptionalInt.of(PvecmHelp.run(words));
             default -> OptionalInt.empty();
         };
+    }
+
+    private static int membership(String name, List<String> words) throws StartException {
+        var command = MembershipCommands.command(name);
+        if (command.isEmpty()) {
+            return MembershipCommands.run(name, words);
+        }
+        var arguments = new ArrayList<>(words);
+        arguments.remove(name);
+        return Commands.run("pvecm " + name, command.get(), arguments);
     }
 
     /** Of the calls by which nodes join. */
