@@ -28,8 +28,11 @@
   </modules>
 
   <properties>
-    <!-- Tags of tests that are only run with -Dquorate.long=true. -->
-    <tests.excluded>long</tests.excluded>
+    <!-- JUnit tags. The profiles "system" and "extended" select the other tests (docs/contributing.md). -->
+    <tests.included />
+    <tests.excluded>system,extended</tests.excluded>
+    <tests.suffix />
+    <quorate.long>false</quorate.long>
     <!-- With false the resolver writes -runbundles into the bndrun files. -->
     <resolve.failOnChanges>true</resolve.failOnChanges>
     <!-- The release in cnf/baseline with which the API of each bundle is compared. -->
@@ -533,6 +536,11 @@
           <configuration>
             <trimStackTrace>true</trimStackTrace>
             <enableAssertions>true</enableAssertions>
+            <groups>${tests.included}</groups>
+            <reportNameSuffix>${tests.suffix}</reportNameSuffix>
+            <systemPropertyVariables>
+              <quorate.long>${quorate.long}</quorate.long>
+            </systemPropertyVariables>
             <excludedGroups>${tests.excluded}</excludedGroups>
           </configuration>
         </plugin>
@@ -669,7 +677,18 @@
       </properties>
     </profile>
     <profile>
-      <id>long</id>
+      <!-- Runs only the tests that need root, namespaces, installed programs or several node processes. -->
+      <id>system</id>
+      <properties>
+        <tests.included>system</tests.included>
+        <tests.excluded>extended</tests.excluded>
+        <tests.suffix>system</tests.suffix>
+        <testing.skip>true</testing.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Runs all tests at full length, and the soak tests. -->
+      <id>extended</id>
       <activation>
         <property>
           <name>quorate.long</name>
@@ -677,6 +696,8 @@
         </property>
       </activation>
       <properties>
+        <quorate.long>true</quorate.long>
+        <tests.included />
         <tests.excluded />
         <tests.compiler.level>4</tests.compiler.level>
       </properties>

@@ -26,7 +26,8 @@ import org.quorate.integration.corosync.Peers;
  * must be what was promised. It goes on for {@code -Dquorate.consistency.minutes}, 30 unless given; {@code -Dquorate.consistency.seed}
  * repeats the faults of another run.
  */
-@Tag("long")
+@Tag("extended")
+@Tag("system")
 class ConsistencyTest {
     private static final long SECONDS =
             TimeUnit.MINUTES.toSeconds(Integer.getInteger("quorate.consistency.minutes", 30));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.integration.nodes.Await;
@@ -17,6 +18,7 @@ import org.quorate.integration.nodes.Await;
  * Corosync's programs, asked of a corosync node, and ours, asked of a Quorate node, in one ring: they answer the same text and exit
  * code, but for what is each node's own.
  */
+@Tag("system")
 class CorosyncProgramsTest {
     private static final int OURS = 2;
     private static final int LINKS = 2;

@@ -3,11 +3,13 @@ package org.quorate.integration.corosync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.integration.corosync.EngineCluster.Engine;
 import org.quorate.integration.nodes.Await;
 
 /** All nodes are over corosync daemons, which may be missing, die and come back. */
+@Tag("system")
 class DaemonEngineTest extends EngineContractTest {
     DaemonEngineTest() {
         super(Engine.COROSYNC, Engine.COROSYNC, Engine.COROSYNC);

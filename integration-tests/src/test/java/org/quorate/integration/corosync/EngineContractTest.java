@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ import org.quorate.integration.nodes.Await;
 
 /** What process groups, ring, quorum and the tree on them promise, whatever the engine is; subclasses say which. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("system")
 abstract class EngineContractTest {
     private final List<Engine> engines;
     private EngineCluster cluster;

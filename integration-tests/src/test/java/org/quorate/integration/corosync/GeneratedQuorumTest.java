@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,8 +17,9 @@ import org.quorate.integration.nodes.Await;
 
 /**
  * A corosync node and a Quorate node in one partition count alike, whatever is configured, asked for, cut off and connected again.
- * {@code -Dquorate.long=true}: 210 situations instead of a few.
+ * {@code -Pextended}: 210 situations instead of a few.
  */
+@Tag("system")
 class GeneratedQuorumTest {
     private static final int NODES = 4;
     private static final int OURS = 2;

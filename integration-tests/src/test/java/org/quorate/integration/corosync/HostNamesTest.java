@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.integration.nodes.Await;
 
 /** Three nodes whose addresses are host names, which their machines resolve by a hosts file of their own. */
+@Tag("system")
 class HostNamesTest {
     private static final int COUNT = 3;
     private static final int KEY_BYTES = 256;

@@ -11,7 +11,7 @@ import org.quorate.integration.nodes.Await;
 
 /** Real corosync nodes and one Quorate node over knet, and what each of them says of its links. */
 abstract class KnetCheckpoints {
-    /** {@code -Dquorate.long=true}: more of the same. */
+    /** {@code -Pextended}: more of the same. */
     static final boolean LONG = Boolean.getBoolean("quorate.long");
 
     static final String KNET = "transport: knet";

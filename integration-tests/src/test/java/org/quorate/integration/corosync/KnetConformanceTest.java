@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.integration.nodes.Await;
 
 /** What is on the wire between corosync nodes and ours. The numbers are those of the table in README.md. */
+@Tag("system")
 class KnetConformanceTest extends KnetCheckpoints {
     /** So that each message is a packet. */
     private static final String ONE_BY_ONE = KNET + "\n  netmtu: 1500";

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.integration.nodes.Await;
 
 /** Ciphers, keys, and what changes them while messages flow. The numbers are those of the table in README.md. */
+@Tag("system")
 class KnetEncryptionTest extends KnetCheckpoints {
     @ParameterizedTest
     @CsvSource({
@@ -126,7 +127,7 @@ class KnetEncryptionTest extends KnetCheckpoints {
     }
 
     @Test
-    @Tag("long")
+    @Tag("extended")
     void checkpoint16EncryptionBeginsAndEndsAndANodeComesAndGoesWhileMessagesFlow() throws IOException {
         try (var cluster = cluster(KNET, 1)) {
             cluster.configure(cluster.configuration().withNodes(2).withToken(PATIENT_TOKEN_MILLIS));

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.integration.nodes.Await;
 
 /** Links that fail, and those of all kinds. The numbers are those of the table in README.md. */
+@Tag("system")
 class KnetLinksTest extends KnetCheckpoints {
     private static final String QUICK = "\n    knet_ping_interval: 200\n    knet_ping_timeout: 800";
 
@@ -125,7 +126,7 @@ class KnetLinksTest extends KnetCheckpoints {
      * once, and more than 15 minutes another time; until then it sends small pieces.
      */
     @Test
-    @Tag("long")
+    @Tag("extended")
     void checkpoint14WithEncryptionMessagesPassWhileCorosyncLooksForMinutesHowLargePacketsMayBe() throws IOException {
         try (var cluster = cluster(ENCRYPTED, 1)) {
             startNarrow(cluster);

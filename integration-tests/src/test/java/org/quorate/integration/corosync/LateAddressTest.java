@@ -7,12 +7,14 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.integration.nodes.Await;
 
 /** A node starts before the addresses of its links are configured. */
+@Tag("system")
 class LateAddressTest {
     @TempDir
     Path folder;
@@ -22,7 +24,7 @@ class LateAddressTest {
         Peers.assume();
     }
 
-    /** The transports share the code under test; {@code -Dquorate.long=true} runs all of them. */
+    /** The transports share the code under test; {@code -Pextended} runs all of them. */
     static List<String> transports() {
         return KnetCheckpoints.LONG ? List.of("knet", "udpu", "udp") : List.of("udp");
     }

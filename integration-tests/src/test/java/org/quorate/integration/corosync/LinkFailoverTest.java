@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.integration.nodes.Await;
 
 /** Three Quorate nodes over two links of knet; the one that carries fails under load, in one way after another, and is back. */
+@Tag("system")
 class LinkFailoverTest {
     private static final int MESSAGES = 400;
     private static final int SENDERS = 3;

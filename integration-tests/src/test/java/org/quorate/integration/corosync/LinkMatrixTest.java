@@ -7,11 +7,13 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.integration.nodes.Await;
 
 /** What each node tells of its links, as any of them shows it. */
+@Tag("system")
 class LinkMatrixTest {
     private static final int NODES = 3;
 

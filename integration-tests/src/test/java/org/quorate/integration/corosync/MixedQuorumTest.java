@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.integration.nodes.Await;
 
 /** One real corosync node and one Quorate node, which has the id that is the parameter, under rules of two. */
+@Tag("system")
 class MixedQuorumTest {
     @TempDir
     Path folder;

@@ -16,6 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,8 +29,9 @@ import org.quorate.integration.nodes.Await;
  * give the Quorate node each of the three ids.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("system")
 abstract class MixedRingTest {
-    /** {@code -Dquorate.long=true}: a minute becomes ten, thousands become a million. */
+    /** {@code -Pextended}: a minute becomes ten, thousands become a million. */
     private static final boolean LONG = Boolean.getBoolean("quorate.long");
 
     /** Of one rotation on an idle ring of three nodes: (token + 650 ms) / 4.2 * 0.8 - 10. */

@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The members of a running cluster measure with each other, whoever of them is asked. */
+@Tag("system")
 class NetcheckClusterTest {
     private static final String COMMAND = "pvecm:netcheck --count 500";
     private static final int PAIRS = 3 * 2;

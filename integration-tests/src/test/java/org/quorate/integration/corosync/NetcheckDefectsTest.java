@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.integration.nodes.Program;
 
 /** What is wrong with a network is found and named, by machines that are no cluster yet. */
+@Tag("system")
 class NetcheckDefectsTest {
     /** Of the next network: what belongs to one goes a moment after its namespaces. */
     private static final AtomicInteger NUMBER = new AtomicInteger(60);
@@ -116,7 +117,7 @@ class NetcheckDefectsTest {
         failed(netcheck.ask(), "itself does not let packets out");
     }
 
-    @Tag("long")
+    @Tag("extended")
     @Test
     void roundTripsTakeMoreThanFiveMilliseconds() throws IOException, InterruptedException {
         try (var _ = wire(3_500, 0, 0, 0)) {

@@ -9,6 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.integration.corosync.EngineCluster.Engine;
@@ -18,6 +19,7 @@ import org.quorate.integration.nodes.Await;
  * Changes of {@code corosync.conf} in the cluster file system, in a ring of n1 with its own ring and n2 with a real corosync daemon. The
  * daemon reads the file of n2, which writes it as pmxcfs would.
  */
+@Tag("system")
 class SharedConfigurationTest {
     @TempDir
     Path folder;

@@ -9,11 +9,13 @@ import java.util.Collections;
 import java.util.Random;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.integration.nodes.NewerBundle;
 
 /** The bundle of the transport is updated in place, node by node, while all nodes send. */
+@Tag("system")
 class TransportUpdateTest {
     private static final String BUNDLE = "org.quorate.transport.knet";
     private static final int NODES = 3;

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Real corosync nodes and one Quorate node over udp: what is on the wire, where the nodes meet. The numbers are those of the
  * table in README.md. What a ring does is the same as over udpu; {@code UdpIs...Test} have it all, in the long form.
  */
+@Tag("system")
 class UdpConformanceTest {
     private static final String UDP = "transport: udp";
     private static final int OURS = 2;
@@ -81,7 +82,7 @@ class UdpConformanceTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("extended")
     void checkpoint18IPv6() throws IOException {
         assumeTrue(Network.hasIpv6(), "needs IPv6");
         try (var cluster = new MixedCluster(folder, 2, OURS)) {

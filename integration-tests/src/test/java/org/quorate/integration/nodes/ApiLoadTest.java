@@ -10,14 +10,16 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.integration.corosync.Command;
 
 /**
  * Many clients at once on one of three nodes, and many who guess passwords: each gets an answer, and the ring goes on. What it took is
- * printed; {@code -Dquorate.long=true} for 200 clients and 10,000 guesses.
+ * printed; {@code -Pextended} for 200 clients and 10,000 guesses.
  */
+@Tag("system")
 class ApiLoadTest {
     private static final boolean LONG = Boolean.getBoolean("quorate.long");
     private static final int CLIENTS = LONG ? 200 : 20;

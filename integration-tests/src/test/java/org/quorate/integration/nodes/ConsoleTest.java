@@ -7,11 +7,13 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The page of a node that is in no cluster yet, beside its REST API. */
+@Tag("system")
 class ConsoleTest {
     private static final Pattern LINK = Pattern.compile("(?:src|href)=\"([^\"#]+)\"");
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,7 @@ import org.quorate.integration.corosync.Command;
 
 /** The REST API of a demo, found by what the demo says. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("system")
 class DemoApiTest {
     private static final Pattern SERVER = Pattern.compile("https://(127\\.0\\.0\\.1):([0-9]+)/api2/json");
     private static final int REQUESTS = Boolean.getBoolean("quorate.long") ? 100_000 : 2000;

@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.integration.corosync.Command;
 
 /** A cluster grows from one node, with an encrypted network, and shrinks again; it is quorate all the time. */
+@Tag("system")
 class GrowingClusterTest {
     private static final int NETWORK = 92;
 

@@ -6,10 +6,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator does with what the tree was. */
+@Tag("system")
 class HistoryTest {
     private static final Pattern VERSION = Pattern.compile("(?m)^(\\d+) +\\S+ \\S+ +\\d+ +changed");
 

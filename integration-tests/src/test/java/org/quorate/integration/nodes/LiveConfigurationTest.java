@@ -16,10 +16,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three processes whose links and key change by a file in the tree, while somebody writes and the ring stays. */
+@Tag("system")
 class LiveConfigurationTest {
     private static final List<Integer> NODES = List.of(1, 2, 3);
     private static final int SWAPS = Boolean.getBoolean("quorate.long") ? 21 : 3;

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The directory beneath the mount of a real node: never writable while the node runs, and removable afterwards. */
+@Tag("system")
 class MountDirectoryTest {
     private static final String MOUNT = "org.quorate.clusterfs.fuse";
 

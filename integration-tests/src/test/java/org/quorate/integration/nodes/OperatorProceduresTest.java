@@ -10,14 +10,16 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The chapters of Proxmox VE's manual about the cluster, typed as they are there, in the mounts of three machines. */
+@Tag("system")
 class OperatorProceduresTest {
     private static final int NETWORK = 95;
 
-    /** {@code -Dquorate.long=true}: four nodes are added, as in the manual. */
+    /** {@code -Pextended}: four nodes are added, as in the manual. */
     private static final int MACHINES = Boolean.getBoolean("quorate.long") ? 5 : 4;
 
     private static final Pattern PORT = Pattern.compile("port: '([0-9]+)'\n");

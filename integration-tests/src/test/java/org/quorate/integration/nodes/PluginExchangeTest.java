@@ -14,10 +14,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Bundles that are stopped, started and added while three nodes run. */
+@Tag("system")
 class PluginExchangeTest {
     private static final String TRANSPORT = "org.quorate.transport.udpu";
     private static final String TREE = "org.quorate.clusterfs";

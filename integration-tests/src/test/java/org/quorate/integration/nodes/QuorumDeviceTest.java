@@ -8,10 +8,12 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes, and the arbiter of the corosync project: one of them goes on when the other dies, and neither when both are alone. */
+@Tag("system")
 class QuorumDeviceTest {
     private static final Path ARBITER = Path.of("/usr/bin/corosync-qnetd");
 

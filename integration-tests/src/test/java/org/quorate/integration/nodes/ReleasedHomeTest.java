@@ -14,11 +14,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.integration.corosync.Command;
 
 /** Starts the current build on a home that release 0.1.0 wrote; {@code cnf/release/write-home} describes its content. */
+@Tag("system")
 class ReleasedHomeTest {
     private static final Path ARCHIVE = Path.of("src/test/homes/0.1.0.tar.gz");
     private static final String ADDRESS = "127.91.90.1";

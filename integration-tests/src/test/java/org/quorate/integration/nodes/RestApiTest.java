@@ -14,11 +14,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One node with its REST API, which a client finds by the cluster's own authority, and a machine that joins over it. */
+@Tag("system")
 class RestApiTest {
     private static final String NETWORK = "127.93.";
 

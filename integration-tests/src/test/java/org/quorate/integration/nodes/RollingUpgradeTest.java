@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Upgrades a cluster of the last release node by node, while a client writes and an HA service runs. The property
  * {@code quorate.previous} names the distribution of that release; see {@code cnf/README.md}.
  */
-@Tag("long")
+@Tag("extended")
+@Tag("system")
 class RollingUpgradeTest {
     private static final String PREVIOUS = System.getProperty("quorate.previous", "");
     private static final int NETWORK = 88;

@@ -10,12 +10,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Without fence devices. The watchdogs are files, which keep what they were fed with, and reset nothing. */
 @TestMethodOrder(OrderAnnotation.class)
+@Tag("system")
 class SelfFencingTest {
     private static final byte FAREWELL = 'V';
 

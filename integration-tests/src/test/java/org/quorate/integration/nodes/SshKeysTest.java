@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.integration.corosync.Command;
 
 /** Servers and clients of OpenSSH on two machines know each other by files of the tree. */
+@Tag("system")
 class SshKeysTest {
     private static final int NETWORK = 97;
 

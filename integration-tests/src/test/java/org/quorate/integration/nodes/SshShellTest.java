@@ -11,12 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.integration.corosync.Command;
 
 /** The shells of two nodes, as OpenSSH's client reaches them. */
+@Tag("system")
 class SshShellTest {
     private static final String NETWORK = "127.94." + ProcessHandle.current().pid() % 250 + ".";
 

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code quorate import} and {@code export} of a node that runs. */
+@Tag("system")
 class TransferTest {
     private static final Program PROGRAM = Program.ofDistribution();
     private static final FileTime TIME = FileTime.fromMillis(1_600_000_000_000L);

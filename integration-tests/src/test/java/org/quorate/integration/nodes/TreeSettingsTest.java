@@ -8,10 +8,12 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Settings of bundles from the tree, as an administrator makes them: here the limit of the tree, which {@code df} shows. */
+@Tag("system")
 class TreeSettingsTest {
     private static final String FOR_ALL = "quorate/config/";
     private static final String FOR_THIS = "nodes/n1/quorate/config/";

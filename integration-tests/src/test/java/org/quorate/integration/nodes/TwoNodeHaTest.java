@@ -6,10 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two real nodes with {@code two_node} and {@code wait_for_all: 0}, and no fence device. */
+@Tag("system")
 class TwoNodeHaTest {
     private static final int NETWORK = 88;
 

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.quorate.clusterfs.fuse.kernel.MountException;
 
 /** What other nodes change becomes visible, though the kernel of these tests would believe its caches for an hour. */
 @Timeout(120)
+@Tag("system")
 class MountedCachesTest {
     @TempDir
     Path folder;

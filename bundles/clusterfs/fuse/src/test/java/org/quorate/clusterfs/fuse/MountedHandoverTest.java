@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ import org.quorate.node.Handovers.Handover;
 
 /** One session ends, another one goes on with its mount. */
 @Timeout(120)
+@Tag("system")
 class MountedHandoverTest {
     @TempDir
     Path folder;

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.quorate.clusterfs.fuse.kernel.MountPoint;
 
 /** How a mount comes and goes, and what happens to its callers then. */
 @Timeout(120)
+@Tag("system")
 class MountedLifeTest {
     @TempDir
     Path folder;

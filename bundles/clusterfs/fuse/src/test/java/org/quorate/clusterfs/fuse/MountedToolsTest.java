@@ -18,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.quorate.tree.TreeError;
 
 /** What people and programs do on the mount, through the kernel. */
 @Timeout(120)
+@Tag("system")
 class MountedToolsTest {
     @TempDir
     Path folder;

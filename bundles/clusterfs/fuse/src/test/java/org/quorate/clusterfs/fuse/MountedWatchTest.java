@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.quorate.clusterfs.fuse.kernel.MountException;
 
 /** What inotify, on which the JDK's watch service stands, tells of the mount. */
 @Timeout(120)
+@Tag("system")
 class MountedWatchTest {
     @TempDir
     Path folder;

@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.spi.fence.AgentAction;
 import org.quorate.spi.fence.AgentAnswer;
 
 /** The real agents, of which {@code fence_dummy} switches a file. */
+@Tag("system")
 class DebianAgentsTest {
     private static final Path PROGRAMS = Path.of("/usr/sbin");
     private static final Duration PATIENCE = Duration.ofSeconds(60);

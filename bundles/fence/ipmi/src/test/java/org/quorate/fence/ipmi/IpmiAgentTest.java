@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.quorate.spi.fence.AgentAnswer.Failed;
 import org.quorate.spi.fence.AgentAnswer.Power;
 
 /** With the service processor that the OpenIPMI project simulates. Its node is a file. */
+@Tag("system")
 class IpmiAgentTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Path SIMULATOR = Path.of("/usr/bin/ipmi_sim");

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.spi.ha.Resource;
@@ -15,6 +16,7 @@ import org.quorate.spi.ha.ResourceAnswer.Running;
 import org.quorate.spi.ha.ResourceAnswer.Stopped;
 
 /** The real agents, of which {@code heartbeat:Dummy} keeps a file. */
+@Tag("system")
 class DebianAgentsTest {
     private static final Path ROOT = Path.of("/usr/lib/ocf");
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.config.ActiveConfiguration;
@@ -36,6 +37,7 @@ import org.quorate.ring.RingId;
 import org.quorate.spi.quorum.DeviceVotes;
 
 /** With the arbiter of the corosync project. */
+@Tag("system")
 class QnetdDeviceTest {
     private static final Path PROGRAM = Path.of("/usr/bin/corosync-qnetd");
     private static final AtomicInteger NUMBER = new AtomicInteger();

@@ -6,7 +6,7 @@ import java.util.EnumSet;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** {@code -Dquorate.long=true} runs 5000 seeds. */
+/** {@code -Pextended} runs 5000 seeds. */
 class HaCampaignTest {
     private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 5000 : 80;
 

@@ -12,12 +12,14 @@ import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The directory beneath the mount, on the real kernel. */
 @Timeout(60)
+@Tag("system")
 class MountedGuardTest {
     @TempDir
     Path directory;
