@@ -45,5 +45,9 @@
       <artifactId>jline</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.spi</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -3,31 +3,42 @@ package org.quorate.access;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * Tells the cluster log who has come in, who was refused, and who looks at what. Whoever lets people in says so here, once for each time; many
- * in a row are told as a number. What somebody changes is told by {@link org.quorate.status.ClusterLog} itself. A service; thread safe.
+ * Writes the audit records of all front ends to the {@link org.quorate.status.ClusterLog}: logins, refused logins, changes and reads. Changes
+ * are logged one by one; bursts of the other records are summarized as a count. No argument may contain a secret. A thread-safe service.
  */
 @ProviderType
 public interface AuditLog {
     /**
-     * Somebody came in.
+     * Records a successful login.
      *
-     * @param program that let them in, as the log names it
-     * @param from their address
+     * @param program the front end, for example {@code ssh}
+     * @param from the client's address
      */
     void accepted(String program, String user, String from);
 
     /**
-     * Somebody did not.
+     * Records a refused login.
      *
-     * @param user as it was given; it may be nobody's
-     * @param why without any secret
+     * @param user the name as the client sent it; the user need not exist
+     * @param why the reason
      */
     void refused(String program, String user, String from, String why);
 
     /**
-     * Somebody who is in has asked for something, and changed nothing.
+     * Records a request that changed nothing.
      *
-     * @param what it was, and the answer in a word
+     * @param what the request and its outcome
      */
     void read(String program, String user, String what);
+
+    /**
+     * Records a change or an attempted change as {@code ACTION: OUTCOME}. The record is never summarized. The default, for implementations
+     * written against release 0.1.0, passes it to {@link #read}.
+     *
+     * @param action the command or request, for example {@code ha:remove ocf:web}
+     * @param outcome {@code done}, {@code failed}, {@code interrupted}, or an HTTP status
+     */
+    default void completed(String program, String user, String action, String outcome) {
+        read(program, user, action + ": " + outcome);
+    }
 }

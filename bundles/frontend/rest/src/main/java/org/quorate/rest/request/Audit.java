@@ -9,20 +9,23 @@ import org.quorate.access.Caller;
 import org.quorate.status.ClusterLog;
 
 /**
- * Tells the cluster log who has asked for what, and the status of the answer. Parameters are not told: there are secrets among them.
+ * Reports the caller, method, path and response status of each request to the audit log. Parameters are omitted: they may contain secrets.
  *
- * @param reads is told of those who change nothing, as programs may do that all day
- * @param each whether also these are told one by one
+ * @param each whether reads are logged one by one, instead of being summarized
  */
-record Audit(ClusterLog log, AuditLog reads, boolean each) implements ContainerResponseFilter {
+record Audit(AuditLog audit, boolean each) implements ContainerResponseFilter {
+    Audit(ClusterLog unused, AuditLog audit, boolean each) {
+        this(audit, each);
+    }
+
     private static final String ELSEWHERE = Audit.class.getName();
 
     private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
 
-    /** As the log names the API. */
+    /** The name of the REST API in the cluster log. */
     static final String PROGRAM = "rest";
 
-    /** The node that answers tells it itself. */
+    /** Skips a forwarded request; the node that handles it writes the record. */
     static void leaveToOther(ContainerRequestContext request) {
         request.setProperty(ELSEWHERE, true);
     }
@@ -33,11 +36,11 @@ record Audit(ClusterLog log, AuditLog reads, boolean each) implements ContainerR
                 || !(request.getSecurityContext().getUserPrincipal() instanceof Caller caller)) {
             return;
         }
-        var what = request.getMethod() + " " + request.getUriInfo().getPath() + ": " + response.getStatus();
+        var what = request.getMethod() + " " + request.getUriInfo().getPath();
         if (each || !READS.contains(request.getMethod())) {
-            log.log(ClusterLog.INFO, caller.getName(), PROGRAM, what);
+            audit.completed(PROGRAM, caller.getName(), what, Integer.toString(response.getStatus()));
         } else {
-            reads.read(PROGRAM, caller.getName(), what);
+            audit.read(PROGRAM, caller.getName(), what + ": " + response.getStatus());
         }
     }
 }

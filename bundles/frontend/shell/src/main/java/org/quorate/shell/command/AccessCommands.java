@@ -16,6 +16,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.access.AccessControl;
 import org.quorate.access.AccessRefusedException;
 import org.quorate.input.LimitedInput;
+import org.quorate.spi.command.Audited;
 
 /** Those commands of {@code pveum} that there are. */
 @Component(service = AccessCommands.class)
@@ -31,6 +32,7 @@ public final class AccessCommands {
 
     /** The password is not among the words, where others could read it. */
     @Descriptor("Sets the password of a user for the REST API, to the next line of the input")
+    @Audited
     public void passwd(CommandSession session, @Descriptor("user with realm, as root@pam") String user)
             throws CommandFailedException, InterruptedException, IOException {
         var input = new BufferedReader(

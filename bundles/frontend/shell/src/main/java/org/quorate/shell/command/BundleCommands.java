@@ -18,6 +18,7 @@ import org.osgi.framework.BundleException;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.quorate.shell.result.BundleState;
+import org.quorate.spi.command.Audited;
 
 /** The bundles of the node. Plugins come and go through the folder {@code deploy}; these commands are for the rest. */
 @Component(service = BundleCommands.class)
@@ -41,24 +42,28 @@ public final class BundleCommands {
 
     /** Does nothing if it is active. */
     @Descriptor("Starts a bundle")
+    @Audited
     public BundleState start(@Descriptor("id or symbolic name") String bundle) throws CommandFailedException {
         return change(bundle, "start", Bundle::start);
     }
 
     /** Does nothing if it is not active. */
     @Descriptor("Stops a bundle")
+    @Audited
     public BundleState stop(@Descriptor("id or symbolic name") String bundle) throws CommandFailedException {
         return change(bundle, "stop", Bundle::stop);
     }
 
     /** From where it was installed. */
     @Descriptor("Reads a bundle anew from where it was installed")
+    @Audited
     public BundleState update(@Descriptor("id or symbolic name") String bundle) throws CommandFailedException {
         return change(bundle, "update", Bundle::update);
     }
 
     /** Until the node starts the next time: then it is what it was installed from. */
     @Descriptor("Exchanges a bundle for one in a file, such as a newer version, until the next start")
+    @Audited
     public BundleState update(
             @Descriptor("id or symbolic name") String bundle, @Descriptor("the jar, by its whole path") String file)
             throws CommandFailedException {

@@ -14,6 +14,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.plan.Plan;
+import org.quorate.spi.command.Audited;
 
 /** The configuration of this node. */
 @Component(service = ConfigCommands.class)
@@ -53,6 +54,7 @@ public final class ConfigCommands {
 
     /** As {@code corosync-cfgtool -R}, but for this node alone. */
     @Descriptor("Reads corosync.conf again and uses it if it is good; config:plan tells the steps")
+    @Audited
     public void reload() throws CommandFailedException {
         try {
             configuration().reload();

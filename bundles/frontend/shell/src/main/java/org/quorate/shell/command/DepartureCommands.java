@@ -19,6 +19,7 @@ import org.quorate.ha.HaService;
 import org.quorate.ha.HighAvailability;
 import org.quorate.ha.ServiceState;
 import org.quorate.node.NodeIdentity;
+import org.quorate.spi.command.Audited;
 
 /** The steps of {@code pvecm leave} that need the running node. The program does the others while the node is stopped. */
 @Component(service = DepartureCommands.class)
@@ -81,6 +82,7 @@ public final class DepartureCommands {
     /** The node keeps running, but is useless until {@code pvecm leave} has made it standalone. */
     @Descriptor(
             "Removes this node from the cluster's corosync.conf; a step of the program pvecm leave, which you should use instead")
+    @Audited
     public void withdraw() throws CommandFailedException, InterruptedException {
         var name = Required.service(identity, "configuration").name();
         try {

@@ -21,6 +21,7 @@ import org.quorate.input.LimitedInput;
 import org.quorate.quorum.QuorumDeviceSetup;
 import org.quorate.quorum.QuorumRefusedException;
 import org.quorate.shell.result.ProgramResult;
+import org.quorate.spi.command.Audited;
 
 /**
  * An arbiter for the cluster. The program {@code pvecm} asks it by SSH to sign a certificate, and what the node has to do for it are words of
@@ -49,6 +50,7 @@ public final class DeviceCommands {
 
     /** {@code setup} as the program has it; {@code request} and {@code add} are what that asks the node. */
     @Descriptor("Adds an arbiter outside the cluster that breaks ties, or removes it")
+    @Audited
     public ProgramResult qdevice(
             CommandSession session, @Descriptor("setup ADDRESS [--force], or remove") String[] words)
             throws CommandFailedException, InterruptedException, IOException {

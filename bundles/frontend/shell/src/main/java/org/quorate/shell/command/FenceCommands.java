@@ -19,6 +19,8 @@ import org.quorate.fence.FenceProof;
 import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.FenceRequest;
 import org.quorate.fence.Fencing;
+import org.quorate.spi.command.Audited;
+import org.quorate.spi.command.SessionVariables;
 
 /** The devices that switch nodes. */
 @Component(service = FenceCommands.class)
@@ -53,6 +55,7 @@ public final class FenceCommands {
 
     /** Until somebody switches it on. */
     @Descriptor("Switches a node off")
+    @Audited
     public FenceOutcome off(
             CommandSession session,
             @Descriptor(FORCE)
@@ -68,6 +71,7 @@ public final class FenceCommands {
 
     /** Off, and then on. */
     @Descriptor("Switches a node off and on again")
+    @Audited
     public FenceOutcome reboot(
             CommandSession session,
             @Descriptor(FORCE)
@@ -83,6 +87,7 @@ public final class FenceCommands {
 
     /** Also after it was cut off. */
     @Descriptor("Switches a node on, or lets it in again")
+    @Audited
     public FenceOutcome on(CommandSession session, @Descriptor("name of the node") String node)
             throws CommandFailedException, InterruptedException {
         return fence(session, node, FenceAction.ON, false);
@@ -90,6 +95,7 @@ public final class FenceCommands {
 
     /** Where no device can tell. */
     @Descriptor("Says that you have seen to it that a node is off")
+    @Audited
     public FenceProof ack(CommandSession session, @Descriptor("name of the node") String node)
             throws CommandFailedException, InterruptedException {
         return ask(devices -> devices.acknowledge(node, user(session)));
@@ -114,7 +120,7 @@ public final class FenceCommands {
     }
 
     private static String user(CommandSession session) {
-        return String.valueOf(session.get(Audit.USER));
+        return String.valueOf(session.get(SessionVariables.USER));
     }
 
     private <T> T ask(Answer<T> question) throws CommandFailedException, InterruptedException {

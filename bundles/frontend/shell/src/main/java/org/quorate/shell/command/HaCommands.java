@@ -13,6 +13,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.ha.HaRefusedException;
 import org.quorate.ha.HaStatus;
 import org.quorate.ha.HighAvailability;
+import org.quorate.spi.command.Audited;
 
 /** Services that run on one node of the cluster. */
 @Component(service = HaCommands.class)
@@ -38,6 +39,7 @@ public final class HaCommands {
 
     /** It is started as soon as it is there. */
     @Descriptor("Adds a service")
+    @Audited(arguments = 1)
     public void add(
             @Descriptor("its id, as ocf:web") String service,
             @Descriptor("KEY=VALUE, as agent=heartbeat:apache") String... values)
@@ -48,6 +50,7 @@ public final class HaCommands {
 
     /** What is not given stays as it is. */
     @Descriptor("Changes what is configured of a service")
+    @Audited(arguments = 1)
     public void set(
             @Descriptor("its id") String service, @Descriptor("KEY=VALUE; KEY= takes the key out") String... values)
             throws CommandFailedException, InterruptedException {
@@ -57,6 +60,7 @@ public final class HaCommands {
 
     /** It is stopped then. */
     @Descriptor("Takes a service out of the configuration")
+    @Audited
     public void remove(@Descriptor("its id") String service) throws CommandFailedException, InterruptedException {
         order(availability -> availability.remove(service));
     }
@@ -75,6 +79,7 @@ public final class HaCommands {
 
     /** It is stopped where it is, and started there. */
     @Descriptor("Moves a service to another node")
+    @Audited
     public void relocate(@Descriptor("its id, as ocf:web") String service, @Descriptor("name of the node") String node)
             throws CommandFailedException, InterruptedException {
         order(availability -> availability.relocate(service, node));
@@ -82,6 +87,7 @@ public final class HaCommands {
 
     /** Afterwards those that it had come back. */
     @Descriptor("Takes all services from a node, or lets it have some again")
+    @Audited
     public void maintenance(
             @Descriptor("'enable' or 'disable'") String what, @Descriptor("name of the node") String node)
             throws CommandFailedException, InterruptedException {
@@ -94,6 +100,7 @@ public final class HaCommands {
     /** Resumes HA on a node that was separated from its cluster. */
     @Descriptor(
             "Takes over the services of the cluster from which this node was separated; they must not run there any more")
+    @Audited
     public void adopt() throws CommandFailedException, InterruptedException {
         order(HighAvailability::adopt);
     }

@@ -18,6 +18,7 @@ import org.quorate.history.Restored;
 import org.quorate.history.Snapshot;
 import org.quorate.history.TreeChange;
 import org.quorate.history.TreeHistory;
+import org.quorate.spi.command.Audited;
 
 /** What the tree was, and the way back. A version is a number, {@code now}, or the name of a snapshot. */
 @Component(service = HistoryCommands.class)
@@ -82,6 +83,7 @@ public final class HistoryCommands {
 
     /** On all nodes. */
     @Descriptor("Makes a file or directory what it was: restore PATH@VERSION")
+    @Audited
     public Restored restore(@Descriptor("PATH@VERSION") String what) throws CommandFailedException {
         int at = what.lastIndexOf('@');
         var path = clean(what.substring(0, Math.max(at, 0)));
@@ -94,6 +96,7 @@ public final class HistoryCommands {
 
     /** On all nodes. */
     @Descriptor("Makes the whole tree what it was, but for locks and corosync.conf")
+    @Audited
     public Restored rollback(@Descriptor("version") String version) throws CommandFailedException {
         return restore("", version);
     }

@@ -13,6 +13,7 @@ import org.apache.felix.service.command.annotations.GogoCommand;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
 import org.quorate.shell.result.LoggerLevel;
+import org.quorate.spi.command.Audited;
 
 /** What is logged. Changes last until the node is restarted. */
 @Component(service = LogCommands.class)
@@ -54,6 +55,7 @@ public final class LogCommands {
 
     /** For the logger and all below it. */
     @Descriptor("Sets the level of a logger and of those below it")
+    @Audited
     public LoggerLevel level(
             @Descriptor("name, as org.quorate.quorum; \"\" is the root") String logger,
             @Descriptor("ALL, TRACE, DEBUG, INFO, WARNING, ERROR, OFF, or INHERIT") String level)

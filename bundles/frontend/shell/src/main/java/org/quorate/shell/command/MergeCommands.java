@@ -9,6 +9,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
+import org.quorate.spi.command.Audited;
 import org.quorate.tree.MergeConflicts;
 import org.quorate.tree.TreeException;
 
@@ -32,6 +33,7 @@ public final class MergeCommands {
 
     /** Acknowledges the conflicts of one merge. */
     @Descriptor("Acknowledges the conflicts of a merge, and deletes the files that were kept for them")
+    @Audited
     public void acknowledge(@Descriptor("merge id, as tree:conflicts shows it") String id)
             throws CommandFailedException {
         try {

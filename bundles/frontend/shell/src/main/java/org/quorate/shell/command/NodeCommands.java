@@ -23,6 +23,7 @@ import org.quorate.quorum.Quorum;
 import org.quorate.ring.ClusterRing;
 import org.quorate.ring.RingStatus;
 import org.quorate.shell.result.NodeState;
+import org.quorate.spi.command.Audited;
 import org.quorate.tree.ClusterTree;
 
 /** The node as a whole. */
@@ -97,6 +98,7 @@ public final class NodeCommands {
 
     /** In order, as by a signal; the answer comes before the end. */
     @Descriptor("Stops this node")
+    @Audited
     public void stop() throws CommandFailedException {
         try {
             context.getBundle(0).stop(); // only begins to stop
@@ -107,6 +109,7 @@ public final class NodeCommands {
 
     /** In the same process, with the same options; the answer comes before. */
     @Descriptor("Stops this node and starts it again, with the files that are in its home then")
+    @Audited
     public void restart() throws CommandFailedException {
         Required.service(process, "launcher").startAgain();
     }

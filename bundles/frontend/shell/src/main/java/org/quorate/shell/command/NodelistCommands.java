@@ -25,6 +25,7 @@ import org.quorate.config.ClusterNodes;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.NodeEntry;
 import org.quorate.shell.result.AddedNode;
+import org.quorate.spi.command.Audited;
 
 /** Nodes that come to the cluster and go for good. */
 @Component(service = NodelistCommands.class)
@@ -64,6 +65,7 @@ public final class NodelistCommands {
 
     /** An address for each link that the cluster has. */
     @Descriptor("Adds a node to the configuration of the cluster; it has votes when it has come")
+    @Audited
     public AddedNode addnode(
             @Descriptor("its address or host name on link 0")
                     @Parameter(
@@ -165,6 +167,7 @@ public final class NodelistCommands {
 
     /** Also one that runs; it is alone then, and without quorum. */
     @Descriptor("Removes a node from the cluster for good")
+    @Audited
     public void delnode(@Descriptor("its name") String name) throws CommandFailedException, InterruptedException {
         try {
             Required.service(nodes, "tree").remove(name);
@@ -175,6 +178,7 @@ public final class NodelistCommands {
 
     /** For one machine. */
     @Descriptor("Makes a token with which one machine can join, and shows what to type there")
+    @Audited
     public Invitation token(
             @Descriptor("minutes until it ends")
                     @Parameter(
@@ -196,6 +200,7 @@ public final class NodelistCommands {
     /** As Proxmox VE's; what is there and good stays. */
     @Descriptor(
             "Makes the certificate of this node, and the authority of the cluster that signs it, if they are missing")
+    @Audited
     public List<MadeCertificate> updatecerts(
             @Descriptor("a new one for this node in any case")
                     @Parameter(

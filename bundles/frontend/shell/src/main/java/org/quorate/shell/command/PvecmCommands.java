@@ -28,6 +28,7 @@ import org.quorate.quorum.QuorumRefusedException;
 import org.quorate.shell.result.ClusterReport;
 import org.quorate.shell.result.ClusterReport.ClusterInformation;
 import org.quorate.shell.result.MembershipReport;
+import org.quorate.spi.command.Audited;
 import org.quorate.tree.ClusterTree;
 
 /** Those commands of {@code pvecm} that there are. */
@@ -78,6 +79,7 @@ public final class PvecmCommands {
 
     /** For this partition, until the next restart. */
     @Descriptor("Sets the expected votes of this partition until more votes appear or it is restarted")
+    @Audited
     public void expected(@Descriptor("votes, at least 1") int votes) throws CommandFailedException {
         if (votes < 1) {
             throw new CommandFailedException("expected votes: found " + votes + ", must be at least 1");
@@ -130,6 +132,7 @@ public final class PvecmCommands {
 
     /** On this machine; the other nodes need a copy of it. */
     @Descriptor("Writes a new key for the cluster that only its owner can read")
+    @Audited
     public void keygen(
             @Descriptor("bytes")
                     @Parameter(

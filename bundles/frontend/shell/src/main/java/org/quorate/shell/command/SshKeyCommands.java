@@ -17,6 +17,7 @@ import org.quorate.access.AccessRefusedException;
 import org.quorate.access.SshKeys;
 import org.quorate.input.Excerpt;
 import org.quorate.input.LimitedInput;
+import org.quorate.spi.command.Audited;
 
 /** How the machines of the cluster know each other over SSH. */
 @Component(service = SshKeyCommands.class)
@@ -35,6 +36,7 @@ public final class SshKeyCommands {
 
     /** The program pvecm finds them on its machine. */
     @Descriptor("Publishes the public keys of this machine: of the input the lines 'user KEY' and 'host KEY'")
+    @Audited
     public String sshkeys(CommandSession session) throws CommandFailedException, InterruptedException {
         var users = new ArrayList<String>();
         var hosts = new ArrayList<String>();

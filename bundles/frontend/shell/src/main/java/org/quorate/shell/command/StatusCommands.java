@@ -16,6 +16,8 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
+import org.quorate.spi.command.Audited;
+import org.quorate.spi.command.SessionVariables;
 import org.quorate.status.ClusterLog;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.LogRecord;
@@ -66,7 +68,7 @@ public final class StatusCommands {
     @Descriptor("Writes a message into the cluster log")
     public void write(CommandSession session, @Descriptor("message") String message) throws CommandFailedException {
         Required.service(log, "cluster log")
-                .log(ClusterLog.INFO, String.valueOf(session.get(Audit.USER)), "shell", message);
+                .log(ClusterLog.INFO, String.valueOf(session.get(SessionVariables.USER)), "shell", message);
     }
 
     /** Nodes by id. */
@@ -93,6 +95,7 @@ public final class StatusCommands {
 
     /** Until it is set again, or the node ends. */
     @Descriptor("Publishes a value of this node; empty removes it")
+    @Audited(arguments = 1)
     public void put(@Descriptor("key") String key, @Descriptor("text") String text) throws CommandFailedException {
         try {
             status().put(key, text.getBytes(UTF_8));

@@ -20,6 +20,7 @@ import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ConfigurationException;
 import org.quorate.ring.ClusterRing;
 import org.quorate.shell.result.TransportState;
+import org.quorate.spi.command.Audited;
 
 /** What the ring is carried by. */
 @Component(service = TransportCommands.class)
@@ -84,6 +85,7 @@ public final class TransportCommands {
 
     /** To be said at each node, in any order; a corosync.conf with another transport in the tree does it at all of them. */
     @Descriptor("Goes over to another transport together with the other nodes where it is said, while the ring goes on")
+    @Audited
     public String swap(@Descriptor("name of the transport") String name) throws CommandFailedException {
         if (list().stream().noneMatch(transport -> transport.name().equals(name))) {
             throw new CommandFailedException("there is no transport " + name + "; see transport:list");

@@ -22,6 +22,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.node.NodeIdentity;
 import org.quorate.shell.result.TreeReport;
+import org.quorate.spi.command.Audited;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeException;
@@ -101,6 +102,7 @@ public final class TreeCommands {
 
     /** The whole content, from the input. */
     @Descriptor("Replaces a file of the tree, or makes it, with the input up to its end")
+    @Audited(arguments = 1)
     public void put(@Descriptor("path") String path) throws CommandFailedException, IOException {
         InputStream in = Process.Utils.current().in();
         byte[] content = in.readNBytes(tree().maxFileBytes() + 1);
@@ -113,24 +115,28 @@ public final class TreeCommands {
 
     /** The whole content, as a line of text. */
     @Descriptor("Replaces a file of the tree, or makes it, with a line of text")
+    @Audited(arguments = 1)
     public void put(@Descriptor("path") String path, @Descriptor("text") String text) throws CommandFailedException {
         await(tree().put(clean(path), (text + "\n").getBytes(UTF_8)));
     }
 
     /** Its parent must exist. */
     @Descriptor("Makes a directory in the tree")
+    @Audited
     public void mkdir(@Descriptor("path") String path) throws CommandFailedException {
         await(tree().mkdir(clean(path)));
     }
 
     /** Replaces what is there. */
     @Descriptor("Renames a file or directory of the tree")
+    @Audited
     public void mv(@Descriptor("from") String from, @Descriptor("to") String to) throws CommandFailedException {
         await(tree().rename(clean(from), clean(to)));
     }
 
     /** A directory must be empty. */
     @Descriptor("Removes a file or an empty directory of the tree")
+    @Audited
     public void rm(@Descriptor("path") String path) throws CommandFailedException {
         await(tree().delete(clean(path)));
     }
@@ -143,6 +149,7 @@ public final class TreeCommands {
 
     /** In seconds, unsigned. */
     @Descriptor("Sets the time of the last change of a file or directory of the tree")
+    @Audited
     public void touch(@Descriptor("path") String path, @Descriptor("seconds since 1970") long seconds)
             throws CommandFailedException {
         if (seconds < 0 || seconds > MOST_SECONDS) {

@@ -60,6 +60,11 @@ public final class Cfgtool extends CorosyncProgram {
         this.context = context;
     }
 
+    @Override
+    String changingOptions() {
+        return "kRLH";
+    }
+
     /** Of several requests the first in this order is done. */
     @Override
     ProgramResult run(Options options, CommandSession session) throws CommandFailedException {

@@ -101,6 +101,11 @@ public final class Cmapctl extends CorosyncProgram {
     }
 
     @Override
+    String changingOptions() {
+        return "sdDpC";
+    }
+
+    @Override
     ProgramResult run(Options options, CommandSession session)
             throws CommandFailedException, IOException, InterruptedException {
         var map = options.value('m').orElse("icmap");

@@ -6,13 +6,14 @@ import java.util.Optional;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.Function;
+import org.quorate.shell.audit.OptionDependentAudit;
 import org.quorate.shell.command.CommandFailedException;
 import org.quorate.shell.corosync.Options.BadOptionException;
 import org.quorate.shell.result.ExitCodes;
 import org.quorate.shell.result.ProgramResult;
 
 /** What the programs have in common: words, options, and what is said of wrong ones. */
-abstract class CorosyncProgram implements Function {
+abstract class CorosyncProgram implements Function, OptionDependentAudit {
     private final Options.Syntax syntax;
     private final String usage;
     private final boolean usageAfterErrors;
@@ -37,7 +38,27 @@ abstract class CorosyncProgram implements Function {
         }
     }
 
-    /** Does what the options say. */
+    @Override
+    public Optional<List<String>> auditedArguments(List<String> arguments) {
+        try {
+            var options = Options.parse(syntax, arguments);
+            if (options.has('h') || changingOptions().chars().noneMatch(option -> options.has((char) option))) {
+                return Optional.empty();
+            }
+            // Operands after the first are the type and the value of a key; the value may be a secret.
+            var hidden = options.has('s') ? options.rest().stream().skip(1).toList() : List.<String>of();
+            return Optional.of(arguments.stream()
+                    .map(argument -> hidden.contains(argument) ? "..." : argument)
+                    .toList());
+        } catch (BadOptionException _) {
+            return Optional.empty(); // the program does not run
+        }
+    }
+
+    /** Returns the letters of the options that change state. */
+    abstract String changingOptions();
+
+    /** Runs the program with the parsed options. */
     abstract ProgramResult run(Options options, CommandSession session)
             throws CommandFailedException, IOException, InterruptedException;
 

@@ -68,6 +68,11 @@ public final class Quorumtool extends CorosyncProgram {
     }
 
     @Override
+    String changingOptions() {
+        return "evf";
+    }
+
+    @Override
     ProgramResult run(Options options, CommandSession session) throws CommandFailedException, InterruptedException {
         var wrong = wrong(options);
         if (wrong.isPresent()) {

@@ -11,11 +11,11 @@ import java.util.concurrent.TimeUnit;
 import org.apache.felix.service.command.CommandProcessor;
 import org.apache.felix.service.command.CommandSession;
 import org.quorate.node.NodeHome;
-import org.quorate.shell.command.Audit;
 import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.Hello;
 import org.quorate.shell.wire.MalformedFrameException;
+import org.quorate.spi.command.SessionVariables;
 import org.quorate.threads.Supervised;
 
 /** One client, from its hello to its exit code. */
@@ -31,7 +31,7 @@ final class Conversation {
     /** What commands find in the session of a client. */
     static void prepare(CommandSession session, Hello hello) {
         session.put("SCOPE", SCOPES);
-        session.put(Audit.USER, hello.user().isEmpty() ? Hello.systemUser() : hello.user());
+        session.put(SessionVariables.USER, hello.user().isEmpty() ? Hello.systemUser() : hello.user());
     }
 
     private final FrameChannel channel;

@@ -19,13 +19,15 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.node.NodeHome;
+import org.quorate.shell.audit.CommandAudit;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.threads.Supervised;
 
 /** Listens on the socket of the node and serves each client on a thread of its own. */
 @Component(
         service = {},
-        immediate = true)
+        immediate = true,
+        reference = @Reference(name = "audit", service = CommandAudit.class)) // no session starts before the audit
 public final class ShellServer {
     private static final Logger LOG = System.getLogger(ShellServer.class.getName());
 

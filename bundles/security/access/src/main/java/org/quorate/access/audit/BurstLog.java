@@ -76,6 +76,11 @@ public final class BurstLog implements AuditLog {
         add(read, user, CALM, new Entry(ClusterLog.INFO, user, program, what));
     }
 
+    @Override
+    public void completed(String program, String user, String action, String outcome) {
+        tell(Entry.completed(program, user, action, outcome));
+    }
+
     private <K> void add(Map<K, Burst> bursts, K key, Duration calm, Entry entry) {
         var now = clock.instant();
         if (bursts.computeIfAbsent(key, _ -> new Burst(now, calm)).isTold(entry, now)) {

@@ -10,6 +10,7 @@ import org.quorate.status.ClusterLog;
  */
 record Entry(int priority, String user, String program, String text) {
     private static final int LONGEST = 64;
+    private static final int MAX_ACTION_CHARS = 512;
 
     /** Somebody came in. The names are those that PAM gives the facts. */
     static Entry accepted(String program, String user, String from) {
@@ -22,6 +23,12 @@ record Entry(int priority, String user, String program, String text) {
         var shown = shown(user);
         var text = "login refused; rhost=" + from + " user=" + shown + " msg=" + why;
         return new Entry(ClusterLog.ERROR, shown, program, text);
+    }
+
+    /** Returns the record of a change. A long action is shortened, so that the log does not cut off the outcome. */
+    static Entry completed(String program, String user, String action, String outcome) {
+        var shown = action.length() > MAX_ACTION_CHARS ? action.substring(0, MAX_ACTION_CHARS) + "..." : action;
+        return new Entry(ClusterLog.INFO, user, program, shown.replaceAll("\\p{Cc}", "?") + ": " + outcome);
     }
 
     /** What is given for a user may be anything, also text that looks like that of the log. */

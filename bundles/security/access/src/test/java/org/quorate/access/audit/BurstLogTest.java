@@ -56,6 +56,16 @@ class BurstLogTest {
     }
 
     @Test
+    void everyChangeIsLoggedOnOneLineWithItsOutcome() {
+        for (int i = 0; i < 100; i++) {
+            audit.completed("shell", "ann@pve", "tree:rm a\nb", "done");
+        }
+        assertThat(told).hasSize(100).containsOnly("ann@pve shell tree:rm a?b: done");
+        audit.completed("rest", "ann@pve", "PUT " + "x".repeat(10_000), "403");
+        assertThat(told).last().asString().hasSizeLessThan(600).endsWith("x...: 403");
+    }
+
+    @Test
     void aFloodIsToldByItsFirstAndThenAsANumber() {
         for (int i = 0; i < 10_000; i++) {
             audit.refused("rest", "u" + i + "@pve", "192.0.2.2", "authentication failure");

@@ -1,0 +1,124 @@
+package org.quorate.shell.audit;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.felix.gogo.runtime.CommandProcessorImpl;
+import org.apache.felix.gogo.runtime.CommandProxy;
+import org.apache.felix.service.command.CommandProcessor;
+import org.jspecify.annotations.Nullable;
+import org.osgi.framework.AllServiceListener;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.Constants;
+import org.osgi.framework.InvalidSyntaxException;
+import org.osgi.framework.ServiceEvent;
+import org.osgi.framework.ServiceReference;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+import org.osgi.service.component.annotations.ReferencePolicyOption;
+import org.quorate.access.AuditLog;
+
+/**
+ * Puts an {@link AuditingProxy} in front of the commands of every bundle. For Gogo the proxy is a command of the same name with a higher
+ * ranking. While there is no {@link AuditLog}, the records go to the log of this node.
+ */
+@Component(service = CommandAudit.class, immediate = true)
+public final class CommandAudit {
+    private static final Logger LOG = System.getLogger(CommandAudit.class.getName());
+    private static final String PROGRAM = "shell";
+
+    /** All commands except the built-ins of the shell language. */
+    private static final String COMMANDS =
+            "(&(osgi.command.function=*)(osgi.command.scope=*)(!(osgi.command.scope=gogo)))";
+
+    private final BundleContext context;
+    private final CommandProcessorImpl processor;
+    private final AllServiceListener listener = this::serviceChanged;
+    private final Map<ServiceReference<?>, List<AuditingProxy>> proxies = new HashMap<>();
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable AuditLog audit;
+
+    /** Creates the audit for all sessions of the processor. */
+    @Activate
+    public CommandAudit(BundleContext context, @Reference CommandProcessor processor) {
+        this.context = context;
+        this.processor = (CommandProcessorImpl) processor;
+    }
+
+    @Activate
+    void open() throws InvalidSyntaxException {
+        context.addServiceListener(listener, COMMANDS);
+        synchronized (this) {
+            var existing = context.getAllServiceReferences(null, COMMANDS);
+            if (existing != null) {
+                Arrays.stream(existing).forEach(this::add);
+            }
+        }
+    }
+
+    @Deactivate
+    synchronized void close() {
+        context.removeServiceListener(listener);
+        List.copyOf(proxies.keySet()).forEach(this::remove);
+    }
+
+    private synchronized void serviceChanged(ServiceEvent event) {
+        if (event.getType() == ServiceEvent.REGISTERED || event.getType() == ServiceEvent.MODIFIED) {
+            add(event.getServiceReference());
+        } else {
+            remove(event.getServiceReference());
+        }
+    }
+
+    private void add(ServiceReference<?> service) {
+        remove(service);
+        var scope = String.valueOf(service.getProperty(CommandProcessor.COMMAND_SCOPE));
+        int ranking = service.getProperty(Constants.SERVICE_RANKING) instanceof Integer given ? given : 0;
+        var added = new ArrayList<AuditingProxy>();
+        for (var function : functions(service)) {
+            var name = String.valueOf(function);
+            var proxy = new AuditingProxy(scope, name, new CommandProxy(context, service, name), this::record);
+            processor.addCommand(scope, proxy, name, (int) Math.min(ranking + 1L, Integer.MAX_VALUE));
+            added.add(proxy);
+        }
+        proxies.put(service, added);
+    }
+
+    private static Collection<?> functions(ServiceReference<?> service) {
+        return switch (service.getProperty(CommandProcessor.COMMAND_FUNCTION)) {
+            case null -> List.of();
+            case Object[] array -> Arrays.asList(array);
+            case Collection<?> collection -> collection;
+            case Object single -> List.of(single);
+        };
+    }
+
+    private void remove(ServiceReference<?> service) {
+        var removed = proxies.remove(service);
+        if (removed != null) {
+            removed.forEach(proxy -> processor.removeCommand(proxy.scope(), proxy.name(), proxy));
+        }
+    }
+
+    private void record(String user, String action, String outcome) {
+        var current = audit;
+        if (current != null) {
+            current.completed(PROGRAM, user, action, outcome);
+        } else {
+            LOG.log(Level.INFO, "audit: {0}: {1}: {2}", user, action.replaceAll("\\p{Cc}", "?"), outcome);
+        }
+    }
+}
