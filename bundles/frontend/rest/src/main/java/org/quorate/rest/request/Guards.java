@@ -15,7 +15,6 @@ import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 import org.quorate.access.AuditLog;
 import org.quorate.rest.response.Refused;
-import org.quorate.status.ClusterLog;
 
 /** Puts a guard before each method of each resource, whoever brings it. */
 @Component(
@@ -57,13 +56,12 @@ public final class Guards implements DynamicFeature, Feature {
             @Reference Callers callers,
             @Reference Neighbours neighbours,
             @Reference ApiDocument document,
-            @Reference ClusterLog log,
-            @Reference AuditLog reads,
+            @Reference AuditLog auditLog,
             Config config) {
         this.callers = callers;
         this.neighbours = neighbours;
         this.document = document;
-        this.audit = new Audit(log, reads, config.log_reads());
+        this.audit = new Audit(auditLog, config.log_reads());
     }
 
     /** The server begins anew whenever a resource has come or gone. */
