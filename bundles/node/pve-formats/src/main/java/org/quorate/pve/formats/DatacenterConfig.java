@@ -1,0 +1,153 @@
+package org.quorate.pve.formats;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** The cluster-wide options of {@code datacenter.cfg}: one {@code key: value} per line. Of a repeated key, the last value counts. */
+public final class DatacenterConfig {
+    /** The path in the cluster file system. */
+    public static final String FILE = "datacenter.cfg";
+
+    private static final Pattern KEY = Pattern.compile("[a-z][a-z0-9_-]*");
+    private static final Pattern GUEST_ID = Pattern.compile("[0-9]{1,9}");
+    private static final Map<String, PropertyString> FORMATS = Map.of(
+            "ha", new PropertyString("", Set.of(), Set.of("shutdown_policy")),
+            "migration", new PropertyString("type", Set.of(), Set.of("network")),
+            "next-id", new PropertyString("", Set.of(), Set.of("lower", "upper")));
+
+    private record Option(int index, String key, String value) {}
+
+    private final byte[] content;
+    private final List<Option> options = new ArrayList<>();
+    private final List<FormatProblem> problems = new ArrayList<>();
+
+    private DatacenterConfig(byte[] content) {
+        this.content = content;
+        var lines = new Lines(content);
+        var firstLines = new HashMap<String, Integer>();
+        for (int index = 0; index < lines.size(); index++) {
+            var line = lines.get(index);
+            if (line.isBlank() || line.strip().startsWith("#")) {
+                continue;
+            }
+            var key = line.substring(0, Math.max(line.indexOf(':'), 0));
+            if (!KEY.matcher(key).matches()) {
+                report(index, "expected 'KEY: VALUE' without indentation");
+                continue;
+            }
+            var option = new Option(index, key, line.substring(key.length() + 1).strip());
+            options.add(option);
+            var first = firstLines.putIfAbsent(key, index + 1);
+            if (first != null) {
+                report(index, key + " is already set in line " + first + "; remove one of the lines");
+            }
+            validate(option);
+        }
+    }
+
+    /** Parses the file. Pass an empty array if it does not exist. */
+    public static DatacenterConfig parse(byte[] content) {
+        return new DatacenterConfig(content.clone());
+    }
+
+    private void validate(Option option) {
+        var format = FORMATS.get(option.key());
+        try {
+            if (format != null) {
+                format.parse(option.value());
+            }
+        } catch (FormatException e) {
+            report(option.index(), option.key() + ": " + e.getMessage());
+        }
+    }
+
+    private void report(int index, String message) {
+        problems.add(new FormatProblem(FILE, index + 1, message));
+    }
+
+    /** Returns the invalid lines, in order. */
+    public List<FormatProblem> problems() {
+        return List.copyOf(problems);
+    }
+
+    /** Returns every option as it is written. */
+    public SortedMap<String, String> options() {
+        var values = new TreeMap<String, String>();
+        options.forEach(option -> values.put(option.key(), option.value()));
+        return Collections.unmodifiableSortedMap(values);
+    }
+
+    /** Returns what happens to HA services when a node shuts down. The default is {@code conditional}. */
+    public String shutdownPolicy() {
+        return property("ha", "shutdown_policy").orElse("conditional");
+    }
+
+    /** Returns the network for guest migrations, as it is written. */
+    public Optional<String> migrationNetwork() {
+        return property("migration", "network");
+    }
+
+    /** Returns the lowest id for a new guest. The default is 100. */
+    public long lowerGuestId() {
+        return guestId("lower").orElse(100L);
+    }
+
+    /** Returns the exclusive upper bound of the ids for new guests. The default is 1,000,000. */
+    public long upperGuestId() {
+        return guestId("upper").orElse(1_000_000L);
+    }
+
+    private Optional<Long> guestId(String bound) {
+        return property("next-id", bound).filter(GUEST_ID.asMatchPredicate()).map(Long::valueOf);
+    }
+
+    /** Finds a property even if the rest of its line is invalid, as release 0.1.0 did: a typo must not reset the shutdown policy. */
+    private Optional<String> property(String key, String name) {
+        var pattern = Pattern.compile("\\b" + name + "=([^,;#\\s]+)");
+        return options.reversed().stream()
+                .filter(option -> option.key().equals(key))
+                .flatMap(option -> pattern.matcher(option.value()).results())
+                .map(found -> found.group(1))
+                .findFirst();
+    }
+
+    /**
+     * Returns a copy with options set and deleted. An existing option keeps its place; a new one is appended. A key in both arguments is set.
+     *
+     * @throws FormatException if a key is invalid or a value has more than one line
+     */
+    public DatacenterConfig with(Map<String, String> values, Collection<String> deleted) throws FormatException {
+        for (var value : values.entrySet()) {
+            if (!KEY.matcher(value.getKey()).matches()) {
+                throw new FormatException("'" + value.getKey() + "' is not a valid key");
+            }
+            Lines.requireOneLine(value.getKey(), value.getValue());
+        }
+        var lines = new Lines(content);
+        var pending = new TreeMap<>(values);
+        for (var option : options.reversed()) {
+            var value = pending.remove(option.key());
+            if (value == null && (values.containsKey(option.key()) || deleted.contains(option.key()))) {
+                lines.remove(option.index(), option.index() + 1);
+            } else if (value != null && !value.equals(option.value())) {
+                lines.set(option.index(), option.key() + ": " + value);
+            }
+        }
+        pending.forEach((key, value) -> lines.insert(lines.size(), key + ": " + value));
+        return new DatacenterConfig(lines.bytes());
+    }
+
+    /** Returns the content of the file. */
+    public byte[] bytes() {
+        return content.clone();
+    }
+}

@@ -1,0 +1,91 @@
+package org.quorate.pve.formats;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Parses the lines of one section file. */
+final class SectionParser {
+    private static final Pattern WHITE_SPACE = Pattern.compile("\\s+");
+
+    private record Draft(int line, String type, String name, Map<String, String> values, Map<String, Integer> lines) {}
+
+    private final String file;
+    private final SectionSyntax syntax;
+    private final List<Draft> drafts = new ArrayList<>();
+    private final Map<String, Integer> headerLines = new HashMap<>();
+    private final List<FormatProblem> problems = new ArrayList<>();
+    private boolean inSection;
+
+    SectionParser(String file, SectionSyntax syntax, Lines lines) {
+        this.file = file;
+        this.syntax = syntax;
+        for (int index = 0; index < lines.size(); index++) {
+            var line = lines.get(index);
+            if (line.isBlank()) {
+                inSection &= !syntax.endsAtEmptyLine();
+            } else if (line.strip().startsWith("#")) {
+                continue;
+            } else if (isIndented(line)) {
+                property(index + 1, line.strip());
+            } else {
+                header(index + 1, line);
+            }
+        }
+    }
+
+    static boolean isIndented(String line) {
+        return !line.isBlank() && Character.isWhitespace(line.charAt(0));
+    }
+
+    /** Returns every section in file order, including those that a later one replaces. */
+    List<Section> definitions() {
+        return drafts.stream()
+                .map(draft -> new Section(draft.line(), draft.type(), draft.name(), draft.values(), draft.lines()))
+                .toList();
+    }
+
+    List<FormatProblem> problems() {
+        return List.copyOf(problems);
+    }
+
+    private void header(int number, String line) {
+        int colon = line.indexOf(':');
+        var type = line.substring(0, Math.max(colon, 0));
+        var name = line.substring(colon + 1).strip();
+        if (!syntax.isHeader(type, name)) {
+            report(number, "expected 'TYPE: NAME' or an indented 'KEY VALUE'");
+            return;
+        }
+        var identity = syntax.identity(type, name);
+        var earlier = headerLines.putIfAbsent(identity, number);
+        if (earlier != null) {
+            report(number, identity + " is already defined in line " + earlier);
+        }
+        drafts.add(new Draft(number, type, name, new LinkedHashMap<>(), new HashMap<>()));
+        inSection = true;
+    }
+
+    private void property(int number, String line) {
+        var parts = WHITE_SPACE.split(line, 2);
+        var key = parts[0];
+        if (!syntax.isKey(key)) {
+            report(number, "expected 'KEY VALUE'");
+        } else if (drafts.isEmpty()) {
+            report(number, "expected a 'TYPE: NAME' line before this key");
+        } else if (!inSection) {
+            report(number, key + " is outside a section; remove the empty line above it, or correct the header");
+        } else if (drafts.getLast().lines().putIfAbsent(key, number) != null) {
+            report(number, "duplicate key " + key);
+        } else {
+            drafts.getLast().values().put(key, parts.length > 1 ? parts[1] : "");
+        }
+    }
+
+    private void report(int number, String message) {
+        problems.add(new FormatProblem(file, number, message));
+    }
+}
