@@ -142,6 +142,55 @@ public interface ClusterTree {
      */
     ClusterLock lock(String name, Duration patience) throws TreeException, InterruptedException;
 
+    /**
+     * Replaces the content of a file with the result of an edit, if the content is still the one that was edited. Creates the file and its
+     * parent directories if necessary. Blocks until the write is acknowledged.
+     *
+     * <p>The method takes the file's {@linkplain #lock lock}, waiting up to 10 seconds, then {@linkplain #sync syncs}, reads and calls the
+     * edit. Before it writes, it syncs and reads again. If the content has changed, it repeats the edit, for at most 8 attempts. A missing file
+     * counts as empty.
+     *
+     * <ul>
+     *   <li>Updates of one path are serialized across the cluster, with each other and with every writer that holds the same lock. The only
+     *       exception is a process that pauses between its last check and the write until the lock has expired (120 seconds).
+     *   <li>A plain writer ({@link #put}, an editor on the mount) does not take the lock. Its change is passed to the edit if it was
+     *       acknowledged before the last sync began. A later change that is ordered before the write <em>is overwritten</em>: the comparison and
+     *       the write are not one atomic step.
+     *   <li>Readers see the old or the new content, never a mixture.
+     * </ul>
+     *
+     * <p>The lock is {@code file-PATH}, with {@code _} for each character other than ASCII letters, digits and {@code -}. As in release 0.1.0,
+     * files below {@code ha} share {@code domain-ha}, {@code priv/shadow.cfg} and {@code priv/token.cfg} use {@code file-user_cfg}, and
+     * {@code priv/authorized_keys} uses {@code file-authorized_keys}. Locks are not reentrant: the caller must not hold this one.
+     *
+     * @return whether the file was written; false if the edit returned the same content
+     * @throws E if the edit rejects the update; the file is unchanged
+     * @throws TreeException with {@link TreeError#EBUSY} if the lock is not free in time or was lost, or if all attempts met a conflict; otherwise
+     *     as for {@link #put}
+     */
+    default <E extends Exception> boolean update(String path, FileEdit<E> edit)
+            throws E, TreeException, InterruptedException {
+        return FileUpdate.run(this, path, edit);
+    }
+
+    /**
+     * Runs a callback whenever the entry at a path, or an entry below it, may have changed on any node. The path need not exist: creating,
+     * deleting or renaming the entry or a parent directory also counts. Symbolic links are not followed, and generated files such as {@code
+     * .members} are not reported.
+     *
+     * <p>The callback runs after the change is visible to reads on this node. It can run more than once for a change, or without one, for example
+     * when quorum changes. It runs on an internal thread and <em>must not block</em>; hand the work to another thread. To miss no change, first
+     * watch and then read.
+     *
+     * @param path the empty path watches the whole file system
+     * @return the subscription, which the caller must close
+     * @throws IllegalArgumentException if the path has a leading, trailing or repeated slash
+     * @throws UnsupportedOperationException only from an implementation that was written for release 0.1.0
+     */
+    default TreeWatch watch(String path, Runnable onChange) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement watch");
+    }
+
     /** The locks there are, by name. */
     List<TreeLock> locks();
 
