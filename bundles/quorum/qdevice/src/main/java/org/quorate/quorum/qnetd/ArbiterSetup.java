@@ -8,8 +8,9 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.time.Duration;
-import java.util.HexFormat;
+import java.util.Arrays;
 import java.util.Optional;
+import org.bouncycastle.pkcs.PKCS10CertificationRequest;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -36,7 +37,6 @@ public final class ArbiterSetup implements QuorumDeviceSetup {
     private static final String FILE = "corosync.conf";
     private static final String LOCK = "qdevice";
     private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final HexFormat HEX = HexFormat.of();
 
     private final ClusterTree tree;
     private final NodeCertificates certificates;
@@ -116,8 +116,8 @@ public final class ArbiterSetup implements QuorumDeviceSetup {
             var signer = Certificates.certificate(authority);
             var signed = Certificates.certificate(certificate);
             signed.verify(signer.getPublicKey());
-            if (!HEX.formatHex(request.content())
-                    .contains(HEX.formatHex(signed.getPublicKey().getEncoded()))) {
+            var requested = new PKCS10CertificationRequest(request.content()).getSubjectPublicKeyInfo();
+            if (!Arrays.equals(requested.getEncoded(), signed.getPublicKey().getEncoded())) {
                 throw new QuorumRefusedException("the certificate is of another key; was this begun twice? Begin anew");
             }
             var keys = KeyStore.getInstance("PKCS12");

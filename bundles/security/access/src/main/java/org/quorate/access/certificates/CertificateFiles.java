@@ -2,8 +2,6 @@ package org.quorate.access.certificates;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateException;
@@ -28,12 +26,11 @@ import org.quorate.access.files.TreeFiles;
 import org.quorate.config.KnownNodes;
 import org.quorate.config.LocalAddresses;
 import org.quorate.config.LocalAddresses.InterfaceAddress;
-import org.quorate.node.NodeHome;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
-/** Keeps authority and certificate as files of the tree, where Proxmox VE has them, and renews a certificate that there is. */
+/** Stores the CA and the node certificate in the cluster file system, at the paths of Proxmox VE, and renews the latter. */
 @Component(immediate = true)
 public final class CertificateFiles implements NodeCertificates {
     private static final System.Logger LOG = System.getLogger(CertificateFiles.class.getName());
@@ -43,9 +40,9 @@ public final class CertificateFiles implements NodeCertificates {
     private static final String KEY = ".key";
     private static final String CERTIFICATE = ".pem";
     private static final String LOCK = "pve-root-ca";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(60);
 
-    /** So long before its end a certificate is replaced, and an authority signs no more. */
+    /** This long before expiry, a node certificate is renewed and the CA stops signing. */
     private static final Duration RENEWAL = Duration.ofDays(14);
 
     private static final long CHECK_HOURS = 12;
@@ -53,17 +50,15 @@ public final class CertificateFiles implements NodeCertificates {
     private final ClusterTree tree;
     private final TreeFiles files;
     private final KnownNodes nodes;
-    private final Path folder;
     private final ScheduledExecutorService timer =
             Supervised.executor(Thread.ofVirtual().name("quorate-certificates").factory());
 
-    /** Makes nothing unless asked. */
+    /** Schedules renewal; creates no certificate until {@link #update} is called. */
     @Activate
-    public CertificateFiles(@Reference ClusterTree tree, @Reference KnownNodes nodes, @Reference NodeHome home) {
+    public CertificateFiles(@Reference ClusterTree tree, @Reference KnownNodes nodes) {
         this.tree = tree;
         this.files = new TreeFiles(tree);
         this.nodes = nodes;
-        this.folder = home.run();
         timer.scheduleWithFixedDelay(this::renew, 1, CHECK_HOURS, TimeUnit.HOURS);
     }
 
@@ -86,11 +81,14 @@ public final class CertificateFiles implements NodeCertificates {
 
     @Override
     public synchronized List<MadeCertificate> update(boolean force) throws CertificatesException, InterruptedException {
-        try (var _ = tree.lock(LOCK, PATIENCE)) {
+        try (var _ = tree.lock(LOCK, LOCK_TIMEOUT)) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException(); // a stopping node must not write a key without its certificate
+            }
             var made = new ArrayList<MadeCertificate>();
             var authority = authority(made);
             var now = Instant.now();
-            if (authority.rest(now).compareTo(RENEWAL) < 0) {
+            if (authority.remaining(now).compareTo(RENEWAL) < 0) {
                 throw new CertificatesException(AUTHORITY + ": expires "
                         + authority.certificate().getNotAfter().toInstant()
                         + ", too soon to sign with it; remove it, and run 'pvecm updatecerts' on each node");
@@ -99,8 +97,7 @@ public final class CertificateFiles implements NodeCertificates {
             if (force
                     || present.filter(there -> there.isGood(authority, now, RENEWAL))
                             .isEmpty()) {
-                Files.createDirectories(folder);
-                var next = Authority.sign(authority, folder, names(), addresses(), now);
+                var next = CertificateAuthority.issue(authority, names(), addresses(), now);
                 files.put(key(), next.keyFile());
                 files.put(certificate(), next.certificateFile());
                 made.add(made(certificate(), next));
@@ -131,8 +128,7 @@ public final class CertificateFiles implements NodeCertificates {
     @Override
     public SigningRequest request(String name) throws CertificatesException, InterruptedException {
         try {
-            Files.createDirectories(folder);
-            return Authority.request(folder, name);
+            return CertificateAuthority.request(name);
         } catch (GeneralSecurityException | IOException e) {
             throw new CertificatesException(String.valueOf(e.getMessage()));
         }
@@ -149,7 +145,7 @@ public final class CertificateFiles implements NodeCertificates {
         });
     }
 
-    /** Without its ending, if there is one with its key. */
+    /** Returns the path, without extension, of the first certificate that exists together with its key. */
     private Optional<String> ofServer(String node) {
         return Stream.of("pveproxy-ssl", "pve-ssl")
                 .map(name -> "nodes/" + node + "/" + name)
@@ -159,15 +155,13 @@ public final class CertificateFiles implements NodeCertificates {
     }
 
     private Identity authority(List<MadeCertificate> made)
-            throws TreeException, GeneralSecurityException, IOException, CertificatesException, InterruptedException {
+            throws TreeException, GeneralSecurityException, IOException, InterruptedException {
         var present = identity(AUTHORITY_KEY, AUTHORITY);
         if (present.isPresent()) {
             return present.get();
         }
-        Files.createDirectories(folder);
-        var next = Authority.make(
-                folder,
-                nodes.clusterName().orElseGet(() -> nodes.members().local().name()));
+        var next = CertificateAuthority.create(
+                nodes.clusterName().orElseGet(() -> nodes.members().local().name()), Instant.now());
         files.put(AUTHORITY_KEY, next.keyFile());
         files.put(AUTHORITY, next.certificateFile());
         made.add(made(AUTHORITY, next));
@@ -183,19 +177,19 @@ public final class CertificateFiles implements NodeCertificates {
 
     // ---- this node
 
-    private String nodeFolder() {
+    private String nodeDirectory() {
         return "nodes/" + nodes.members().local().name();
     }
 
     private String key() {
-        return nodeFolder() + "/pve-ssl" + KEY;
+        return nodeDirectory() + "/pve-ssl" + KEY;
     }
 
     private String certificate() {
-        return nodeFolder() + "/pve-ssl" + CERTIFICATE;
+        return nodeDirectory() + "/pve-ssl" + CERTIFICATE;
     }
 
-    /** With the domain that this machine looks names up in, if it has one. */
+    /** Returns the node name, preceded by its qualified form if this machine has a DNS search domain. */
     private List<String> names() {
         var name = nodes.members().local().name();
         return SearchDomain.ofThisMachine()
@@ -203,7 +197,7 @@ public final class CertificateFiles implements NodeCertificates {
                 .orElse(List.of(name));
     }
 
-    /** A browser may take any way to this machine. */
+    /** Returns all addresses except link-local ones, because a browser may use any of them. */
     private List<String> addresses() {
         var links = nodes.members().local().addresses().values().stream().map(InetSocketAddress::getAddress);
         var others = LocalAddresses.system().interfaces().stream()
@@ -215,7 +209,7 @@ public final class CertificateFiles implements NodeCertificates {
                 .toList();
     }
 
-    // ---- the tree
+    // ---- files
 
     /** Empty if one of the two is missing. */
     private Optional<Identity> identity(String keyPath, String certificatePath) throws GeneralSecurityException {

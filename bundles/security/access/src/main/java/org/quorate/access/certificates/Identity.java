@@ -11,18 +11,18 @@ import java.time.Instant;
 import java.util.HexFormat;
 import org.quorate.access.files.Pem;
 
-/** A key and the certificate of it. */
+/** A private key and its certificate. */
 record Identity(PrivateKey key, X509Certificate certificate) {
     private static final HexFormat PAIRS = HexFormat.ofDelimiter(":").withUpperCase();
 
-    /** Until it expires; negative if it has. */
-    Duration rest(Instant now) {
+    /** Returns the time until the certificate expires; negative if it has expired. */
+    Duration remaining(Instant now) {
         return Duration.between(now, certificate.getNotAfter().toInstant());
     }
 
-    /** Whether it is of this authority, and will be for a while. */
-    boolean isGood(Identity authority, Instant now, Duration least) {
-        return isSignedBy(authority) && rest(now).compareTo(least) >= 0;
+    /** Returns whether this CA signed the certificate and it is valid for at least {@code minimum}. */
+    boolean isGood(Identity authority, Instant now, Duration minimum) {
+        return isSignedBy(authority) && remaining(now).compareTo(minimum) >= 0;
     }
 
     private boolean isSignedBy(Identity authority) {
@@ -34,7 +34,7 @@ record Identity(PrivateKey key, X509Certificate certificate) {
         }
     }
 
-    /** As OpenSSL prints it, and {@code pvecm add --fingerprint} takes it. */
+    /** Returns the SHA-256 fingerprint as OpenSSL prints it and {@code pvecm add --fingerprint} accepts it. */
     String fingerprint() {
         return fingerprint(certificate);
     }
@@ -43,7 +43,7 @@ record Identity(PrivateKey key, X509Certificate certificate) {
         try {
             return PAIRS.formatHex(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded()));
         } catch (NoSuchAlgorithmException | CertificateEncodingException e) {
-            throw new AssertionError("each JDK has SHA-256, and a certificate that was read has a form", e);
+            throw new AssertionError("every JDK has SHA-256, and a parsed certificate can be encoded", e);
         }
     }
 
@@ -55,7 +55,7 @@ record Identity(PrivateKey key, X509Certificate certificate) {
         try {
             return Pem.encode(Pem.CERTIFICATE, certificate.getEncoded()).getBytes(StandardCharsets.US_ASCII);
         } catch (CertificateEncodingException e) {
-            throw new AssertionError("a certificate that was read has a form", e);
+            throw new AssertionError("a parsed certificate can be encoded", e);
         }
     }
 }

@@ -1,8 +1,13 @@
 package org.quorate.access.files;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
@@ -14,113 +19,108 @@ import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
-import java.util.Base64;
-import java.util.HexFormat;
-import java.util.Locale;
-import java.util.regex.Pattern;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.bouncycastle.asn1.DERNull;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.util.encoders.DecoderException;
+import org.bouncycastle.util.io.pem.PemObject;
+import org.bouncycastle.util.io.pem.PemReader;
+import org.bouncycastle.util.io.pem.PemWriter;
 
-/** Keys and certificates as text (RFC 7468). */
+/** Reads and writes keys and certificates in PEM format (RFC 7468). */
 public final class Pem {
-    /** Of PKCS#8. */
+    /** Label of a PKCS#8 private key. */
     public static final String KEY = "PRIVATE KEY";
-    /** Of X.509. */
+
+    /** Label of an X.509 certificate. */
     public static final String CERTIFICATE = "CERTIFICATE";
 
-    /** Of X.509, too. */
+    /** Label of an X.509 public key. */
     public static final String PUBLIC_KEY = "PUBLIC KEY";
 
-    /** Of PKCS#10, as the JDK writes it. */
-    public static final String REQUEST = "NEW CERTIFICATE REQUEST";
-
-    /** What older versions of OpenSSL write: the bare key of PKCS#1. */
+    /** Label of a PKCS#1 private key, which older versions of OpenSSL write. */
     private static final String RSA_KEY = "RSA PRIVATE KEY";
-
-    private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z ]+)-----([^-]*)-----END \\1-----");
-    private static final int LINE = 64;
-
-    /** Version 0, and rsaEncryption without parameters: what PKCS#8 has before the bare key. */
-    private static final byte[] RSA = HexFormat.of().parseHex("020100300d06092a864886f70d0101010500");
-
-    private static final int SEQUENCE = 0x30;
-    private static final int OCTETS = 0x04;
 
     private Pem() {}
 
-    /** One block. */
+    /** Encodes one block. */
     public static String encode(String type, byte[] content) {
-        var lines = Base64.getMimeEncoder(LINE, new byte[] {'\n'}).encodeToString(content);
-        return "-----BEGIN " + type + "-----\n" + lines + "\n-----END " + type + "-----\n";
+        var text = new StringWriter();
+        try (var writer = new PemWriter(text)) {
+            writer.writeObject(new PemObject(type, content));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return text.toString();
     }
 
-    /** The first certificate of a file. */
+    /** Reads the first certificate of a file. */
     public static X509Certificate certificate(byte[] file) throws CertificateException {
         return (X509Certificate)
                 CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(file));
     }
 
-    /** All certificates of a file, that of the key first. */
+    /** Reads all certificates of a file, in order. */
     public static Certificate[] chain(byte[] file) throws CertificateException {
         return CertificateFactory.getInstance("X.509")
                 .generateCertificates(new ByteArrayInputStream(file))
                 .toArray(Certificate[]::new);
     }
 
-    /** An RSA key to verify with. */
+    /** Reads an RSA public key. */
     public static PublicKey publicKey(byte[] file) throws GeneralSecurityException {
-        return KeyFactory.getInstance("RSA").generatePublic(new X509EncodedKeySpec(content(PUBLIC_KEY, file)));
+        var block = first(file, each -> each.getType().equals(PUBLIC_KEY))
+                .orElseThrow(() -> new GeneralSecurityException("the file contains no public key"));
+        return KeyFactory.getInstance("RSA").generatePublic(new X509EncodedKeySpec(block.getContent()));
     }
 
-    /** What the first block has, which must be of this type. */
-    public static byte[] content(String type, byte[] file) throws GeneralSecurityException {
-        var block = BLOCK.matcher(new String(file, US_ASCII));
-        if (!block.find() || !block.group(1).equals(type)) {
-            throw new GeneralSecurityException("there is no " + type.toLowerCase(Locale.ROOT) + " in it");
-        }
-        return decoded(block.group(2));
-    }
-
-    /** An RSA or EC key that is not encrypted. */
+    /** Reads the first unencrypted private key: RSA or EC in PKCS#8, or RSA in PKCS#1. */
     public static PrivateKey key(byte[] file) throws GeneralSecurityException {
-        var block = BLOCK.matcher(new String(file, US_ASCII));
-        while (block.find()) {
-            boolean bare = block.group(1).equals(RSA_KEY);
-            if (bare || block.group(1).equals(KEY)) {
-                byte[] content = decoded(block.group(2));
-                return key(new PKCS8EncodedKeySpec(bare ? wrapped(content) : content));
-            }
-        }
-        throw new GeneralSecurityException("there is no key in it that is not encrypted");
-    }
-
-    private static PrivateKey key(PKCS8EncodedKeySpec content) throws GeneralSecurityException {
+        var block = first(file, Pem::isPlainKey)
+                .orElseThrow(() -> new GeneralSecurityException("the file contains no unencrypted private key"));
+        var spec = new PKCS8EncodedKeySpec(
+                block.getType().equals(RSA_KEY) ? toPkcs8(block.getContent()) : block.getContent());
         try {
-            return KeyFactory.getInstance("RSA").generatePrivate(content);
+            return KeyFactory.getInstance("RSA").generatePrivate(spec);
         } catch (InvalidKeySpecException e) {
-            return KeyFactory.getInstance("EC").generatePrivate(content);
+            return KeyFactory.getInstance("EC").generatePrivate(spec);
         }
     }
 
-    private static byte[] decoded(String text) throws GeneralSecurityException {
+    /** An encrypted PKCS#1 key has the same label as a plain one, and headers that name the cipher. */
+    private static boolean isPlainKey(PemObject block) {
+        return (block.getType().equals(KEY) || block.getType().equals(RSA_KEY))
+                && block.getHeaders().isEmpty();
+    }
+
+    private static Optional<PemObject> first(byte[] file, Predicate<PemObject> wanted) throws GeneralSecurityException {
+        // PemReader finds a block only at the very start of a line.
+        var text = new String(file, UTF_8)
+                .replace("\uFEFF", "")
+                .lines()
+                .map(String::strip)
+                .collect(joining("\n"));
+        try (var reader = new PemReader(new StringReader(text))) {
+            for (var block = reader.readPemObject(); block != null; block = reader.readPemObject()) {
+                if (wanted.test(block)) {
+                    return Optional.of(block);
+                }
+            }
+            return Optional.empty();
+        } catch (IOException | DecoderException e) {
+            throw new GeneralSecurityException("invalid PEM: " + e.getMessage(), e);
+        }
+    }
+
+    private static byte[] toPkcs8(byte[] pkcs1) throws GeneralSecurityException {
         try {
-            return Base64.getMimeDecoder().decode(text);
-        } catch (IllegalArgumentException e) {
-            throw new GeneralSecurityException("it is damaged: " + e.getMessage(), e);
+            var rsa = new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE);
+            return new PrivateKeyInfo(rsa, pkcs1).getEncoded();
+        } catch (IOException e) {
+            throw new GeneralSecurityException("invalid RSA key: " + e.getMessage(), e);
         }
-    }
-
-    private static byte[] wrapped(byte[] bare) {
-        return element(SEQUENCE, joined(RSA, element(OCTETS, bare)));
-    }
-
-    /** With a length of two bytes, which all keys have that are in use. */
-    private static byte[] element(int tag, byte[] content) {
-        byte[] header = {(byte) tag, (byte) 0x82, (byte) (content.length >> 8), (byte) content.length};
-        return joined(header, content);
-    }
-
-    private static byte[] joined(byte[] first, byte[] second) {
-        byte[] both = java.util.Arrays.copyOf(first, first.length + second.length);
-        System.arraycopy(second, 0, both, first.length, second.length);
-        return both;
     }
 }

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +17,6 @@ import org.quorate.access.files.MemoryTree;
 import org.quorate.access.files.Pem;
 import org.quorate.config.ClusterMembers;
 import org.quorate.config.KnownNodes;
-import org.quorate.node.NodeHome;
 import org.quorate.tree.ClusterTree;
 
 class CertificateFilesTest {
@@ -42,9 +39,7 @@ class CertificateFilesTest {
                 return members;
             }
         };
-        var home = Path.of("target", "certificates-" + node);
-        return new CertificateFiles(
-                tree, nodes, new NodeHome(home, home.resolve("conf"), Optional.empty(), Optional.empty()));
+        return new CertificateFiles(tree, nodes);
     }
 
     @AfterEach
@@ -81,9 +76,6 @@ class CertificateFilesTest {
         assertThat(certificates.fingerprint("n3")).isEmpty();
         var server = certificates.ofServer("secret".toCharArray());
         assertThat(server.getCertificate("server")).isEqualTo(node);
-        try (var left = Files.list(Path.of("target/certificates-n2/run"))) {
-            assertThat(left).isEmpty();
-        }
     }
 
     /** As when its node stops. */

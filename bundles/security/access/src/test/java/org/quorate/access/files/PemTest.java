@@ -1,6 +1,7 @@
 package org.quorate.access.files;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,6 +27,13 @@ class PemTest {
         assertThat(Pem.key(file.getBytes(US_ASCII))).isEqualTo(key);
     }
 
+    @Test
+    void aByteOrderMarkCrlfAndIndentationAreIgnored() throws Exception {
+        var key = KeyPairGenerator.getInstance("EC").generateKeyPair().getPrivate();
+        var file = "\uFEFF" + Pem.encode(Pem.KEY, key.getEncoded()).replace("\n", " \r\n\t");
+        assertThat(Pem.key(file.getBytes(UTF_8))).isEqualTo(key);
+    }
+
     /** That of a certificate from {@code certbot}, for instance. */
     @Test
     void aKeyOfAnEllipticCurveIsRead() throws Exception {
@@ -41,6 +49,9 @@ class PemTest {
                 "text",
                 Pem.encode("ENCRYPTED PRIVATE KEY", new byte[9]),
                 Pem.encode(Pem.KEY, new byte[9]),
+                Pem.encode("RSA PRIVATE KEY", new byte[9]),
+                Pem.encode("RSA PRIVATE KEY", new byte[0]),
+                "-----BEGIN PRIVATE KEY-----\nabcd\n",
                 "-----BEGIN PRIVATE KEY-----\nabcde\n-----END PRIVATE KEY-----\n")) {
             assertThatThrownBy(() -> Pem.key(file.getBytes(US_ASCII))).isInstanceOf(GeneralSecurityException.class);
         }
