@@ -20,5 +20,14 @@
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.config</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.parsson</groupId>
+      <artifactId>jakarta.json</artifactId>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -7,7 +7,6 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,11 +20,10 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
-import org.quorate.config.ClusterMembers.ResolvedNode;
-import org.quorate.config.KnownNodes;
+import org.quorate.inventory.ClusterNode;
+import org.quorate.inventory.NodeDirectory;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumExplainer;
-import org.quorate.quorum.QuorumStatus;
 import org.quorate.rest.response.Exact;
 import org.quorate.rest.response.Refused;
 import org.quorate.spi.rest.Allowed;
@@ -42,7 +40,7 @@ import org.quorate.tree.TreeProblem;
 public final class ClusterResource {
     private static final String AUDIT = "Sys.Audit";
 
-    private final KnownNodes nodes;
+    private final NodeDirectory nodes;
     private final Entry entry;
     private final Quorum quorum;
     private final ClusterLog log;
@@ -63,7 +61,10 @@ public final class ClusterResource {
     /** Shows what these know. */
     @Activate
     public ClusterResource(
-            @Reference KnownNodes nodes, @Reference Entry entry, @Reference Quorum quorum, @Reference ClusterLog log) {
+            @Reference NodeDirectory nodes,
+            @Reference Entry entry,
+            @Reference Quorum quorum,
+            @Reference ClusterLog log) {
         this.nodes = nodes;
         this.entry = entry;
         this.quorum = quorum;
@@ -95,65 +96,21 @@ public final class ClusterResource {
     @GET
     @Path("status")
     @Allowed(AUDIT)
-    public List<Map<String, Object>> status() {
-        var members = nodes.members();
-        var count = quorum.status();
-        var status = new ArrayList<Map<String, Object>>();
+    public List<StatusReply> status() {
+        var members = nodes.nodes();
+        var status = new ArrayList<StatusReply>();
         entry.cluster()
-                .ifPresent(cluster -> status.add(Map.of(
-                        "type", "cluster",
-                        "id", "cluster",
-                        "name", cluster.clusterName(),
-                        "version", cluster.configVersion(),
-                        "nodes", members.nodes().size(),
-                        "quorate", count.quorate())));
+                .ifPresent(cluster -> status.add(new StatusReply.ClusterItem(
+                        "cluster",
+                        "cluster",
+                        cluster.clusterName(),
+                        cluster.configVersion(),
+                        members.size(),
+                        quorum.status().quorate())));
         var files = tree;
         var problems = files == null ? List.<TreeProblem>of() : files.problems();
-        for (var node : members.nodes()) {
-            var fields = new HashMap<String, Object>(Map.of(
-                    "type",
-                    "node",
-                    "id",
-                    "node/" + node.name(),
-                    "name",
-                    node.name(),
-                    "nodeid",
-                    Integer.toUnsignedLong(node.nodeId()),
-                    "ip",
-                    address(node),
-                    "local",
-                    node.nodeId() == members.localNodeId(),
-                    "online",
-                    isOnline(node, count),
-                    "level",
-                    ""));
-            var own = problems.stream()
-                    .filter(problem -> problem.nodeId() == node.nodeId())
-                    .map(problem -> Map.of(
-                            "kind",
-                            problem.kind(),
-                            "message",
-                            problem.message(),
-                            "blocks_writes",
-                            problem.blocksWrites()))
-                    .toList();
-            if (!own.isEmpty()) {
-                fields.put("problems", own);
-            }
-            status.add(fields);
-        }
+        members.forEach(node -> status.add(StatusReply.NodeItem.of(node, problems)));
         return status;
-    }
-
-    static boolean isOnline(ResolvedNode node, QuorumStatus count) {
-        return count.nodes().stream().anyMatch(member -> member.nodeId() == node.nodeId());
-    }
-
-    private static String address(ResolvedNode node) {
-        return node.addresses().values().stream()
-                .findFirst()
-                .map(address -> address.getAddress().getHostAddress())
-                .orElse("");
     }
 
     /** Why the cluster may act or not, and what would change that. */
@@ -179,10 +136,8 @@ public final class ClusterResource {
     }
 
     private int nodeId(String name) {
-        return nodes.members().nodes().stream()
-                .filter(node -> node.name().equals(name))
-                .findFirst()
-                .map(ResolvedNode::nodeId)
+        return nodes.find(name)
+                .map(ClusterNode::nodeId)
                 .orElseThrow(() -> Refused.wrong("without", "there is no node " + name));
     }
 

@@ -14,7 +14,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ClusterConfig;
 import org.quorate.rest.response.Refused;
-import org.quorate.rest.task.Tasks;
+import org.quorate.tasks.Tasks;
 
 /** The way of this node into a cluster: a task, as the node has to start again for it. */
 @Component(service = Entry.class)

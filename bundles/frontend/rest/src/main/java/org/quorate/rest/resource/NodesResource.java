@@ -5,13 +5,17 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.Caller;
 import org.quorate.access.NodeCertificates;
+import org.quorate.inventory.NodeDirectory;
+import org.quorate.rest.response.Inline;
+import org.quorate.rest.response.JsonName;
+import org.quorate.rest.response.Reply;
 import org.quorate.spi.rest.Allowed;
 
 /** {@code /nodes}. */
@@ -19,24 +23,29 @@ import org.quorate.spi.rest.Allowed;
 @JakartarsResource
 @Path("nodes")
 public final class NodesResource {
-    private final Nodes nodes;
+    private final NodeDirectory nodes;
     private final NodeCertificates certificates;
 
-    /** Shows what these know. */
+    /** A node with the fingerprint of its certificate, which is empty if it has none. */
+    public record ListedNode(
+            @Inline ResourceReply.NodeItem node,
+            @JsonName("ssl_fingerprint") String fingerprint) implements Reply {}
+
+    /** Creates the resource. */
     @Activate
-    public NodesResource(@Reference Nodes nodes, @Reference NodeCertificates certificates) {
+    public NodesResource(@Reference NodeDirectory nodes, @Reference NodeCertificates certificates) {
         this.nodes = nodes;
         this.certificates = certificates;
     }
 
-    /** Each configured node, whether it is there, and its load for who may see that. */
+    /** Lists the configured nodes, with their load if the caller may see it. */
     @GET
     @Allowed(Allowed.USERS)
-    public List<Map<String, Object>> nodes(@Context SecurityContext security) {
-        var shown = nodes.shownTo((Caller) security.getUserPrincipal());
-        shown.forEach(node -> node.put(
-                "ssl_fingerprint",
-                certificates.fingerprint(String.valueOf(node.get("node"))).orElse("")));
-        return shown;
+    public List<ListedNode> nodes(@Context SecurityContext security) {
+        return nodes.summaries((Caller) security.getUserPrincipal()).stream()
+                .map(summary -> new ListedNode(
+                        ResourceReply.NodeItem.of(summary, Optional.empty()),
+                        certificates.fingerprint(summary.node().name()).orElse("")))
+                .toList();
     }
 }

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
+import org.quorate.inventory.Inventory;
 import org.quorate.rest.response.Refused;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
@@ -40,10 +40,12 @@ public final class OptionsResource {
     private static final long END = 1_000_000;
 
     private final ClusterTree tree;
+    private final Inventory inventory;
 
     /** Reads its file. */
     @Activate
-    public OptionsResource(@Reference ClusterTree tree) {
+    public OptionsResource(@Reference ClusterTree tree, @Reference Inventory inventory) {
+        this.inventory = inventory;
         this.tree = tree;
     }
 
@@ -109,7 +111,7 @@ public final class OptionsResource {
                     @Field(value = "is that one free?", least = 100, most = 999_999_999, optional = true)
                     @Nullable
                     Long wanted) {
-        var taken = Guest.of(new TreeTexts(tree)).stream().map(Guest::id).collect(Collectors.toSet());
+        var taken = inventory.guestIds();
         if (wanted != null) {
             if (taken.contains(wanted)) {
                 throw Refused.wrong("vmid", "VM " + wanted + " already exists");

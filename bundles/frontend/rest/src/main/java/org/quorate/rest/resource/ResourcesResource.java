@@ -5,42 +5,38 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
-import org.quorate.access.Accounts;
 import org.quorate.access.Caller;
+import org.quorate.inventory.Inventory;
+import org.quorate.inventory.NodeDirectory;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
-import org.quorate.tree.ClusterTree;
 
-/** {@code /cluster/resources}: all there is in one list, with what was measured of it. */
+/** {@code /cluster/resources}: all nodes, guests, pools, storage and zones in one list. */
 @Component(service = ResourcesResource.class)
 @JakartarsResource
 @Path("cluster/resources")
 public final class ResourcesResource {
-    private final Nodes nodes;
-    private final Accounts accounts;
-    private final TreeTexts tree;
+    private final NodeDirectory nodes;
+    private final Inventory inventory;
 
-    /** Shows what these know. */
+    /** Creates the resource. */
     @Activate
-    public ResourcesResource(@Reference Nodes nodes, @Reference Accounts accounts, @Reference ClusterTree tree) {
+    public ResourcesResource(@Reference NodeDirectory nodes, @Reference Inventory inventory) {
         this.nodes = nodes;
-        this.accounts = accounts;
-        this.tree = new TreeTexts(tree);
+        this.inventory = inventory;
     }
 
-    /** What the caller may see: each kind with a privilege of its own, the load of nodes with {@code Sys.Audit}. */
+    /** Lists the resources that the caller may see. */
     @GET
     @Allowed(Allowed.USERS)
-    public List<Map<String, Object>> resources(
+    public List<ResourceReply> resources(
             @QueryParam("type")
                     @Field(
                             value = "only these",
@@ -51,24 +47,25 @@ public final class ResourcesResource {
                     String type,
             @Context SecurityContext security) {
         var caller = (Caller) security.getUserPrincipal();
-        var present = nodes.shownTo(caller);
-        var online = new TreeMap<String, Boolean>();
-        present.forEach(node -> online.put(String.valueOf(node.get("node")), "online".equals(node.get("status"))));
-        var inventory = new Inventory(tree, accounts.present(), nodes.measured(), online);
-        present.forEach(node ->
-                inventory.state(String.valueOf(node.get("node"))).ifPresent(state -> node.put("hastate", state)));
-        var others = switch (type) {
-            case null ->
-                Stream.of(inventory.guests(), inventory.pools(), inventory.storages(), inventory.zones())
-                        .flatMap(entries -> entries);
-            case "vm" -> inventory.guests();
-            case "storage" -> inventory.storages();
-            case "sdn" -> inventory.zones();
-            default -> Stream.<Inventory.Entry>empty();
-        };
-        var seen = others.filter(entry -> caller.isRoot() || caller.may(entry.privilege(), entry.place()))
-                .map(Inventory.Entry::fields);
-        return Stream.concat(seen, type == null || type.equals("node") ? present.stream() : Stream.empty())
-                .toList();
+        var resources = new ArrayList<ResourceReply>();
+        if (type == null || type.equals("vm")) {
+            inventory.guests(caller).forEach(guest -> resources.add(ResourceReply.GuestItem.of(guest)));
+        }
+        if (type == null) {
+            inventory.pools(caller).forEach(pool -> resources.add(ResourceReply.PoolItem.of(pool)));
+        }
+        if (type == null || type.equals("storage")) {
+            inventory.storages(caller).forEach(storage -> resources.add(ResourceReply.StorageItem.of(storage)));
+        }
+        if (type == null || type.equals("sdn")) {
+            inventory.zones(caller).forEach(zone -> resources.add(ResourceReply.ZoneItem.of(zone)));
+        }
+        if (type == null || type.equals("node")) {
+            for (var summary : nodes.summaries(caller)) {
+                resources.add(ResourceReply.NodeItem.of(
+                        summary, inventory.haState(summary.node().name())));
+            }
+        }
+        return resources;
     }
 }

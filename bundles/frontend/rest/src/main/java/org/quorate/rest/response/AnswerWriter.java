@@ -64,6 +64,7 @@ public final class AnswerWriter implements MessageBodyWriter<Record> {
             case null -> JsonValue.NULL;
             case JsonValue ready -> ready;
             case Exact(var document) -> json(document, true);
+            case Reply reply -> json(ReplyFields.of(reply), exact);
             case Optional<?> optional -> json(optional.orElse(null), exact);
             case Map<?, ?> map -> {
                 var object = JSON.createObjectBuilder();

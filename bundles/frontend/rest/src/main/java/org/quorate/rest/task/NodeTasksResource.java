@@ -10,7 +10,6 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -19,17 +18,20 @@ import org.quorate.access.Caller;
 import org.quorate.rest.response.Refused;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
+import org.quorate.tasks.Task;
+import org.quorate.tasks.Tasks;
+import org.quorate.tasks.Upid;
 
-/** {@code /nodes/NODE/tasks}: tasks of one node, which answers itself. */
+/** {@code /nodes/NODE/tasks}: the tasks of one node. Requests are forwarded to that node. */
 @Component(service = NodeTasksResource.class)
 @JakartarsResource
 @Path("nodes/{node}/tasks")
 public final class NodeTasksResource {
-    private static final String RULE = "as the call that began the task has answered";
+    private static final String RULE = "a UPID, as returned by the call that started the task";
 
     private final Tasks tasks;
 
-    /** Shows these. */
+    /** Creates the resource. */
     @Activate
     public NodeTasksResource(@Reference Tasks tasks) {
         this.tasks = tasks;
@@ -38,41 +40,35 @@ public final class NodeTasksResource {
     /** Lists the newest tasks. Without {@code Sys.Audit} on the node, callers see only their own. */
     @GET
     @Allowed(Allowed.USERS)
-    public List<Map<String, Object>> tasks(
+    public List<TaskReplies.Summary> tasks(
             @PathParam("node") @Field("its name") String node,
             @QueryParam("start") @DefaultValue("0") @Field(value = "so many are passed over", optional = true)
                     int start,
             @QueryParam("limit") @DefaultValue("50") @Field(value = "so many at most", optional = true) int limit,
             @Context SecurityContext caller) {
-        return tasks.newest().stream()
-                .filter(task -> isVisible(task, node, caller))
+        return tasks.list((Caller) caller.getUserPrincipal()).stream()
                 .skip(start)
                 .limit(limit)
-                .map(Task::entry)
+                .map(TaskReplies.Summary::of)
                 .toList();
     }
 
-    private static boolean isVisible(Task task, String node, SecurityContext caller) {
-        return task.name().user().equals(caller.getUserPrincipal().getName())
-                || ((Caller) caller.getUserPrincipal()).may("Sys.Audit", "/nodes/" + node);
-    }
-
-    /** Whether it runs, and how it has ended. */
+    /** Returns whether the task runs, and its exit status. */
     @GET
     @Path("{upid}/status")
     @Allowed(Allowed.USERS)
-    public Map<String, Object> status(
+    public TaskReplies.Status status(
             @PathParam("node") @Field("its name") String node,
             @PathParam("upid") @Field(value = "name of the task", pattern = Upid.PATTERN, rule = RULE) String upid,
             @Context SecurityContext caller) {
-        return task(upid, node, caller).status();
+        return TaskReplies.Status.of(task(upid, caller));
     }
 
-    /** What it has said. */
+    /** Returns lines of the task log. */
     @GET
     @Path("{upid}/log")
     @Allowed(Allowed.USERS)
-    public List<Map<String, Object>> log(
+    public List<TaskReplies.LogLine> log(
             @PathParam("node") @Field("its name") String node,
             @PathParam("upid") @Field(value = "name of the task", pattern = Upid.PATTERN, rule = RULE) String upid,
             @QueryParam("start") @DefaultValue("0") @Field(value = "so many lines are passed over", optional = true)
@@ -80,18 +76,17 @@ public final class NodeTasksResource {
             @QueryParam("limit") @DefaultValue("50") @Field(value = "so many lines at most", optional = true) int limit,
             @Context SecurityContext caller)
             throws IOException {
-        var lines = tasks.lines(task(upid, node, caller).name());
-        var log = new ArrayList<Map<String, Object>>();
+        var lines = tasks.log(task(upid, caller));
+        var log = new ArrayList<TaskReplies.LogLine>();
         for (int line = start; line < Math.min((long) start + limit, lines.size()); line++) {
-            log.add(Map.of("n", line + 1, "t", lines.get(line)));
+            log.add(new TaskReplies.LogLine(line + 1, lines.get(line)));
         }
         return log;
     }
 
-    private Task task(String upid, String node, SecurityContext caller) {
-        return Upid.of(upid)
-                .flatMap(tasks::task)
-                .filter(task -> isVisible(task, node, caller))
+    private Task task(String upid, SecurityContext caller) {
+        return Upid.parse(upid)
+                .flatMap(id -> tasks.find(id, (Caller) caller.getUserPrincipal()))
                 .orElseThrow(() -> Refused.wrong("upid", "there is no such task"));
     }
 }

@@ -1,6 +1,4 @@
-/**
- * What takes longer than a request: programs that the node runs, with what they say in a file each, named and listed as Proxmox VE does it.
- */
+/** REST resources that list tasks and return their status and log. */
 @NullMarked
 package org.quorate.rest.task;
 

@@ -1,4 +1,4 @@
-/** Inventory. */
+/** Builds the inventory from the cluster file system and the published measurements. */
 @NullMarked
 package org.quorate.inventory.service;
 

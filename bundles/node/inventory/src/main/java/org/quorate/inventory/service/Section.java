@@ -1,4 +1,4 @@
-package org.quorate.rest.resource;
+package org.quorate.inventory.service;
 
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,4 +1,4 @@
-package org.quorate.rest.resource;
+package org.quorate.inventory.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

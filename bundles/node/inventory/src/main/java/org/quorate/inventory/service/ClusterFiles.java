@@ -1,4 +1,4 @@
-package org.quorate.rest.resource;
+package org.quorate.inventory.service;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -9,8 +9,8 @@ import java.io.StringReader;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
-/** Files of the tree as text. One that is not there says nothing. */
-record TreeTexts(ClusterTree tree) {
+/** Reads files of the cluster file system as text. A missing file reads as empty. */
+record ClusterFiles(ClusterTree tree) {
     private static final JsonProvider JSON = JsonProvider.provider();
 
     String text(String path) {
@@ -21,7 +21,7 @@ record TreeTexts(ClusterTree tree) {
         }
     }
 
-    /** Empty if there is none, or it cannot be read: what one program has written badly hides nothing else. */
+    /** Returns an empty object for a missing or malformed file, so that one bad file does not hide other resources. */
     JsonObject json(String path) {
         return object(text(path));
     }
@@ -32,7 +32,7 @@ record TreeTexts(ClusterTree tree) {
         }
         try (var reader = JSON.createReader(new StringReader(text))) {
             return reader.readObject();
-        } catch (RuntimeException e) { // also the limits of the parser, which are not JsonExceptions
+        } catch (RuntimeException e) { // includes the limits of the parser, which are not JsonExceptions
             return JsonValue.EMPTY_JSON_OBJECT;
         }
     }

@@ -1,4 +1,4 @@
-package org.quorate.rest.resource;
+package org.quorate.inventory.service;
 
 import java.util.List;
 import java.util.Map;
@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What nodes and guests have measured of themselves: columns with colons between, as Proxmox VE's status daemon publishes them. */
+/** Parses the measurements of nodes, guests and storage: colon-separated columns, as Proxmox VE's status daemon publishes them. */
 final class Measurements {
     private static final List<String> OF_NODE = List.of(
             "uptime", "level", "time", "load", "maxcpu", "cpu", "iowait", "maxmem", "mem", "maxswap", "swap", "maxdisk",
@@ -36,7 +36,7 @@ final class Measurements {
 
     private final Map<String, String> all;
 
-    /** By key, {@code pve-node-9.0/n1}. */
+    /** Takes the measurements by key, such as {@code pve-node-9.0/n1}. */
     Measurements(Map<String, String> all) {
         this.all = all;
     }
@@ -49,12 +49,12 @@ final class Measurements {
         return columns(OF_GUEST, "pve-vm-9.0/" + id, "pve2.3-vm/" + id);
     }
 
-    /** On one node, {@code n1/local}. */
+    /** Returns the metrics of a storage on one node, such as {@code n1/local}. */
     Map<String, Object> ofStorage(String place) {
         return columns(OF_STORAGE, "pve-storage-9.0/" + place, "pve2-storage/" + place);
     }
 
-    /** Empty if nobody has measured it lately. */
+    /** Returns no columns if there is no recent measurement. */
     private Map<String, Object> columns(List<String> names, String... keys) {
         var columns = new TreeMap<String, Object>();
         Stream.of(keys).map(all::get).filter(text -> text != null).findFirst().ifPresent(text -> {
@@ -65,8 +65,19 @@ final class Measurements {
                 }
             }
         });
-        columns.remove("time"); // of the measurement
+        columns.remove("time"); // the time of the measurement is not a metric
         return columns;
+    }
+
+    /** Returns the metrics that still hold: only the capacities if the node is offline. */
+    static Map<String, Object> current(Map<String, Object> metrics, boolean online) {
+        var current = new TreeMap<>(metrics);
+        current.keySet().removeIf(name -> !online && !isCapacity(name));
+        return current;
+    }
+
+    static boolean isCapacity(String metric) {
+        return metric.startsWith("max");
     }
 
     private static Object value(String text) {

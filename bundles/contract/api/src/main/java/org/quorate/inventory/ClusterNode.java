@@ -1,0 +1,12 @@
+package org.quorate.inventory;
+
+/**
+ * A configured node.
+ *
+ * @param nodeId the unsigned node ID; 0 on a standalone node
+ * @param name the node name
+ * @param address the IP address of its first link; empty if it has none
+ * @param local whether it is this node
+ * @param online whether it is in the current membership
+ */
+public record ClusterNode(int nodeId, String name, String address, boolean local, boolean online) {}

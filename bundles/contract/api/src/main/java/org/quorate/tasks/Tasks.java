@@ -1,0 +1,44 @@
+package org.quorate.tasks;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.osgi.annotation.versioning.ProviderType;
+import org.quorate.access.Caller;
+
+/**
+ * Starts and lists tasks. A task is a process with a log; it keeps running while the node restarts. The node keeps its newest 100 tasks and
+ * publishes the newest 25. This service is thread safe, and its methods may block on the disk.
+ */
+@ProviderType
+public interface Tasks {
+    /**
+     * Runs {@code pvecm} for this node as a task. The caller must have authorized the operation.
+     *
+     * @param type the operation, such as {@code clustercreate}
+     * @param subject the object of the operation; may be empty
+     * @param user the user or token that requested it
+     * @param arguments the command line, without {@code --home}
+     * @param input one line for the standard input, such as a password
+     * @return the UPID in text form
+     * @throws IOException if the process or its log cannot be created
+     */
+    String start(String type, String subject, String user, List<String> arguments, String input) throws IOException;
+
+    /** Lists this node's tasks, newest first: all if the caller has {@code Sys.Audit} on the node, otherwise the caller's own. */
+    List<Task> list(Caller caller);
+
+    /** Returns a task of this node; empty if it does not exist or {@link #list} hides it from the caller. */
+    Optional<Task> find(Upid upid, Caller caller);
+
+    /**
+     * Returns the lines that a task has logged so far.
+     *
+     * @param task a result of {@link #list} or {@link #find}
+     * @throws IOException if the log was deleted or cannot be read
+     */
+    List<String> log(Task task) throws IOException;
+
+    /** Lists the tasks that the nodes have published: all if the caller has {@code Sys.Audit} on {@code /}, otherwise the caller's own. */
+    List<PublishedTask> listCluster(Caller caller);
+}

@@ -1,0 +1,118 @@
+package org.quorate.inventory.service;
+
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.quorate.access.Caller;
+import org.quorate.access.UserConfig;
+import org.quorate.access.UserConfig.Kind;
+import org.quorate.inventory.Guest;
+import org.quorate.inventory.Storage;
+import org.quorate.inventory.Zone;
+
+/**
+ * Combines the configured guests, storage, pools and zones with their measurements.
+ *
+ * @param online whether each node is online, by name
+ */
+record ResourceReader(ClusterFiles files, UserConfig accounts, Measurements measured, Map<String, Boolean> online) {
+    private static final String UNKNOWN = "unknown";
+
+    /** Storage types that are always shared, according to the manual of {@code pvesm}. */
+    private static final Set<String> SHARED =
+            Set.of("nfs", "cifs", "pbs", "glusterfs", "cephfs", "rbd", "iscsi", "iscsidirect", "zfs");
+
+    static boolean isAllowed(Caller caller, String privilege, String path) {
+        return caller.isRoot() || caller.may(privilege, path);
+    }
+
+    private boolean isOnline(String node) {
+        return online.getOrDefault(node, false);
+    }
+
+    List<Guest> guests(Caller caller) {
+        var pools = poolsOfGuests();
+        var services = managerStatus(files, "service_status");
+        return GuestFile.list(files).stream()
+                .filter(guest -> isAllowed(caller, "VM.Audit", "/vms/" + guest.id()))
+                .map(guest -> guest(guest, pools, services))
+                .toList();
+    }
+
+    private Guest guest(GuestFile guest, Map<Long, String> pools, JsonObject services) {
+        var metrics = Measurements.current(measured.ofGuest(Long.toString(guest.id())), isOnline(guest.node()));
+        var options = guest.options(files);
+        var haState = services.get(guest.haId()) instanceof JsonObject service && service.containsKey("state")
+                ? Optional.of(service.getString("state", UNKNOWN))
+                : Optional.<String>empty();
+        return new Guest(
+                guest.id(),
+                guest.type(),
+                guest.node(),
+                metrics.getOrDefault("status", UNKNOWN).toString(),
+                Optional.ofNullable(options.get("name")),
+                Optional.ofNullable(options.get("template")).map("1"::equals),
+                Optional.ofNullable(options.get("lock")),
+                Optional.ofNullable(options.get("tags")),
+                Optional.ofNullable(pools.get(guest.id())),
+                haState,
+                metrics);
+    }
+
+    /** Returns a part of the HA manager's status; empty if HA is not in use. */
+    static JsonObject managerStatus(ClusterFiles files, String part) {
+        return files.json("ha/manager_status").get(part) instanceof JsonObject known
+                ? known
+                : JsonValue.EMPTY_JSON_OBJECT;
+    }
+
+    private Map<Long, String> poolsOfGuests() {
+        var pools = new TreeMap<Long, String>();
+        accounts.entries(Kind.POOL)
+                .forEach((pool, fields) -> UserConfig.words(fields.getOrDefault("vms", "")).stream()
+                        .filter(id -> id.matches("[0-9]{1,9}"))
+                        .forEach(id -> pools.put(Long.valueOf(id), pool)));
+        return pools;
+    }
+
+    List<Storage> storages(Caller caller) {
+        return Section.all(files.text("storage.cfg")).stream()
+                .filter(storage -> isAllowed(caller, "Datastore.Audit", "/storage/" + storage.name()))
+                .flatMap(storage -> nodesOf(storage).map(node -> storage(storage, node)))
+                .toList();
+    }
+
+    private Storage storage(Section storage, String node) {
+        var metrics = measured.ofStorage(node + "/" + storage.name());
+        return new Storage(
+                storage.name(),
+                node,
+                storage.type(),
+                String.join(",", UserConfig.words(storage.properties().getOrDefault("content", ""))),
+                SHARED.contains(storage.type()) || storage.isSet("shared"),
+                isOnline(node) && !metrics.isEmpty(),
+                Measurements.current(metrics, isOnline(node)));
+    }
+
+    private Stream<String> nodesOf(Section section) {
+        return online.keySet().stream().filter(section::isOn);
+    }
+
+    List<Zone> zones(Caller caller) {
+        return Section.all(files.text("sdn/zones.cfg")).stream()
+                .filter(zone -> isAllowed(caller, "SDN.Audit", "/sdn/zones/" + zone.name()))
+                .flatMap(zone -> nodesOf(zone).map(node -> new Zone(zone.name(), node)))
+                .toList();
+    }
+
+    List<String> pools(Caller caller) {
+        return accounts.entries(Kind.POOL).keySet().stream()
+                .filter(pool -> isAllowed(caller, "Pool.Audit", "/pool/" + pool))
+                .toList();
+    }
+}
