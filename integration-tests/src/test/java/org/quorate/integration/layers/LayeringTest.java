@@ -109,6 +109,7 @@ class LayeringTest {
                 "org.quorate.status.log..",
                 "org.quorate.status.wire..",
                 "org.quorate.status.exchange..",
+                "org.quorate.pve.formats..",
                 "org.quorate.ha.config..",
                 "org.quorate.ha.manager..",
                 "org.quorate.ha.control..",
@@ -124,7 +125,8 @@ class LayeringTest {
                         "org.quorate.clusterfs.merge..");
             case "status" ->
                 List.of("org.quorate.status.log..", "org.quorate.status.wire..", "org.quorate.status.exchange..");
-            case "ha" -> List.of("org.quorate.ha..", "org.quorate.spi.ha..");
+            case "ha" -> List.of("org.quorate.ha..", "org.quorate.spi.ha..", "org.quorate.pve.formats..");
+            case "pve" -> List.of(core, "org.quorate.access.."); // for the record Realm
             case "fence" -> List.of("org.quorate.fence..", "org.quorate.spi.fence..");
             case "quorum" -> List.of("org.quorate.quorum.votes..", "org.quorate.quorum.wire..");
             default -> List.of(core);

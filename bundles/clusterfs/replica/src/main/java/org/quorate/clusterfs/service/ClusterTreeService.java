@@ -57,6 +57,7 @@ import org.quorate.tree.TreeListener;
 import org.quorate.tree.TreeLock;
 import org.quorate.tree.TreeProblem;
 import org.quorate.tree.TreeStatus;
+import org.quorate.tree.TreeWatch;
 
 /**
  * The tree of this node. Reads are answered as long as the component is there; without a ring or without quorum, only
@@ -431,6 +432,13 @@ public final class ClusterTreeService implements ClusterTree {
     @Override
     public ClusterLock lock(String name, Duration patience) throws TreeException, InterruptedException {
         return LockDirectory.take(this, lockReplica(System::nanoTime), name, patience);
+    }
+
+    @Override
+    public TreeWatch watch(String path, Runnable onChange) {
+        var listener = new PathListener(this, path, onChange);
+        addListener(listener, Map.of(Prompt.PROPERTY, true));
+        return () -> removeListener(listener);
     }
 
     LockDirectory.Replica lockReplica(LongSupplier clock) {
