@@ -6,7 +6,6 @@ import jakarta.ws.rs.container.ContainerResponseFilter;
 import java.util.Set;
 import org.quorate.access.AuditLog;
 import org.quorate.access.Caller;
-import org.quorate.status.ClusterLog;
 
 /**
  * Reports the caller, method, path and response status of each request to the audit log. Parameters are omitted: they may contain secrets.
@@ -14,10 +13,6 @@ import org.quorate.status.ClusterLog;
  * @param each whether reads are logged one by one, instead of being summarized
  */
 record Audit(AuditLog audit, boolean each) implements ContainerResponseFilter {
-    Audit(ClusterLog unused, AuditLog audit, boolean each) {
-        this(audit, each);
-    }
-
     private static final String ELSEWHERE = Audit.class.getName();
 
     private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
