@@ -31,15 +31,15 @@ public final class AccessCommands {
     private volatile @Nullable AccessControl access;
 
     /** The password is not among the words, where others could read it. */
-    @Descriptor("Sets the password of a user for the REST API, to the next line of the input")
+    @Descriptor("Sets a user's password to the next line of standard input")
     @Audited
-    public void passwd(CommandSession session, @Descriptor("user with realm, as root@pam") String user)
+    public void passwd(CommandSession session, @Descriptor("user with realm, for example root@pam") String user)
             throws CommandFailedException, InterruptedException, IOException {
         var input = new BufferedReader(
                 new InputStreamReader(new LimitedInput(session.getKeyboard()), StandardCharsets.UTF_8));
         var password = input.readLine();
         try {
-            Required.service(access, "tree").setPassword(user, password == null ? "" : password);
+            Required.service(access, "cluster file system").setPassword(user, password == null ? "" : password);
         } catch (AccessRefusedException e) {
             throw new CommandFailedException("passwd: " + e.getMessage());
         }

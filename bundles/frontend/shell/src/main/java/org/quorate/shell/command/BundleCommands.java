@@ -55,23 +55,23 @@ public final class BundleCommands {
     }
 
     /** From where it was installed. */
-    @Descriptor("Reads a bundle anew from where it was installed")
+    @Descriptor("Updates a bundle from its install location")
     @Audited
     public BundleState update(@Descriptor("id or symbolic name") String bundle) throws CommandFailedException {
         return change(bundle, "update", Bundle::update);
     }
 
     /** Until the node starts the next time: then it is what it was installed from. */
-    @Descriptor("Exchanges a bundle for one in a file, such as a newer version, until the next start")
+    @Descriptor("Replaces a bundle with a JAR file until the node restarts")
     @Audited
     public BundleState update(
-            @Descriptor("id or symbolic name") String bundle, @Descriptor("the jar, by its whole path") String file)
+            @Descriptor("id or symbolic name") String bundle, @Descriptor("absolute path of the JAR file") String file)
             throws CommandFailedException {
         try (var jar = Files.newInputStream(Path.of(file))) {
             return change(bundle, "update", updated -> updated.update(jar));
         } catch (IOException | InvalidPathException e) {
             throw new CommandFailedException("bundle:update " + bundle + ": cannot read " + file + " (" + e.getMessage()
-                    + "); name the jar by its whole path");
+                    + "); give the absolute path of the JAR file");
         }
     }
 
@@ -103,10 +103,11 @@ public final class BundleCommands {
                 throw unchecked;
             }
             throw new CommandFailedException(
-                    what + firstLine(String.valueOf(cause.getMessage())) + "; the log has more");
+                    what + firstLine(String.valueOf(cause.getMessage())) + "; see the node's log for details");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new CommandFailedException(what + "goes on, but is not waited for; see bundle:list");
+            throw new CommandFailedException(
+                    what + "interrupted; the operation continues in the background, see bundle:list");
         }
     }
 
@@ -121,7 +122,7 @@ public final class BundleCommands {
             throw new CommandFailedException("no bundle has the id or symbolic name " + text + "; see bundle:list");
         }
         if (found.size() > 1) {
-            throw new CommandFailedException(found.size() + " bundles are called " + text + "; use the id");
+            throw new CommandFailedException(found.size() + " bundles have the name " + text + "; use the id");
         }
         return found.getFirst();
     }

@@ -29,7 +29,7 @@ public final class ConfigCommands {
     private volatile @Nullable ActiveConfiguration configuration;
 
     /** What is used, and why something else is not. */
-    @Descriptor("Shows the version of the configuration in use, and why the last file was not used")
+    @Descriptor("Shows the active configuration version, and why the last file was rejected")
     public List<String> status() throws CommandFailedException {
         var lines = new ArrayList<String>();
         lines.add("version " + Long.toUnsignedString(configuration().cluster().configVersion()) + " is in use");
@@ -38,7 +38,7 @@ public final class ConfigCommands {
     }
 
     /** Nothing is done. */
-    @Descriptor("Shows the steps from the configuration in use to that of a file, and does none of them")
+    @Descriptor("Shows the steps from the active configuration to the one in a file, without applying them")
     public Plan plan(@Descriptor("path of the file") String file) throws CommandFailedException {
         return planned(configuration(), file);
     }
@@ -48,18 +48,18 @@ public final class ConfigCommands {
         try {
             return configuration.plan(Path.of(file));
         } catch (ConfigurationException e) {
-            throw new CommandFailedException(e.getMessage() + "\nnothing is changed");
+            throw new CommandFailedException(e.getMessage() + "\nnothing was changed");
         }
     }
 
     /** As {@code corosync-cfgtool -R}, but for this node alone. */
-    @Descriptor("Reads corosync.conf again and uses it if it is good; config:plan tells the steps")
+    @Descriptor("Reloads corosync.conf on this node if it is valid; config:plan shows the steps")
     @Audited
     public void reload() throws CommandFailedException {
         try {
             configuration().reload();
         } catch (ConfigurationException e) {
-            throw new CommandFailedException(e.getMessage() + "\nnothing of it is used; correct it and try again");
+            throw new CommandFailedException(e.getMessage() + "\nthe file was not applied; correct it and try again");
         }
     }
 

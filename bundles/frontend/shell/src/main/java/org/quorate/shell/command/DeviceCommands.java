@@ -49,7 +49,7 @@ public final class DeviceCommands {
     }
 
     /** {@code setup} as the program has it; {@code request} and {@code add} are what that asks the node. */
-    @Descriptor("Adds an arbiter outside the cluster that breaks ties, or removes it")
+    @Descriptor("Adds or removes the QDevice, which gets a tie-breaking vote from a QNetd server")
     @Audited
     public ProgramResult qdevice(
             CommandSession session, @Descriptor("setup ADDRESS [--force], or remove") String[] words)
@@ -60,7 +60,7 @@ public final class DeviceCommands {
                 case "setup" -> machine.run("qdevice", words);
                 case "remove" -> {
                     setup().remove();
-                    yield ProgramResult.text("The cluster has no quorum device any more.\n");
+                    yield ProgramResult.text("The QDevice was removed from the cluster.\n");
                 }
                 case "request" -> {
                     var request = setup().begin(List.of(words).contains(FORCE));
@@ -87,7 +87,8 @@ public final class DeviceCommands {
                 new InputStreamReader(new LimitedInput(session.getKeyboard()), StandardCharsets.US_ASCII));
         var lines = Arrays.asList(input.readLine(), input.readLine());
         if (words.length != 2 || lines.contains(null)) {
-            throw new CommandFailedException("qdevice add: give the address, and two certificates on the input");
+            throw new CommandFailedException(
+                    "qdevice add: expected the address as argument and two certificates on standard input");
         }
         try {
             setup().add(
@@ -95,11 +96,11 @@ public final class DeviceCommands {
                             Base64.getDecoder().decode(lines.getFirst()),
                             Base64.getDecoder().decode(lines.getLast()));
         } catch (IllegalArgumentException e) {
-            throw new CommandFailedException("qdevice add: the certificates are no base 64: " + e.getMessage());
+            throw new CommandFailedException("qdevice add: the certificates are not valid Base64: " + e.getMessage());
         }
     }
 
     private QuorumDeviceSetup setup() throws CommandFailedException {
-        return Required.service(setup, "quorum device");
+        return Required.service(setup, "QDevice");
     }
 }

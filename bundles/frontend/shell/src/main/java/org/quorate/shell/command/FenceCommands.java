@@ -28,7 +28,7 @@ import org.quorate.spi.command.SessionVariables;
         scope = "fence",
         function = {"status", "check", "off", "reboot", "on", "ack", "history"})
 public final class FenceCommands {
-    private static final String FORCE = "also if it is a member of the cluster and works";
+    private static final String FORCE = "fence the node even if it is a healthy cluster member";
 
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
@@ -41,20 +41,20 @@ public final class FenceCommands {
     }
 
     /** As found when it was last looked at from this node. */
-    @Descriptor("Lists the devices of each node in the order in which they are tried, and what they said last")
+    @Descriptor("Lists each node's fence devices in the order they are tried, with their last status")
     public List<FencePath> status() throws CommandFailedException, InterruptedException {
         return ask(Fencing::paths);
     }
 
     /** Takes as long as the devices. */
-    @Descriptor("Asks the devices for the power of the nodes; switches nothing")
-    public List<FencePath> check(@Descriptor("names of nodes; all unless given") String[] nodes)
+    @Descriptor("Queries the power state of nodes from their fence devices; fences nothing")
+    public List<FencePath> check(@Descriptor("node names (default: all nodes)") String[] nodes)
             throws CommandFailedException, InterruptedException {
         return ask(devices -> devices.check(Set.of(nodes)));
     }
 
     /** Until somebody switches it on. */
-    @Descriptor("Switches a node off")
+    @Descriptor("Fences a node by powering it off")
     @Audited
     public FenceOutcome off(
             CommandSession session,
@@ -64,13 +64,13 @@ public final class FenceCommands {
                             presentValue = "true",
                             absentValue = "false")
                     boolean force,
-            @Descriptor("name of the node") String node)
+            @Descriptor("node name") String node)
             throws CommandFailedException, InterruptedException {
         return fence(session, node, FenceAction.OFF, force);
     }
 
     /** Off, and then on. */
-    @Descriptor("Switches a node off and on again")
+    @Descriptor("Fences a node by power-cycling it")
     @Audited
     public FenceOutcome reboot(
             CommandSession session,
@@ -80,29 +80,29 @@ public final class FenceCommands {
                             presentValue = "true",
                             absentValue = "false")
                     boolean force,
-            @Descriptor("name of the node") String node)
+            @Descriptor("node name") String node)
             throws CommandFailedException, InterruptedException {
         return fence(session, node, FenceAction.REBOOT, force);
     }
 
     /** Also after it was cut off. */
-    @Descriptor("Switches a node on, or lets it in again")
+    @Descriptor("Powers a node on, or unfences it")
     @Audited
-    public FenceOutcome on(CommandSession session, @Descriptor("name of the node") String node)
+    public FenceOutcome on(CommandSession session, @Descriptor("node name") String node)
             throws CommandFailedException, InterruptedException {
         return fence(session, node, FenceAction.ON, false);
     }
 
     /** Where no device can tell. */
-    @Descriptor("Says that you have seen to it that a node is off")
+    @Descriptor("Confirms that you have manually verified that a node is off")
     @Audited
-    public FenceProof ack(CommandSession session, @Descriptor("name of the node") String node)
+    public FenceProof ack(CommandSession session, @Descriptor("node name") String node)
             throws CommandFailedException, InterruptedException {
         return ask(devices -> devices.acknowledge(node, user(session)));
     }
 
     /** Those before are in {@code tree:history ha/fenced/NODE}. */
-    @Descriptor("Lists how each node was fenced last, the newest first")
+    @Descriptor("Lists the last fence action for each node, newest first")
     public List<FenceProof> history() throws CommandFailedException, InterruptedException {
         return ask(Fencing::proofs);
     }
@@ -111,10 +111,10 @@ public final class FenceCommands {
             throws CommandFailedException, InterruptedException {
         var outcome = ask(devices -> devices.fence(new FenceRequest(node, action, user(session), force)));
         if (outcome instanceof FenceOutcome.Unknown(var reason)) {
-            throw new CommandFailedException("it is not known whether " + node + " was switched: " + reason
+            throw new CommandFailedException("the power state of " + node + " is unknown: " + reason
                     + (action == FenceAction.ON
                             ? ""
-                            : ". Look there; if it is off, say so with 'fence:ack " + node + "'"));
+                            : ". Check the node; if it is off, confirm that with 'fence:ack " + node + "'"));
         }
         return outcome;
     }

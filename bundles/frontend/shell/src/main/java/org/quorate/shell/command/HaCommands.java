@@ -32,36 +32,36 @@ public final class HaCommands {
     }
 
     /** As the master sees it. */
-    @Descriptor("Shows which services there are, where they run, and what is wrong with them")
+    @Descriptor("Shows the HA services with their nodes, states and problems")
     public HaStatus status() throws CommandFailedException {
         return availability().status();
     }
 
     /** It is started as soon as it is there. */
-    @Descriptor("Adds a service")
+    @Descriptor("Adds an HA service")
     @Audited(arguments = 1)
     public void add(
-            @Descriptor("its id, as ocf:web") String service,
-            @Descriptor("KEY=VALUE, as agent=heartbeat:apache") String... values)
+            @Descriptor("service ID, for example ocf:web") String service,
+            @Descriptor("KEY=VALUE, for example agent=heartbeat:apache") String... values)
             throws CommandFailedException, InterruptedException {
         var given = values(values);
         order(availability -> availability.configure(service, given, true));
     }
 
     /** What is not given stays as it is. */
-    @Descriptor("Changes what is configured of a service")
+    @Descriptor("Changes the configuration of an HA service")
     @Audited(arguments = 1)
     public void set(
-            @Descriptor("its id") String service, @Descriptor("KEY=VALUE; KEY= takes the key out") String... values)
+            @Descriptor("service ID") String service, @Descriptor("KEY=VALUE; KEY= removes the key") String... values)
             throws CommandFailedException, InterruptedException {
         var given = values(values);
         order(availability -> availability.configure(service, given, false));
     }
 
     /** It is stopped then. */
-    @Descriptor("Takes a service out of the configuration")
+    @Descriptor("Removes an HA service from the configuration")
     @Audited
-    public void remove(@Descriptor("its id") String service) throws CommandFailedException, InterruptedException {
+    public void remove(@Descriptor("service ID") String service) throws CommandFailedException, InterruptedException {
         order(availability -> availability.remove(service));
     }
 
@@ -78,18 +78,18 @@ public final class HaCommands {
     }
 
     /** It is stopped where it is, and started there. */
-    @Descriptor("Moves a service to another node")
+    @Descriptor("Moves an HA service to another node")
     @Audited
-    public void relocate(@Descriptor("its id, as ocf:web") String service, @Descriptor("name of the node") String node)
+    public void relocate(
+            @Descriptor("service ID, for example ocf:web") String service, @Descriptor("node name") String node)
             throws CommandFailedException, InterruptedException {
         order(availability -> availability.relocate(service, node));
     }
 
     /** Afterwards those that it had come back. */
-    @Descriptor("Takes all services from a node, or lets it have some again")
+    @Descriptor("Enables or disables maintenance mode, which moves all HA services off a node")
     @Audited
-    public void maintenance(
-            @Descriptor("'enable' or 'disable'") String what, @Descriptor("name of the node") String node)
+    public void maintenance(@Descriptor("'enable' or 'disable'") String what, @Descriptor("node name") String node)
             throws CommandFailedException, InterruptedException {
         if (!what.equals("enable") && !what.equals("disable")) {
             throw new CommandFailedException("ha:maintenance: '" + what + "' must be 'enable' or 'disable'");
@@ -99,7 +99,7 @@ public final class HaCommands {
 
     /** Resumes HA on a node that was separated from its cluster. */
     @Descriptor(
-            "Takes over the services of the cluster from which this node was separated; they must not run there any more")
+            "Takes over the services of the cluster from which this node was separated; they must no longer run there")
     @Audited
     public void adopt() throws CommandFailedException, InterruptedException {
         order(HighAvailability::adopt);

@@ -39,9 +39,9 @@ public final class HistoryCommands {
     }
 
     /** Of the whole tree. */
-    @Descriptor("Lists the changes of the tree, or of a file or directory of it, the newest first")
+    @Descriptor("Lists changes to the cluster file system, or to one path, newest first")
     public List<TreeChange> history(
-            @Descriptor("how many changes")
+            @Descriptor("maximum number of changes")
                     @Parameter(
                             names = {"-n", "--number"},
                             absentValue = "20")
@@ -51,9 +51,9 @@ public final class HistoryCommands {
     }
 
     /** Of an entry and all below it. */
-    @Descriptor("Lists the changes of the tree, or of a file or directory of it, the newest first")
+    @Descriptor("Lists changes to the cluster file system, or to one path, newest first")
     public List<TreeChange> history(
-            @Descriptor("how many changes")
+            @Descriptor("maximum number of changes")
                     @Parameter(
                             names = {"-n", "--number"},
                             absentValue = "20")
@@ -67,14 +67,14 @@ public final class HistoryCommands {
     }
 
     /** Up to now. */
-    @Descriptor("Shows what differs between two versions; for a file, its lines")
+    @Descriptor("Shows the differences between two versions, line by line for a file")
     public List<Difference> diff(@Descriptor("path") String path, @Descriptor("version") String from)
             throws CommandFailedException {
         return diff(path, from, TreeHistory.NOW);
     }
 
     /** Of an entry and all below it. */
-    @Descriptor("Shows what differs between two versions; for a file, its lines")
+    @Descriptor("Shows the differences between two versions, line by line for a file")
     public List<Difference> diff(
             @Descriptor("path") String path, @Descriptor("version") String from, @Descriptor("other version") String to)
             throws CommandFailedException {
@@ -82,20 +82,21 @@ public final class HistoryCommands {
     }
 
     /** On all nodes. */
-    @Descriptor("Makes a file or directory what it was: restore PATH@VERSION")
+    @Descriptor("Restores a file or directory to an earlier version: restore PATH@VERSION")
     @Audited
     public Restored restore(@Descriptor("PATH@VERSION") String what) throws CommandFailedException {
         int at = what.lastIndexOf('@');
         var path = clean(what.substring(0, Math.max(at, 0)));
         if (path.isEmpty()) {
             throw new CommandFailedException(
-                    what + ": must be PATH@VERSION, as in storage.cfg@41; tree:rollback VERSION is for the whole tree");
+                    what
+                            + ": must be PATH@VERSION, for example storage.cfg@41; tree:rollback VERSION restores the whole cluster file system");
         }
         return restore(path, what.substring(at + 1));
     }
 
     /** On all nodes. */
-    @Descriptor("Makes the whole tree what it was, but for locks and corosync.conf")
+    @Descriptor("Rolls the cluster file system back to an earlier version, except locks and corosync.conf")
     @Audited
     public Restored rollback(@Descriptor("version") String version) throws CommandFailedException {
         return restore("", version);
@@ -106,7 +107,7 @@ public final class HistoryCommands {
     }
 
     /** The newest first. */
-    @Descriptor("Lists the trees of this node that were replaced and had changes that no other node has")
+    @Descriptor("Lists snapshots of replaced local replicas that held changes no other node has")
     public List<Snapshot> snapshots() throws CommandFailedException {
         return ask(TreeHistory::snapshots);
     }

@@ -33,7 +33,7 @@ public final class LogCommands {
     private final Map<String, Logger> changed = new ConcurrentHashMap<>();
 
     /** Those with a level of their own. */
-    @Descriptor("Lists the loggers with a level of their own")
+    @Descriptor("Lists the loggers that have an explicit level")
     public List<LoggerLevel> level() {
         var names = LogManager.getLogManager().getLoggerNames();
         var own = new TreeMap<String, LoggerLevel>();
@@ -49,15 +49,15 @@ public final class LogCommands {
 
     /** Its own, or that of the nearest parent. */
     @Descriptor("Shows the level of a logger")
-    public LoggerLevel level(@Descriptor("name, as org.quorate.quorum") String logger) {
+    public LoggerLevel level(@Descriptor("logger name, for example org.quorate.quorum") String logger) {
         return describe(Logger.getLogger(logger));
     }
 
     /** For the logger and all below it. */
-    @Descriptor("Sets the level of a logger and of those below it")
+    @Descriptor("Sets the level of a logger and its descendants")
     @Audited
     public LoggerLevel level(
-            @Descriptor("name, as org.quorate.quorum; \"\" is the root") String logger,
+            @Descriptor("logger name, for example org.quorate.quorum; \"\" is the root") String logger,
             @Descriptor("ALL, TRACE, DEBUG, INFO, WARNING, ERROR, OFF, or INHERIT") String level)
             throws CommandFailedException {
         String word = level.toUpperCase(Locale.ROOT);
@@ -66,7 +66,7 @@ public final class LogCommands {
             throw new CommandFailedException("level " + level + ": must be one of " + LEVELS.keySet() + " or INHERIT");
         }
         if (wanted == null && logger.isEmpty()) {
-            throw new CommandFailedException("the root logger has nobody to inherit from; give it a level");
+            throw new CommandFailedException("the root logger has no parent to inherit from; give it a level");
         }
         Logger target = Logger.getLogger(logger);
         target.setLevel(wanted);

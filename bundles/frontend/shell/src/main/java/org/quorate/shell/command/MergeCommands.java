@@ -28,7 +28,7 @@ public final class MergeCommands {
     /** Returns the unacknowledged conflicts. */
     @Descriptor("Lists the changes that could not be merged after a partition")
     public List<MergeConflicts.Unacknowledged> conflicts() throws CommandFailedException {
-        return Required.service(merges, "tree").unacknowledged();
+        return Required.service(merges, "cluster file system").unacknowledged();
     }
 
     /** Acknowledges the conflicts of one merge. */
@@ -37,7 +37,7 @@ public final class MergeCommands {
     public void acknowledge(@Descriptor("merge id, as tree:conflicts shows it") String id)
             throws CommandFailedException {
         try {
-            Required.service(merges, "tree").acknowledge(id);
+            Required.service(merges, "cluster file system").acknowledge(id);
         } catch (TreeException e) {
             throw new CommandFailedException(e.getMessage() + " (" + e.error() + ")");
         } catch (InterruptedException _) {

@@ -29,32 +29,32 @@ public final class NetcheckCommands {
     private volatile @Nullable NetworkCheck check;
 
     /** Half a minute; with the long test ten minutes more. */
-    @Descriptor("Measures the network between the members: is it fit for a cluster?")
+    @Descriptor("Checks whether the network between the members is suitable for a cluster")
     public NetcheckResult netcheck(
-            @Descriptor("ten minutes more, for multicast that ends after five")
+            @Descriptor("run ten minutes longer, to detect multicast that stops after five minutes")
                     @Parameter(
                             names = {"-l", "--long"},
                             presentValue = "true",
                             absentValue = "false")
                     boolean lengthy,
-            @Descriptor("a fault of multicast is a fault, though the transport is not udp")
+            @Descriptor("treat multicast problems as faults even if the transport is not udp")
                     @Parameter(
                             names = {"-m", "--multicast"},
                             presentValue = "true",
                             absentValue = "false")
                     boolean multicast,
-            @Descriptor("for programs")
+            @Descriptor("print JSON")
                     @Parameter(
                             names = {"-j", "--json"},
                             presentValue = "true",
                             absentValue = "false")
                     boolean json,
-            @Descriptor("packets of the rate test")
+            @Descriptor("number of packets in the rate test")
                     @Parameter(
                             names = {"-c", "--count"},
                             absentValue = USUAL_COUNT)
                     int count,
-            @Descriptor("names or ids of the nodes beside this one; all members unless given") String[] nodes)
+            @Descriptor("names or IDs of the other nodes (default: all members)") String[] nodes)
             throws CommandFailedException, InterruptedException {
         try {
             var usual = lengthy ? CheckPlan.USUAL.lengthy() : CheckPlan.USUAL;

@@ -76,7 +76,7 @@ public final class NodeCommands {
     }
 
     /** In one answer, in every state. */
-    @Descriptor("Shows the state of this node as key=value, for programs")
+    @Descriptor("Shows the state of this node as key=value lines, for scripts")
     public NodeState state() {
         @Nullable ClusterRing currentRing = ring;
         @Nullable Quorum currentQuorum = quorum;
@@ -103,12 +103,12 @@ public final class NodeCommands {
         try {
             context.getBundle(0).stop(); // only begins to stop
         } catch (BundleException e) {
-            throw new CommandFailedException("the node did not begin to stop: " + e.getMessage());
+            throw new CommandFailedException("cannot stop the node: " + e.getMessage());
         }
     }
 
     /** In the same process, with the same options; the answer comes before. */
-    @Descriptor("Stops this node and starts it again, with the files that are in its home then")
+    @Descriptor("Restarts this node with the current files in its home directory")
     @Audited
     public void restart() throws CommandFailedException {
         Required.service(process, "launcher").startAgain();

@@ -64,15 +64,15 @@ public final class NodelistCommands {
     }
 
     /** An address for each link that the cluster has. */
-    @Descriptor("Adds a node to the configuration of the cluster; it has votes when it has come")
+    @Descriptor("Adds a node to the cluster configuration; its votes count once it has joined")
     @Audited
     public AddedNode addnode(
-            @Descriptor("its address or host name on link 0")
+            @Descriptor("address or host name on link 0")
                     @Parameter(
                             names = {"--link0", "-link0", "-ring0_addr"},
                             absentValue = ABSENT)
                     String link0,
-            @Descriptor("on link 1, as on those that follow")
+            @Descriptor("address or host name on link 1; likewise for links 2 to 7")
                     @Parameter(
                             names = {"--link1", "-link1", "-ring1_addr"},
                             absentValue = ABSENT)
@@ -101,33 +101,33 @@ public final class NodelistCommands {
                             names = {"--link7", "-link7"},
                             absentValue = ABSENT)
                     String link7,
-            @Descriptor("its number; the lowest that is free unless given")
+            @Descriptor("node ID (default: the lowest free ID)")
                     @Parameter(
                             names = {"--nodeid", "-nodeid"},
                             absentValue = "0")
                     int nodeId,
-            @Descriptor("its votes")
+            @Descriptor("number of votes")
                     @Parameter(
                             names = {"--votes", "-votes"},
                             absentValue = "1")
                     int votes,
-            @Descriptor("its address if no link is given")
+            @Descriptor("address to use if no link is given")
                     @Parameter(
                             names = {"--new_node_ip", "-new_node_ip"},
                             absentValue = ABSENT)
                     String address,
-            @Descriptor("of the node that joins")
+            @Descriptor("join API version of the new node")
                     @Parameter(
                             names = {"--apiversion", "-apiversion"},
                             absentValue = "0")
                     int apiVersion,
-            @Descriptor("also if it was added before, and has not come")
+            @Descriptor("proceed even if the node was added before but has not joined")
                     @Parameter(
                             names = {"-f", "--force"},
                             presentValue = "true",
                             absentValue = "false")
                     boolean force,
-            @Descriptor("its name") String name)
+            @Descriptor("node name") String name)
             throws CommandFailedException, InterruptedException {
         var addresses = new TreeMap<Integer, String>();
         var links = List.of(link0, link1, link2, link3, link4, link5, link6, link7);
@@ -140,20 +140,22 @@ public final class NodelistCommands {
             addresses.put(0, address);
         }
         if (apiVersion > Invitation.API_VERSION) {
-            throw new CommandFailedException("addnode: that machine joins by version " + apiVersion
-                    + ", and this one knows " + Invitation.API_VERSION + "; install the same version on both");
+            throw new CommandFailedException(
+                    "addnode: the new node uses join API version " + apiVersion + ", but this node supports version "
+                            + Invitation.API_VERSION + "; install the same version on both");
         }
         if (nodeId < 0 || votes < 0) {
-            throw new CommandFailedException("addnode: found " + Math.min(nodeId, votes) + ", must not be below 0");
+            throw new CommandFailedException("addnode: found " + Math.min(nodeId, votes) + ", must not be negative");
         }
         try {
             var entry = new NodeEntry(nodeId, name, votes, addresses, 0);
-            var service = Required.service(nodes, "tree");
+            var service = Required.service(nodes, "cluster file system");
             var configuration = force ? service.addAgain(entry) : service.add(entry);
             var added = configuration.nodes().stream()
                     .filter(node -> node.name().equals(name))
                     .findFirst()
-                    .orElseThrow(() -> new CommandFailedException("addnode: " + name + " was removed again"));
+                    .orElseThrow(() ->
+                            new CommandFailedException("addnode: " + name + " was removed by a concurrent change"));
             return new AddedNode(
                     added,
                     configuration.configVersion(),
@@ -166,21 +168,21 @@ public final class NodelistCommands {
     }
 
     /** Also one that runs; it is alone then, and without quorum. */
-    @Descriptor("Removes a node from the cluster for good")
+    @Descriptor("Removes a node from the cluster permanently")
     @Audited
-    public void delnode(@Descriptor("its name") String name) throws CommandFailedException, InterruptedException {
+    public void delnode(@Descriptor("node name") String name) throws CommandFailedException, InterruptedException {
         try {
-            Required.service(nodes, "tree").remove(name);
+            Required.service(nodes, "cluster file system").remove(name);
         } catch (ConfigurationException e) {
             throw failed("delnode", e);
         }
     }
 
     /** For one machine. */
-    @Descriptor("Makes a token with which one machine can join, and shows what to type there")
+    @Descriptor("Creates a join token for one node, and shows the command to run there")
     @Audited
     public Invitation token(
-            @Descriptor("minutes until it ends")
+            @Descriptor("minutes until the token expires")
                     @Parameter(
                             names = {"-m", "--minutes"},
                             absentValue = "60")
@@ -198,23 +200,22 @@ public final class NodelistCommands {
     }
 
     /** As Proxmox VE's; what is there and good stays. */
-    @Descriptor(
-            "Makes the certificate of this node, and the authority of the cluster that signs it, if they are missing")
+    @Descriptor("Creates this node's certificate and the cluster CA if they are missing")
     @Audited
     public List<MadeCertificate> updatecerts(
-            @Descriptor("a new one for this node in any case")
+            @Descriptor("always create a new node certificate")
                     @Parameter(
                             names = {"-f", "--force"},
                             presentValue = "true",
                             absentValue = "false")
                     boolean force,
-            @Descriptor("say nothing but errors")
+            @Descriptor("print only errors")
                     @Parameter(
                             names = {"-s", "--silent"},
                             presentValue = "true",
                             absentValue = "false")
                     boolean silent,
-            @Descriptor("make the list of SSH hosts of this machine its own again")
+            @Descriptor("replace the link /etc/ssh/ssh_known_hosts with a local copy")
                     @Parameter(
                             names = {"--unmerge-known-hosts"},
                             presentValue = "true",

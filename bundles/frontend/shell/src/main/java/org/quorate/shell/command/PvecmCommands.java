@@ -78,7 +78,7 @@ public final class PvecmCommands {
     }
 
     /** For this partition, until the next restart. */
-    @Descriptor("Sets the expected votes of this partition until more votes appear or it is restarted")
+    @Descriptor("Sets the expected votes of this partition until more votes appear or the node restarts")
     @Audited
     public void expected(@Descriptor("votes, at least 1") int votes) throws CommandFailedException {
         if (votes < 1) {
@@ -92,9 +92,9 @@ public final class PvecmCommands {
     }
 
     /** Also what would be: {@code explain --without n2,n3}. */
-    @Descriptor("Says why this partition may act or may not, and what would change that")
+    @Descriptor("Explains why this partition is or is not quorate, and what would change that")
     public QuorumExplanation explain(
-            @Descriptor("names or ids, with commas between, of members that are supposed to fail now")
+            @Descriptor("comma-separated names or IDs of members to treat as failed")
                     @Parameter(
                             names = {"-w", "--without"},
                             absentValue = "")
@@ -116,12 +116,12 @@ public final class PvecmCommands {
                         || Integer.toUnsignedString(known.nodeId()).equals(node))
                 .findFirst()
                 .map(ClusterMembers.ResolvedNode::nodeId)
-                .orElseThrow(() -> new CommandFailedException("explain: there is no node " + node + "; there are "
+                .orElseThrow(() -> new CommandFailedException("explain: unknown node " + node + "; the nodes are "
                         + nodes.stream().map(ClusterMembers.ResolvedNode::name).collect(Collectors.joining(", "))));
     }
 
     /** {@code config plan FILE}. */
-    @Descriptor("Shows the steps from the configuration in use to that of a file, and does none of them")
+    @Descriptor("Shows the steps from the active configuration to the one in a file, without applying them")
     public Plan config(@Descriptor("plan") String verb, @Descriptor("path of the file") String file)
             throws CommandFailedException {
         if (!verb.equals("plan")) {
@@ -131,15 +131,15 @@ public final class PvecmCommands {
     }
 
     /** On this machine; the other nodes need a copy of it. */
-    @Descriptor("Writes a new key for the cluster that only its owner can read")
+    @Descriptor("Writes a new cluster key to a file that only its owner can read")
     @Audited
     public void keygen(
-            @Descriptor("bytes")
+            @Descriptor("key size in bytes")
                     @Parameter(
                             names = {"-s", "--size"},
                             absentValue = USUAL_BYTES)
                     int bytes,
-            @Descriptor("also if the file is there")
+            @Descriptor("overwrite an existing file")
                     @Parameter(
                             names = {"-f", "--force"},
                             presentValue = "true",

@@ -47,8 +47,8 @@ public final class RingCommands {
     }
 
     /** Of all nodes that tell. */
-    @Descriptor("Shows the links from each node to each, and the pairs that do not see them alike")
+    @Descriptor("Shows the links between all nodes, and the pairs that disagree about a link")
     public LinkMatrix matrix() throws CommandFailedException {
-        return Required.service(links, "matrix of links").matrix();
+        return Required.service(links, "link matrix").matrix();
     }
 }

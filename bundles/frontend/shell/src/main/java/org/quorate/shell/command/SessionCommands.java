@@ -53,19 +53,19 @@ public final class SessionCommands {
     }
 
     /** Its arguments, too. */
-    @Descriptor("Shows what a command takes")
+    @Descriptor("Shows the arguments and options of a command")
     public void help(CommandSession session, @Descriptor("command") String command) {
         new Shell(new NoContext(), processor).help(session, command);
     }
 
     /** {@code json (COMMAND)}: of whatever a command answers. */
-    @Descriptor("Shows what a command answers as JSON: json (COMMAND)")
-    public JsonText json(@Descriptor("what it answered") Object result) {
+    @Descriptor("Prints the result of a command as JSON: json (COMMAND)")
+    public JsonText json(@Descriptor("result of the command") Object result) {
         return new JsonText(ExitCodes.of(result), Json.of(result));
     }
 
     /** Has no effect outside a prompt. */
-    @Descriptor("Ends the session; the node goes on")
+    @Descriptor("Ends the session; the node keeps running")
     public void exit(CommandSession session) {
         if (session.get(LEAVE) instanceof Runnable leave) {
             leave.run();

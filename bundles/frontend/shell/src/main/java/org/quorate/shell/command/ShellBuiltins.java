@@ -54,16 +54,16 @@ public final class ShellBuiltins {
 
     /** Gogo describes none of its own; those that an operator may want to know. */
     private static final Map<String, String> DESCRIPTIONS = Map.ofEntries(
-            Map.entry("gogo:cat", "Writes files of this machine to the output"),
+            Map.entry("gogo:cat", "Prints local files"),
             Map.entry("gogo:date", "Shows the time"),
             Map.entry("gogo:each", "Runs a script for each element: each (bundle:list) { echo $it }"),
-            Map.entry("gogo:echo", "Writes its arguments to the output"),
+            Map.entry("gogo:echo", "Prints its arguments"),
             Map.entry("gogo:grep", "Keeps the lines that match a pattern"),
             Map.entry("gogo:head", "Keeps the first lines"),
             Map.entry("gogo:history", "Lists the commands of this session"),
             Map.entry("gogo:if", "Runs a script if another succeeds: if { ... } { ... } { ... }"),
             Map.entry("gogo:less", "Shows text page by page"),
-            Map.entry("gogo:sleep", "Waits for some seconds"),
+            Map.entry("gogo:sleep", "Waits for a number of seconds"),
             Map.entry("gogo:sort", "Sorts lines"),
             Map.entry("gogo:tail", "Keeps the last lines"),
             Map.entry("gogo:try", "Runs a script and another one if it fails"),

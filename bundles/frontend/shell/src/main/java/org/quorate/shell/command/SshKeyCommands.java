@@ -35,7 +35,7 @@ public final class SshKeyCommands {
     private volatile @Nullable SshKeys keys;
 
     /** The program pvecm finds them on its machine. */
-    @Descriptor("Publishes the public keys of this machine: of the input the lines 'user KEY' and 'host KEY'")
+    @Descriptor("Publishes this machine's public SSH keys, read from standard input as lines 'user KEY' and 'host KEY'")
     @Audited
     public String sshkeys(CommandSession session) throws CommandFailedException, InterruptedException {
         var users = new ArrayList<String>();
@@ -51,7 +51,7 @@ public final class SshKeyCommands {
             }
         }
         try {
-            return "new keys: " + Required.service(keys, "tree").publish(users, hosts);
+            return "new keys: " + Required.service(keys, "cluster file system").publish(users, hosts);
         } catch (AccessRefusedException e) {
             throw new CommandFailedException("sshkeys: " + e.getMessage());
         }

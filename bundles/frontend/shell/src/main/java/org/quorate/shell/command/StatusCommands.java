@@ -46,12 +46,12 @@ public final class StatusCommands {
     /** The newest first. */
     @Descriptor("Shows the newest entries of the cluster log")
     public List<LogRecord> log(
-            @Descriptor("how many entries")
+            @Descriptor("maximum number of entries")
                     @Parameter(
                             names = {"-n", "--number"},
                             absentValue = "50")
                     int number,
-            @Descriptor("only those of this user")
+            @Descriptor("show only this user's entries")
                     @Parameter(
                             names = {"-u", "--user"},
                             absentValue = "")
@@ -72,19 +72,19 @@ public final class StatusCommands {
     }
 
     /** Nodes by id. */
-    @Descriptor("Lists the nodes: who is there, and the versions of the values that each has published")
+    @Descriptor("Lists the nodes with their state and the versions of their published values")
     public List<NodeValues> kv() throws CommandFailedException {
         return status().nodes();
     }
 
     /** The bytes as they are. */
-    @Descriptor("Writes a value of a node to the output")
-    public void kv(@Descriptor("name of the node") String node, @Descriptor("key") String key)
+    @Descriptor("Prints a value that a node has published")
+    public void kv(@Descriptor("node name") String node, @Descriptor("key") String key)
             throws CommandFailedException, IOException {
         int id = status().nodes().stream()
                 .filter(other -> other.name().equals(node))
                 .findFirst()
-                .orElseThrow(() -> new CommandFailedException("node " + node + ": there is none; see status:kv"))
+                .orElseThrow(() -> new CommandFailedException("node " + node + " does not exist; see status:kv"))
                 .nodeId();
         byte[] value = status().value(id, key)
                 .orElseThrow(() -> new CommandFailedException("node " + node + " has no value " + key));
@@ -94,7 +94,7 @@ public final class StatusCommands {
     }
 
     /** Until it is set again, or the node ends. */
-    @Descriptor("Publishes a value of this node; empty removes it")
+    @Descriptor("Publishes a value for this node; an empty value removes the key")
     @Audited(arguments = 1)
     public void put(@Descriptor("key") String key, @Descriptor("text") String text) throws CommandFailedException {
         try {
@@ -105,6 +105,6 @@ public final class StatusCommands {
     }
 
     private ClusterStatus status() throws CommandFailedException {
-        return Required.service(status, "status of the nodes");
+        return Required.service(status, "node status");
     }
 }

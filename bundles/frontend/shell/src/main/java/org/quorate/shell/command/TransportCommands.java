@@ -56,7 +56,7 @@ public final class TransportCommands {
     }
 
     /** Ordered by name. */
-    @Descriptor("Lists the transports that there are, and which is in use")
+    @Descriptor("Lists the installed transports and shows which is in use")
     public List<TransportState> list() throws CommandFailedException {
         var used = used();
         var found = new ArrayList<TransportState>();
@@ -84,11 +84,11 @@ public final class TransportCommands {
     }
 
     /** To be said at each node, in any order; a corosync.conf with another transport in the tree does it at all of them. */
-    @Descriptor("Goes over to another transport together with the other nodes where it is said, while the ring goes on")
+    @Descriptor("Switches to another transport without interrupting the ring; run it on every node")
     @Audited
     public String swap(@Descriptor("name of the transport") String name) throws CommandFailedException {
         if (list().stream().noneMatch(transport -> transport.name().equals(name))) {
-            throw new CommandFailedException("there is no transport " + name + "; see transport:list");
+            throw new CommandFailedException("transport " + name + " is not installed; see transport:list");
         }
         if (!name.equals(used())) {
             write(name);
@@ -98,8 +98,8 @@ public final class TransportCommands {
         }
         return name.equals(used())
                 ? name + " is in use"
-                : name + " waits beside " + used()
-                        + ": it is used when all members have it and hear each other by it; see the log";
+                : name + " is on standby alongside " + used()
+                        + ": the ring switches when all members have it and can reach each other over it; see the node's log";
     }
 
     private void write(String name) throws CommandFailedException {
@@ -112,7 +112,7 @@ public final class TransportCommands {
         try {
             active.replace(next.text(), "transport:swap");
         } catch (ConfigurationException e) {
-            throw new CommandFailedException(e.getMessage() + "\nnothing is changed");
+            throw new CommandFailedException(e.getMessage() + "\nnothing was changed");
         }
     }
 

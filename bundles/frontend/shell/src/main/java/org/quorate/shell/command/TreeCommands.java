@@ -53,20 +53,20 @@ public final class TreeCommands {
     private volatile @Nullable NodeIdentity identity;
 
     /** State of the replica. */
-    @Descriptor("Shows the state of this node's replica of the tree")
+    @Descriptor("Shows the state of this node's replica of the cluster file system")
     public TreeReport status() throws CommandFailedException {
         var self = identity;
         return TreeReport.of(tree().status(), tree().problems(), self == null ? 0 : self.nodeId());
     }
 
     /** The root. */
-    @Descriptor("Lists the root of the tree")
+    @Descriptor("Lists a directory of the cluster file system (default: the root)")
     public List<TreeEntry> ls() throws CommandFailedException {
         return ls("");
     }
 
     /** The children of a directory, or the entry itself. */
-    @Descriptor("Lists a directory of the tree")
+    @Descriptor("Lists a directory of the cluster file system (default: the root)")
     public List<TreeEntry> ls(@Descriptor("path") String path) throws CommandFailedException {
         try {
             TreeEntry entry = tree().entry(clean(path));
@@ -77,7 +77,7 @@ public final class TreeCommands {
     }
 
     /** One entry. */
-    @Descriptor("Shows one entry of the tree")
+    @Descriptor("Shows one entry of the cluster file system")
     public TreeEntry stat(@Descriptor("path") String path) throws CommandFailedException {
         try {
             return tree().entry(clean(path));
@@ -87,7 +87,7 @@ public final class TreeCommands {
     }
 
     /** The bytes as they are. */
-    @Descriptor("Writes a file of the tree to the output")
+    @Descriptor("Prints a file of the cluster file system")
     public void cat(@Descriptor("path") String path) throws CommandFailedException, IOException {
         byte[] content;
         try {
@@ -101,54 +101,54 @@ public final class TreeCommands {
     }
 
     /** The whole content, from the input. */
-    @Descriptor("Replaces a file of the tree, or makes it, with the input up to its end")
+    @Descriptor("Creates or replaces a file in the cluster file system from standard input")
     @Audited(arguments = 1)
     public void put(@Descriptor("path") String path) throws CommandFailedException, IOException {
         InputStream in = Process.Utils.current().in();
         byte[] content = in.readNBytes(tree().maxFileBytes() + 1);
         if (content.length > tree().maxFileBytes()) {
             throw new CommandFailedException(
-                    path + ": a file of the tree has at most " + tree().maxFileBytes() + " bytes");
+                    path + ": a file in the cluster file system can have at most " + tree().maxFileBytes() + " bytes");
         }
         await(tree().put(clean(path), content));
     }
 
     /** The whole content, as a line of text. */
-    @Descriptor("Replaces a file of the tree, or makes it, with a line of text")
+    @Descriptor("Creates or replaces a file in the cluster file system with one line of text")
     @Audited(arguments = 1)
     public void put(@Descriptor("path") String path, @Descriptor("text") String text) throws CommandFailedException {
         await(tree().put(clean(path), (text + "\n").getBytes(UTF_8)));
     }
 
     /** Its parent must exist. */
-    @Descriptor("Makes a directory in the tree")
+    @Descriptor("Creates a directory in the cluster file system")
     @Audited
     public void mkdir(@Descriptor("path") String path) throws CommandFailedException {
         await(tree().mkdir(clean(path)));
     }
 
     /** Replaces what is there. */
-    @Descriptor("Renames a file or directory of the tree")
+    @Descriptor("Renames a file or directory in the cluster file system")
     @Audited
     public void mv(@Descriptor("from") String from, @Descriptor("to") String to) throws CommandFailedException {
         await(tree().rename(clean(from), clean(to)));
     }
 
     /** A directory must be empty. */
-    @Descriptor("Removes a file or an empty directory of the tree")
+    @Descriptor("Removes a file or an empty directory in the cluster file system")
     @Audited
     public void rm(@Descriptor("path") String path) throws CommandFailedException {
         await(tree().delete(clean(path)));
     }
 
     /** For scripts that act on what another node has written. */
-    @Descriptor("Waits until this node shows all that was changed anywhere before")
+    @Descriptor("Waits until this node has applied all earlier changes from every node")
     public void sync() throws CommandFailedException {
         await(tree().sync());
     }
 
     /** In seconds, unsigned. */
-    @Descriptor("Sets the time of the last change of a file or directory of the tree")
+    @Descriptor("Sets the modification time of a file or directory in the cluster file system")
     @Audited
     public void touch(@Descriptor("path") String path, @Descriptor("seconds since 1970") long seconds)
             throws CommandFailedException {
@@ -159,13 +159,13 @@ public final class TreeCommands {
     }
 
     /** By name. */
-    @Descriptor("Lists the locks of the cluster: who holds each, and for how long this node has seen it so")
+    @Descriptor("Lists the cluster locks with their holders, and their age as seen by this node")
     public List<TreeLock> locks() throws CommandFailedException {
         return tree().locks();
     }
 
     private ClusterTree tree() throws CommandFailedException {
-        return Required.service(tree, "tree");
+        return Required.service(tree, "cluster file system");
     }
 
     private static String clean(String path) {
@@ -178,9 +178,9 @@ public final class TreeCommands {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof TreeException refused
                     ? failed(refused)
-                    : new CommandFailedException("the tree failed: " + e.getCause());
+                    : new CommandFailedException("the cluster file system failed: " + e.getCause());
         } catch (TimeoutException _) {
-            throw new CommandFailedException("no answer from the tree in " + PATIENCE_SECONDS
+            throw new CommandFailedException("the cluster file system did not respond within " + PATIENCE_SECONDS
                     + " s; the change may or may not have been made, see tree:status and ring:status");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

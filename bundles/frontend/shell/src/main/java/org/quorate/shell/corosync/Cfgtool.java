@@ -158,7 +158,7 @@ public final class Cfgtool extends CorosyncProgram {
             context.getBundle(0).stop(); // only begins to stop
             return ProgramResult.text("Shutting down corosync\n");
         } catch (BundleException e) {
-            throw new CommandFailedException("the node did not begin to stop: " + e.getMessage());
+            throw new CommandFailedException("cannot stop the node: " + e.getMessage());
         }
     }
 }

@@ -26,7 +26,7 @@ abstract class CorosyncProgram implements Function, OptionDependentAudit {
     }
 
     @Override
-    @Descriptor("As corosync's program of this name; -h lists the options")
+    @Descriptor("Works like the corosync program of the same name; -h lists the options")
     public Object execute(CommandSession session, List<Object> arguments)
             throws CommandFailedException, IOException, InterruptedException {
         var words = arguments.stream().map(String::valueOf).toList();

@@ -36,12 +36,12 @@ final class KeyChanges {
     private static final Map<String, String> WAYS = Map.of(
             "totem.", "change it in corosync.conf, with a higher config_version",
             "quorum.", "change it in corosync.conf, with a higher config_version",
-            "system.", "change it in corosync.conf, and start the node again",
-            "logging.", "what is logged is set with 'log:level' in the node's shell",
-            "nodelist.", "nodes come and go with pvecm; votes are set with 'corosync-quorumtool -v VOTES -n NODEID'",
-            "runtime.", "it is what the node has found out",
-            "stats.", "it is counted; 'corosync-cmapctl -C all' begins anew",
-            "internal_configuration.", "it is what the node has found out");
+            "system.", "change it in corosync.conf, and restart the node",
+            "logging.", "set log levels with 'log:level' in the node's shell",
+            "nodelist.", "add and remove nodes with pvecm; set votes with 'corosync-quorumtool -v VOTES -n NODEID'",
+            "runtime.", "the key is read-only runtime state",
+            "stats.", "the key is a counter; 'corosync-cmapctl -C all' resets it",
+            "internal_configuration.", "the key is read-only runtime state");
 
     private final NodeServices node;
     private final SortedMap<String, CmapValue> others = new ConcurrentSkipListMap<>();
@@ -63,11 +63,11 @@ final class KeyChanges {
     String set(String key, CmapValue value) throws KeyRefusedException, CommandFailedException, InterruptedException {
         if (!key.matches(NAME)) {
             throw new KeyRefusedException(
-                    "CS_ERR_NAME_TOO_LONG", "a key has 3 to 255 letters, digits, dots and some other signs");
+                    "CS_ERR_NAME_TOO_LONG", "a key has 3 to 255 letters, digits, dots and some other characters");
         }
         if (key.equals(CANCEL)) {
             throw refused(
-                    "start the nodes that are missing; or set wait_for_all: 0 in corosync.conf here, and start again");
+                    "start the missing nodes, or set wait_for_all: 0 in this node's corosync.conf and restart it");
         }
         if (key.equals(EXPECTED) || SETTABLE.contains(key)) {
             var type = ConfigurationKeys.type(key);
@@ -127,7 +127,8 @@ final class KeyChanges {
             throws KeyRefusedException, CommandFailedException, InterruptedException {
         try {
             long version = node.sharedConfiguration().change(edit).configVersion();
-            return key + ": all nodes use it from version " + Long.toUnsignedString(version) + " of corosync.conf on\n";
+            return key + ": applied on all nodes with version " + Long.toUnsignedString(version)
+                    + " of corosync.conf\n";
         } catch (ConfigurationException e) {
             throw new KeyRefusedException("CS_ERR_INVALID_PARAM", String.valueOf(e.getMessage()));
         }

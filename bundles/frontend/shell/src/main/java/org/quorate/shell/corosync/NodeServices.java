@@ -73,7 +73,7 @@ public final class NodeServices {
     }
 
     SharedConfiguration sharedConfiguration() throws CommandFailedException {
-        return Required.service(shared, "tree");
+        return Required.service(shared, "cluster file system");
     }
 
     ActiveConfiguration configuration() throws CommandFailedException {
@@ -93,7 +93,7 @@ public final class NodeServices {
         var present = control;
         if (present == null) {
             throw new CommandFailedException(
-                    "this node has no ring of its own to ask; where a corosync daemon has it, use its own corosync-cfgtool");
+                    "this node does not run the ring itself; if a corosync daemon does, use corosync's own corosync-cfgtool");
         }
         return present;
     }

@@ -96,7 +96,7 @@ public final class Quorumtool extends CorosyncProgram {
             return unregister();
         }
         if (options.has('X') || options.has('C')) {
-            return ProgramResult.failed("Unable to set the extra information of the quorum device: there is none here");
+            return ProgramResult.failed("Unable to set the extra information of the quorum device: not supported");
         }
         if (options.has('m') || options.has('W')) {
             return monitor(options, session);
@@ -119,7 +119,7 @@ public final class Quorumtool extends CorosyncProgram {
             return Optional.of("Invalid watch option. valid ones are q(quorum), x(extra information) or qx(both)");
         }
         if (options.value('W').filter("x"::equals).isPresent()) {
-            return Optional.of("A quorum device has no extra information here that could change; watch q");
+            return Optional.of("The QDevice has no extra information to watch; use q");
         }
         return options.value('o')
                 .filter(order -> !order.matches("[ani]"))

@@ -11,8 +11,8 @@ import org.quorate.config.NodeEntry;
 public record AddedNode(NodeEntry node, long configVersion, String configuration) {
     String text() {
         return node.name() + " is node " + Integer.toUnsignedString(node.nodeId()) + " in version " + configVersion
-                + " of the configuration, and gets its votes when it has come.\n"
-                + "Copy etc/corosync.conf, and etc/authkey if there is one, from the home of this node to that of the new one,"
+                + " of the configuration, and its votes count once it has joined.\n"
+                + "Copy etc/corosync.conf, and etc/authkey if it exists, from this node's home directory to the new node's,"
                 + " and start it.\n";
     }
 }

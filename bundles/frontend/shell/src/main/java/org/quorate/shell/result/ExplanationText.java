@@ -30,8 +30,8 @@ final class ExplanationText {
         if (explanation.quorate() && explanation.required() > 0) {
             text.append(tolerance(explanation)).append('\n');
         }
-        list(text, "Not possible now:", explanation.blocked());
-        list(text, "What helps:", explanation.remedies());
+        list(text, "Blocked operations:", explanation.blocked());
+        list(text, "Remedies:", explanation.remedies());
         return text.toString();
     }
 
@@ -47,15 +47,15 @@ final class ExplanationText {
     private static String tolerance(QuorumExplanation explanation) {
         if (explanation.tolerated() > 0) {
             return explanation.tolerated() == 1
-                    ? "One more node may fail, whichever it is."
-                    : explanation.tolerated() + " more nodes may fail, whichever they are.";
+                    ? "Any one node may fail without loss of quorum."
+                    : "Any " + explanation.tolerated() + " nodes may fail without loss of quorum.";
         }
         if (!explanation.blocked().isEmpty()) {
             return explanation.fatal().isEmpty()
                     ? "Too few members can store changes."
                     : "Changes stop on all nodes if " + String.join(" or ", explanation.fatal()) + " fails.";
         }
-        return "The quorum ends if " + String.join(" or ", explanation.fatal()) + " fails.";
+        return "Quorum is lost if " + String.join(" or ", explanation.fatal()) + " fails.";
     }
 
     private static void list(StringBuilder text, String title, List<String> lines) {

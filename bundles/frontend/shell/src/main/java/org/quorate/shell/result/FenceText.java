@@ -16,7 +16,7 @@ final class FenceText {
     private FenceText() {}
 
     static String paths(List<FencePath> paths) {
-        var table = new Table("Node", "Level", "Device", "Agent", "Looked at", "Node is", "Problem");
+        var table = new Table("Node", "Level", "Device", "Agent", "Last probe", "Power", "Problem");
         for (var path : paths) {
             var look = path.look();
             table.row(
@@ -35,12 +35,12 @@ final class FenceText {
         return switch (outcome) {
             case FenceOutcome.Confirmed(var proof, var remark) ->
                 proofs(List.of(proof)) + (remark.isEmpty() ? "" : StatusText.printable(remark) + "\n");
-            case FenceOutcome.Unknown(var reason) -> "not known: " + StatusText.printable(reason) + "\n";
+            case FenceOutcome.Unknown(var reason) -> "outcome unknown: " + StatusText.printable(reason) + "\n";
         };
     }
 
     static String proofs(List<FenceProof> proofs) {
-        var table = new Table("Node", "Action", "Known by", "Devices", "Time", "Took", "From", "User");
+        var table = new Table("Node", "Action", "Evidence", "Devices", "Time", "Duration", "From", "User");
         for (var proof : proofs) {
             table.row(
                     proof.node(),

@@ -8,7 +8,7 @@ import org.quorate.ha.ServiceState;
 
 /** Text for services and where they run. */
 final class HaText {
-    private static final String NOTHING = "No services: ha/resources.cfg of the tree has none\n";
+    private static final String NOTHING = "No services: ha/resources.cfg defines none\n";
 
     private HaText() {}
 
@@ -32,12 +32,12 @@ final class HaText {
         }
         var alone = alone(status);
         if (!alone.isEmpty()) {
-            text.append("Nothing can fence ")
+            text.append("No fencing is configured for ")
                     .append(alone)
                     .append(
-                            ": what runs there stays there if the node dies. Name a device in ha/fence.cfg, or give it a watchdog (bundles/ha/manager/README.md)\n");
+                            ": its services cannot be recovered if the node fails. Add a fence device to ha/fence.cfg, or configure a watchdog (docs/guide/fencing.md)\n");
         }
-        var table = new Table("Service", "State", "Node", "Wanted", "Problem");
+        var table = new Table("Service", "State", "Node", "Requested", "Problem");
         for (var service : status.services()) {
             table.row(
                     service.id(),

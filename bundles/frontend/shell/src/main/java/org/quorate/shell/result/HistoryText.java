@@ -81,13 +81,13 @@ final class HistoryText {
     }
 
     static String restored(Restored restored) {
-        var what = restored.path().isEmpty() ? "The tree" : StatusText.printable(restored.path());
+        var what = restored.path().isEmpty() ? "The cluster file system" : StatusText.printable(restored.path());
         if (restored.after() == restored.before()) {
-            return what + " is as in version " + restored.version() + "; there was nothing to do\n";
+            return what + " already matches version " + restored.version() + "; nothing was changed\n";
         }
-        return what + " is as in version " + restored.version() + " again: " + restored.written() + " files written, "
+        return what + " was restored to version " + restored.version() + ": " + restored.written() + " files written, "
                 + restored.moved() + " moved back, " + restored.removed() + " entries removed, " + restored.made()
-                + " directories made\nVersion " + restored.after() + " now; the way back is version "
+                + " directories created\nThe current version is " + restored.after() + "; to undo, restore version "
                 + restored.before() + "\n";
     }
 

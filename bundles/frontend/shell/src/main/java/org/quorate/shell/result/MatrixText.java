@@ -27,13 +27,13 @@ final class MatrixText {
             switch (row.telling()) {
                 case TELLS -> {}
                 case SILENT ->
-                    text.append(row.name()).append(" tells nothing: a node of corosync, or one that just came\n");
+                    text.append(row.name()).append(" reports no link data: it runs corosync, or has just joined\n");
                 case ABSENT -> text.append(row.name()).append(" is not in the ring\n");
             }
         }
         matrix.findings().forEach(finding -> text.append(finding).append('\n'));
         if (matrix.findings().isEmpty()) {
-            text.append("No pair of nodes sees a link differently\n");
+            text.append("All nodes agree on the state of the links\n");
         }
         return text.toString();
     }
@@ -63,7 +63,7 @@ final class MatrixText {
 
     private static String state(Cell cell) {
         if (!cell.connected()) {
-            return cell.heard() ? "down, heard" : "down";
+            return cell.heard() ? "down, receiving" : "down";
         }
         return cell.measured()
                 ? String.format(

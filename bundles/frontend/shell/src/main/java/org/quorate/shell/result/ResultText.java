@@ -99,7 +99,7 @@ final class ResultText {
     static String transports(List<TransportState> transports) {
         var table = new Table("Transport", "State", "Bundle");
         for (TransportState transport : transports) {
-            table.row(transport.name(), transport.inUse() ? "in use" : "there", transport.bundle());
+            table.row(transport.name(), transport.inUse() ? "in use" : "available", transport.bundle());
         }
         return table.toString();
     }
@@ -118,7 +118,7 @@ final class ResultText {
         var links = invitation.links().entrySet().stream()
                 .map(link -> "--link" + link.getKey() + " ADDRESS in the network of " + link.getValue())
                 .collect(Collectors.joining(", "));
-        return "On the machine that is to join, until " + invitation.expires() + ", with " + links + ":\n"
+        return "Run this on the joining node before " + invitation.expires() + ", with " + links + ":\n"
                 + "pvecm --home DIR add " + invitation.address() + " --fingerprint " + invitation.fingerprint()
                 + " --token "
                 + invitation.token() + "\n";
@@ -127,9 +127,9 @@ final class ResultText {
     static String certificates(List<MadeCertificate> certificates) {
         var text = new StringBuilder();
         for (var made : certificates) {
-            text.append("made ")
+            text.append("created ")
                     .append(made.path())
-                    .append(", which ends ")
+                    .append(", which expires ")
                     .append(made.expires())
                     .append("; SHA-256 ")
                     .append(made.fingerprint())
@@ -139,7 +139,7 @@ final class ResultText {
     }
 
     static String commands(List<CommandHelp> commands) {
-        var table = new Table("Command", "What it does");
+        var table = new Table("Command", "Description");
         for (CommandHelp command : commands) {
             table.row(command.command(), command.description());
         }

@@ -68,7 +68,7 @@ final class CommandRun {
         }
     }
 
-    /** Until the client is gone, which ends the session: what runs in it is interrupted, and nothing more begins. */
+    /** Until the client is gone, which expires the session: what runs in it is interrupted, and nothing more begins. */
     private void pump(CommandSession session, PipedOutputStream input) {
         try (input) {
             for (Optional<Frame> frame = channel.read(); frame.isPresent(); frame = channel.read()) {

@@ -71,9 +71,9 @@ final class Conversation {
                     : new CommandRun(channel, processor).run(hello);
             channel.write(Frame.exit(code));
         } catch (MalformedFrameException e) {
-            LOG.log(Level.WARNING, "shell: a client was turned away: {0}", e.getMessage());
+            LOG.log(Level.WARNING, "shell: rejected a client: {0}", e.getMessage());
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "shell: a client is gone: {0}", e.getMessage());
+            LOG.log(Level.DEBUG, "shell: a client disconnected: {0}", e.getMessage());
         }
     }
 

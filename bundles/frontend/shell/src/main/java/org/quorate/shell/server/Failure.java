@@ -13,7 +13,7 @@ final class Failure {
             case CommandNotFoundException unknown -> unknown(String.valueOf(unknown.getCommand()));
             case IllegalArgumentException wrong
             when String.valueOf(wrong.getMessage()).startsWith("Cannot coerce") ->
-                "wrong arguments: " + firstLine(wrong) + "; 'help COMMAND' says what it takes";
+                "wrong arguments: " + firstLine(wrong) + "; 'help COMMAND' shows the usage";
             default -> firstLine(failure);
         };
     }

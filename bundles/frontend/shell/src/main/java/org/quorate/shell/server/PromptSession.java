@@ -69,7 +69,7 @@ final class PromptSession {
         throw new CommandFailedException(Failure.unknown(String.valueOf(words.getFirst())));
     }
 
-    /** Until the client is gone, which ends the session. */
+    /** Until the client is gone, which expires the session. */
     private void pump(LineDisciplineTerminal terminal, NodeShell shell) {
         try {
             for (Optional<Frame> frame = channel.read(); frame.isPresent(); frame = channel.read()) {
@@ -89,7 +89,7 @@ final class PromptSession {
         try {
             terminal.close(); // for whoever reads from it
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "shell: a terminal: {0}", e.getMessage());
+            LOG.log(Level.DEBUG, "shell: cannot close a terminal: {0}", e.getMessage());
         }
     }
 

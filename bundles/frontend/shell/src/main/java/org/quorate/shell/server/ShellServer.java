@@ -64,7 +64,7 @@ public final class ShellServer {
         try {
             for (Conversation conversation : conversations) {
                 if (!conversation.awaitEnd(PATIENCE)) {
-                    LOG.log(Level.WARNING, "shell: stopped, but a command has not ended within {0}", PATIENCE);
+                    LOG.log(Level.WARNING, "shell: stopped, but a command did not finish within {0}", PATIENCE);
                 }
             }
         } catch (InterruptedException _) {
@@ -77,10 +77,7 @@ public final class ShellServer {
             try {
                 SocketChannel client = server.accept();
                 if (conversations.size() >= MAX_CONVERSATIONS) {
-                    LOG.log(
-                            Level.WARNING,
-                            "shell: {0} clients are connected, one more is turned away",
-                            MAX_CONVERSATIONS);
+                    LOG.log(Level.WARNING, "shell: {0} clients are connected; rejected another one", MAX_CONVERSATIONS);
                     client.close();
                     continue;
                 }

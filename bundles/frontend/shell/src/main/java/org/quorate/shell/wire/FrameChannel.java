@@ -30,12 +30,13 @@ public final class FrameChannel implements AutoCloseable {
         int code = Byte.toUnsignedInt(header.get());
         int length = header.getInt();
         if (length < 0 || length > Frame.MAX_PAYLOAD_BYTES) {
-            throw new MalformedFrameException("length of a frame: " + Integer.toUnsignedString(length));
+            throw new MalformedFrameException("invalid frame length: " + Integer.toUnsignedString(length));
         }
-        FrameType type = FrameType.of(code).orElseThrow(() -> new MalformedFrameException("type of a frame: " + code));
+        FrameType type =
+                FrameType.of(code).orElseThrow(() -> new MalformedFrameException("unknown frame type: " + code));
         ByteBuffer payload = fill(length);
         if (payload == null) {
-            throw new MalformedFrameException("the conversation ended within a frame");
+            throw new MalformedFrameException("the connection closed in the middle of a frame");
         }
         return Optional.of(new Frame(type, payload.array()));
     }
@@ -72,7 +73,7 @@ public final class FrameChannel implements AutoCloseable {
                 if (buffer.position() == 0) {
                     return null;
                 }
-                throw new MalformedFrameException("the conversation ended within a frame");
+                throw new MalformedFrameException("the connection closed in the middle of a frame");
             }
         }
         return buffer.flip();

@@ -75,13 +75,14 @@ public record Hello(boolean interactive, String term, int columns, int rows, Str
      */
     public static Hello of(Frame frame) throws MalformedFrameException {
         if (frame.type() != FrameType.HELLO) {
-            throw new MalformedFrameException("a conversation begins with HELLO, not " + frame.type());
+            throw new MalformedFrameException("a session must begin with HELLO, not " + frame.type());
         }
         ByteBuffer in = frame.reader();
         try {
             int version = in.get();
             if (version != VERSION) {
-                throw new MalformedFrameException("client of version " + version + ", this node speaks " + VERSION);
+                throw new MalformedFrameException(
+                        "the client uses protocol version " + version + ", but this node uses " + VERSION);
             }
             boolean interactive = in.get() == 1;
             int columns = Short.toUnsignedInt(in.getShort());
@@ -91,14 +92,14 @@ public record Hello(boolean interactive, String term, int columns, int rows, Str
             String user = in.hasRemaining() ? text(in, Short.toUnsignedInt(in.getShort())) : "";
             return new Hello(interactive, term, columns, rows, command, user);
         } catch (BufferUnderflowException _) {
-            throw new MalformedFrameException("HELLO is cut short");
+            throw new MalformedFrameException("HELLO is truncated");
         }
     }
 
     /** Checked before anything is allocated: the length comes from outside. */
     private static String text(ByteBuffer in, int length) throws MalformedFrameException {
         if (length < 0 || length > in.remaining()) {
-            throw new MalformedFrameException("length of a text in HELLO: " + length);
+            throw new MalformedFrameException("invalid string length in HELLO: " + length);
         }
         byte[] bytes = new byte[length];
         in.get(bytes);

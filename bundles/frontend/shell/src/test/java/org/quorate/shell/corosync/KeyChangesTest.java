@@ -38,7 +38,7 @@ class KeyChangesTest {
         "totem.netmtu, u32, CS_ERR_ACCESS, corosync.conf",
         "nodelist.node.0.quorum_votes, u32, CS_ERR_ACCESS, corosync-quorumtool -v",
         "quorum.cancel_wait_for_all, u8, CS_ERR_ACCESS, wait_for_all: 0",
-        "runtime.config.totem.token, u32, CS_ERR_ACCESS, found out",
+        "runtime.config.totem.token, u32, CS_ERR_ACCESS, read-only",
         "totem.token, str, CS_ERR_INVALID_PARAM, must be u32",
         "ab, str, CS_ERR_NAME_TOO_LONG, 3 to 255"
     })

@@ -22,8 +22,8 @@ class HaTextTest {
 
     @Test
     void nodesThatTakeTheirServicesWithThemAreNamed() {
-        assertThat(text(Fencing.NONE, Fencing.NONE)).contains("Nothing can fence n1: ");
-        assertThat(text(Fencing.WATCHDOG, Fencing.NONE)).doesNotContain("Nothing can fence");
-        assertThat(text(Fencing.DEVICE, Fencing.DEVICE)).doesNotContain("Nothing can fence");
+        assertThat(text(Fencing.NONE, Fencing.NONE)).contains("No fencing is configured for n1: ");
+        assertThat(text(Fencing.WATCHDOG, Fencing.NONE)).doesNotContain("No fencing is configured for");
+        assertThat(text(Fencing.DEVICE, Fencing.DEVICE)).doesNotContain("No fencing is configured for");
     }
 }

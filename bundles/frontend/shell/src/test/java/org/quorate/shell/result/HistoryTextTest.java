@@ -58,10 +58,10 @@ class HistoryTextTest {
     void aRestorationTellsTheWayBack() {
         assertThat(ResultConverter.text(new Restored("f", "41", 57, 60, 1, 0, 0, 0)))
                 .isEqualTo(
-                        "f is as in version 41 again: 1 files written, 0 moved back, 0 entries removed, 0 directories"
-                                + " made\nVersion 60 now; the way back is version 57\n");
+                        "f was restored to version 41: 1 files written, 0 moved back, 0 entries removed, 0 directories"
+                                + " created\nThe current version is 60; to undo, restore version 57\n");
         assertThat(ResultConverter.text(new Restored("", "41", 57, 57, 0, 0, 0, 0)))
-                .isEqualTo("The tree is as in version 41; there was nothing to do\n");
+                .isEqualTo("The cluster file system already matches version 41; nothing was changed\n");
     }
 
     @Test

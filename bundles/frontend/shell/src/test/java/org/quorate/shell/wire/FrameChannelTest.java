@@ -48,8 +48,9 @@ class FrameChannelTest {
     @Test
     void anUnknownTypeAndATornFrameAreRefused() {
         assertThatThrownBy(() -> over(bytes("63" + "00000000")).read()).hasMessageContaining("type");
-        assertThatThrownBy(() -> over(bytes("10" + "04000000" + "41")).read()).hasMessageContaining("within");
-        assertThatThrownBy(() -> over(bytes("10" + "04")).read()).hasMessageContaining("within");
+        assertThatThrownBy(() -> over(bytes("10" + "04000000" + "41")).read())
+                .hasMessageContaining("in the middle of a frame");
+        assertThatThrownBy(() -> over(bytes("10" + "04")).read()).hasMessageContaining("in the middle of a frame");
     }
 
     @Test

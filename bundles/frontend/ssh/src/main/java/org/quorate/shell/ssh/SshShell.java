@@ -92,7 +92,7 @@ public final class SshShell {
         boolean everywhere = InetAddress.getByName(server.getHost()).isAnyLocalAddress();
         var host = everywhere ? local.getHostAddress() : server.getHost();
         status.put(PLACE, (host + ":" + server.getPort()).getBytes(UTF_8));
-        LOG.log(Level.INFO, "ssh: the shell of this node is at {0}:{1}", host, Integer.toString(server.getPort()));
+        LOG.log(Level.INFO, "ssh: listening on {0}:{1}", host, Integer.toString(server.getPort()));
     }
 
     private NodeCommand command(ChannelSession channel, NodeHome home, String command) throws IOException {
@@ -110,7 +110,7 @@ public final class SshShell {
     }
 
     /** Of all addresses that it listens on. */
-    @Descriptor("Shows the port at which SSH clients get the shell of this node")
+    @Descriptor("Shows the SSH port of this node's shell")
     public int port() {
         if (!server.isStarted()) {
             throw new IllegalStateException(

@@ -94,7 +94,7 @@ public final class Users implements PasswordAuthenticator, PublickeyAuthenticato
         var user = withRealm(name);
         boolean isKnown = user.equals(UserConfig.ROOT) && isKnown(key, session);
         if (!isKnown) {
-            session.setAttribute(REFUSED, new Refusal(user, "none of its keys opens the shell"));
+            session.setAttribute(REFUSED, new Refusal(user, "none of the offered keys is authorized"));
             return false;
         }
         try {
@@ -164,7 +164,7 @@ public final class Users implements PasswordAuthenticator, PublickeyAuthenticato
             } catch (IllegalArgumentException e) {
                 LOG.log(
                         Level.WARNING,
-                        "ssh: priv/authorized_keys: line {0} is no public key",
+                        "ssh: priv/authorized_keys: line {0} is not a public key",
                         number); // it may be a secret
             }
         }

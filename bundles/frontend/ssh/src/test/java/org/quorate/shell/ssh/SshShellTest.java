@@ -208,7 +208,7 @@ class SshShellTest {
         var known = pair();
         var other = pair();
         assertThatThrownBy(() -> comeIn("root", known)).as("no file").isInstanceOf(SshException.class);
-        assertThat(nextTold()).contains("refused root@pam" + HERE + ": none of its keys");
+        assertThat(nextTold()).contains("refused root@pam" + HERE + ": none of the offered keys");
         var line = PublicKeyEntry.toString(known.getPublic());
         keys = "no key\n" + line + " ann\n";
         comeIn("root", other, known);
