@@ -48,7 +48,7 @@ class LinkMatrixTest {
         for (var node : cluster.nodes()) {
             Await.until("n" + node.id() + " names " + pairs, () -> {
                 var matrix = node.shell("ring:matrix").output();
-                return !matrix.contains("tells nothing")
+                return !matrix.contains("reports no link data")
                         && matrix.contains("Link 1:")
                         && matrix.lines()
                                 .filter(line -> line.contains("does not"))

@@ -47,10 +47,10 @@ class HistoryTest {
 
             assertThat(shell(cluster, 2, "tree:diff storage.cfg " + good)).contains("-    path /srv\n+    path /tmp\n");
             assertThat(shell(cluster, 2, "tree:restore storage.cfg@" + good))
-                    .contains("1 files written", "the way back is");
+                    .contains("1 files written", "to undo, restore version");
             cluster.awaitContent(1, "storage.cfg", "dir: local\n\tpath /srv\n");
             Await.until("the folder is gone on n1", () -> Files.notExists(cluster.file(1, "priv/keys")));
-            assertThat(shell(cluster, 1, "tree:rollback " + all)).contains("1 directories made");
+            assertThat(shell(cluster, 1, "tree:rollback " + all)).contains("1 directories created");
             cluster.awaitContent(3, "priv/keys/one", "secret");
             assertThat(shell(cluster, 3, "status:log")).contains("the tree is as in version " + all + " again");
 

@@ -248,7 +248,7 @@ class LiveConfigurationTest {
                 .toList();
         assertThat(swaps).allSatisfy(swap -> assertThat(swap.join()).contains("udpu is in use"));
         assertThat(inUse(cluster, 1)).isEqualTo("udpu");
-        assertThat(cluster.shell(1, "transport:swap radio").output()).contains("there is no transport radio");
+        assertThat(cluster.shell(1, "transport:swap radio").output()).contains("transport radio is not installed");
         over.set(true);
         load.join();
         assertThat(written.get()).isPositive();

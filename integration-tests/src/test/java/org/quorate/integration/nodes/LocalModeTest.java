@@ -158,7 +158,7 @@ class LocalModeTest {
         shell("status:put kv/a 1; status:put kv/a 2");
         assertThat(sh("cat .version")).contains("\"kvstore\": {\n\"hp1\": {\"kv/a\": 1");
         assertThat(shell("status:kv hp1 kv/a")).startsWith("2");
-        assertThat(shell("status:kv hp9 kv/a")).contains("node hp9: there is none");
+        assertThat(shell("status:kv hp9 kv/a")).contains("node hp9 does not exist");
         Await.until("the node has measured itself", () -> sh("cat .rrd").startsWith("pve-node-9.0/hp1:"));
     }
 

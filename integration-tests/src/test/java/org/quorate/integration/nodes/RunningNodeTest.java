@@ -123,7 +123,7 @@ class RunningNodeTest {
             var refused = node.shell("config:reload");
             assertThat(refused.exitCode()).isOne();
             assertThat(refused.output())
-                    .contains("totem.version", "nodelist.node.nodeid", "nothing of it is used")
+                    .contains("totem.version", "nodelist.node.nodeid", "the file was not applied")
                     .doesNotContain("Exception");
             assertThat(node.shell("quorum:status").output()).containsPattern("Total votes:\\s+7\\n");
         }
