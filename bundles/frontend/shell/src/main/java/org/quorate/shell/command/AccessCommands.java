@@ -17,6 +17,8 @@ import org.quorate.access.AccessControl;
 import org.quorate.access.AccessRefusedException;
 import org.quorate.input.LimitedInput;
 import org.quorate.spi.command.Audited;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.Required;
 
 /** Those commands of {@code pveum} that there are. */
 @Component(service = AccessCommands.class)

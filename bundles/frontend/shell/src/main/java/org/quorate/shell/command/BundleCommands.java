@@ -19,6 +19,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.quorate.shell.result.BundleState;
 import org.quorate.spi.command.Audited;
+import org.quorate.spi.command.CommandFailedException;
 
 /** The bundles of the node. Plugins come and go through the folder {@code deploy}; these commands are for the rest. */
 @Component(service = BundleCommands.class)

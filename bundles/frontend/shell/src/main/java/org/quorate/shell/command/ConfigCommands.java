@@ -15,6 +15,8 @@ import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.plan.Plan;
 import org.quorate.spi.command.Audited;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.Required;
 
 /** The configuration of this node. */
 @Component(service = ConfigCommands.class)

@@ -20,6 +20,8 @@ import org.quorate.ha.HighAvailability;
 import org.quorate.ha.ServiceState;
 import org.quorate.node.NodeIdentity;
 import org.quorate.spi.command.Audited;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.Required;
 
 /** The steps of {@code pvecm leave} that need the running node. The program does the others while the node is stopped. */
 @Component(service = DepartureCommands.class)

@@ -20,8 +20,10 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.input.LimitedInput;
 import org.quorate.quorum.QuorumDeviceSetup;
 import org.quorate.quorum.QuorumRefusedException;
-import org.quorate.shell.result.ProgramResult;
 import org.quorate.spi.command.Audited;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.ProgramResult;
+import org.quorate.spi.command.Required;
 
 /**
  * An arbiter for the cluster. The program {@code pvecm} asks it by SSH to sign a certificate, and what the node has to do for it are words of

@@ -20,6 +20,8 @@ import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.FenceRequest;
 import org.quorate.fence.Fencing;
 import org.quorate.spi.command.Audited;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.Required;
 import org.quorate.spi.command.SessionVariables;
 
 /** The devices that switch nodes. */

@@ -14,6 +14,8 @@ import org.quorate.ha.HaRefusedException;
 import org.quorate.ha.HaStatus;
 import org.quorate.ha.HighAvailability;
 import org.quorate.spi.command.Audited;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.Required;
 
 /** Services that run on one node of the cluster. */
 @Component(service = HaCommands.class)

@@ -19,6 +19,8 @@ import org.quorate.history.Snapshot;
 import org.quorate.history.TreeChange;
 import org.quorate.history.TreeHistory;
 import org.quorate.spi.command.Audited;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.Required;
 
 /** What the tree was, and the way back. A version is a number, {@code now}, or the name of a snapshot. */
 @Component(service = HistoryCommands.class)

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.quorate.input.LimitedInput;
+import org.quorate.spi.command.CommandFailedException;
 
 /** The list of all hosts for SSH clients of this machine. */
 final class KnownHosts {

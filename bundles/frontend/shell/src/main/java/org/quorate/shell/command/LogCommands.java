@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
 import org.quorate.shell.result.LoggerLevel;
 import org.quorate.spi.command.Audited;
+import org.quorate.spi.command.CommandFailedException;
 
 /** What is logged. Changes last until the node is restarted. */
 @Component(service = LogCommands.class)

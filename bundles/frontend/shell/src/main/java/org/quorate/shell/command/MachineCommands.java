@@ -13,7 +13,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.access.Invitation;
 import org.quorate.node.NodeProcess;
-import org.quorate.shell.result.ProgramResult;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.ProgramResult;
 
 /** Those commands of {@code pvecm} that are for the machine, or beside its node. */
 @Component(service = MachineCommands.class)

@@ -15,6 +15,8 @@ import org.quorate.netcheck.CheckException;
 import org.quorate.netcheck.CheckPlan;
 import org.quorate.netcheck.NetworkCheck;
 import org.quorate.shell.result.NetcheckResult;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.Required;
 
 /** The network between the members. */
 @Component(service = NetcheckCommands.class)

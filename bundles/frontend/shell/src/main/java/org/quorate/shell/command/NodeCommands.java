@@ -24,6 +24,8 @@ import org.quorate.ring.ClusterRing;
 import org.quorate.ring.RingStatus;
 import org.quorate.shell.result.NodeState;
 import org.quorate.spi.command.Audited;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.Required;
 import org.quorate.tree.ClusterTree;
 
 /** The node as a whole. */

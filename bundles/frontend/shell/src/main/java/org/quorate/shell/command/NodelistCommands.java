@@ -26,6 +26,8 @@ import org.quorate.config.ConfigurationException;
 import org.quorate.config.NodeEntry;
 import org.quorate.shell.result.AddedNode;
 import org.quorate.spi.command.Audited;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.Required;
 
 /** Nodes that come to the cluster and go for good. */
 @Component(service = NodelistCommands.class)

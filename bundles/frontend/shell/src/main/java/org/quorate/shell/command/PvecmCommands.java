@@ -29,6 +29,8 @@ import org.quorate.shell.result.ClusterReport;
 import org.quorate.shell.result.ClusterReport.ClusterInformation;
 import org.quorate.shell.result.MembershipReport;
 import org.quorate.spi.command.Audited;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.Required;
 import org.quorate.tree.ClusterTree;
 
 /** Those commands of {@code pvecm} that there are. */

@@ -10,6 +10,8 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumStatus;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.Required;
 
 /** The vote count. */
 @Component(service = QuorumCommands.class)

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.quorate.spi.command.CommandFailedException;
 
 /** Waits for the REST API on behalf of {@code pvecm token}, and explains why it is not available. */
 final class RestApiWait {

@@ -14,6 +14,8 @@ import org.quorate.ring.ClusterRing;
 import org.quorate.ring.LinkMatrix;
 import org.quorate.ring.RingStatus;
 import org.quorate.shell.result.LinkRow;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.Required;
 
 /** The ring and its links. */
 @Component(service = RingCommands.class)

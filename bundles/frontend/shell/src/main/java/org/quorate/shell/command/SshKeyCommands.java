@@ -18,6 +18,8 @@ import org.quorate.access.SshKeys;
 import org.quorate.input.Excerpt;
 import org.quorate.input.LimitedInput;
 import org.quorate.spi.command.Audited;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.Required;
 
 /** How the machines of the cluster know each other over SSH. */
 @Component(service = SshKeyCommands.class)

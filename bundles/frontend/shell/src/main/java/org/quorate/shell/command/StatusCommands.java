@@ -17,6 +17,8 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.spi.command.Audited;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.Required;
 import org.quorate.spi.command.SessionVariables;
 import org.quorate.status.ClusterLog;
 import org.quorate.status.ClusterStatus;

@@ -21,6 +21,8 @@ import org.quorate.config.ConfigurationException;
 import org.quorate.ring.ClusterRing;
 import org.quorate.shell.result.TransportState;
 import org.quorate.spi.command.Audited;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.Required;
 
 /** What the ring is carried by. */
 @Component(service = TransportCommands.class)

@@ -23,6 +23,8 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.node.NodeIdentity;
 import org.quorate.shell.result.TreeReport;
 import org.quorate.spi.command.Audited;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.Required;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeException;

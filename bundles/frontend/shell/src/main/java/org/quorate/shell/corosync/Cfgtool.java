@@ -14,11 +14,11 @@ import org.osgi.service.component.annotations.Reference;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.Problem;
 import org.quorate.node.NodeHome;
-import org.quorate.shell.command.CommandFailedException;
 import org.quorate.shell.result.ExitCodes;
 import org.quorate.shell.result.LinkTable;
 import org.quorate.shell.result.LinkTableText;
-import org.quorate.shell.result.ProgramResult;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.ProgramResult;
 
 /** {@code corosync-cfgtool}: links, and what is asked of nodes. */
 @Component(service = Function.class)

@@ -18,10 +18,10 @@ import org.apache.felix.service.command.annotations.GogoCommand;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.quorate.shell.command.CommandFailedException;
 import org.quorate.shell.result.CmapValue;
 import org.quorate.shell.result.ExitCodes;
-import org.quorate.shell.result.ProgramResult;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.ProgramResult;
 
 /** {@code corosync-cmapctl}: configuration and state as keys. */
 @Component(service = Function.class)

@@ -7,10 +7,10 @@ import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.Function;
 import org.quorate.shell.audit.OptionDependentAudit;
-import org.quorate.shell.command.CommandFailedException;
 import org.quorate.shell.corosync.Options.BadOptionException;
 import org.quorate.shell.result.ExitCodes;
-import org.quorate.shell.result.ProgramResult;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.ProgramResult;
 
 /** What the programs have in common: words, options, and what is said of wrong ones. */
 abstract class CorosyncProgram implements Function, OptionDependentAudit {

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.CorosyncConf;
 import org.quorate.quorum.QuorumRefusedException;
-import org.quorate.shell.command.CommandFailedException;
 import org.quorate.shell.result.CmapValue;
+import org.quorate.spi.command.CommandFailedException;
 
 /**
  * Keys that are set or deleted while the node runs. Those that corosync 3.1 lets one change are changed here by the services that they

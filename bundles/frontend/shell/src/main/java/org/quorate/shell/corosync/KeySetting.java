@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.quorate.input.LimitedInput;
-import org.quorate.shell.command.CommandFailedException;
 import org.quorate.shell.result.CmapValue;
+import org.quorate.spi.command.CommandFailedException;
 
 /** What is to become of a key, or of several. */
 sealed interface KeySetting {

@@ -18,8 +18,8 @@ import org.quorate.quorum.Quorum;
 import org.quorate.ring.ClusterRing;
 import org.quorate.ring.RingControl;
 import org.quorate.ring.RingStatus;
-import org.quorate.shell.command.CommandFailedException;
-import org.quorate.shell.command.Required;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.Required;
 
 /** What the programs look at, as far as it is there. */
 @Component(service = NodeServices.class)

@@ -17,11 +17,11 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.quorum.QuorumRefusedException;
 import org.quorate.quorum.QuorumStatus;
-import org.quorate.shell.command.CommandFailedException;
 import org.quorate.shell.result.ExitCodes;
-import org.quorate.shell.result.ProgramResult;
 import org.quorate.shell.result.QuorumText;
 import org.quorate.shell.result.QuorumText.Columns;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.ProgramResult;
 
 /** {@code corosync-quorumtool}: votes and members. */
 @Component(service = org.apache.felix.service.command.Function.class)

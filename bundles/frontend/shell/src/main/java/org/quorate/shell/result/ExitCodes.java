@@ -3,6 +3,7 @@ package org.quorate.shell.result;
 import org.jspecify.annotations.Nullable;
 import org.quorate.quorum.QuorumExplanation;
 import org.quorate.quorum.QuorumStatus;
+import org.quorate.spi.command.ProgramResult;
 
 /** Exit codes of {@code shell -c} and {@code pvecm}, those of {@code corosync-quorumtool}. */
 public final class ExitCodes {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import org.quorate.quorum.QuorumExplanation;
 import org.quorate.quorum.QuorumExplanation.Source;
+import org.quorate.spi.command.Table;
 
 /** {@code pvecm explain}. */
 final class ExplanationText {

@@ -8,6 +8,7 @@ import java.util.Locale;
 import org.quorate.fence.FenceOutcome;
 import org.quorate.fence.FencePath;
 import org.quorate.fence.FenceProof;
+import org.quorate.spi.command.Table;
 
 /** Text for what devices do with nodes. */
 final class FenceText {

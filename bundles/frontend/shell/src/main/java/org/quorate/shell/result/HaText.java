@@ -5,6 +5,7 @@ import java.util.stream.Collectors;
 import org.quorate.ha.HaNode;
 import org.quorate.ha.HaStatus;
 import org.quorate.ha.ServiceState;
+import org.quorate.spi.command.Table;
 
 /** Text for services and where they run. */
 final class HaText {

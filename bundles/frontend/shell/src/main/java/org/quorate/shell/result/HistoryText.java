@@ -10,6 +10,7 @@ import org.quorate.history.EntryChange;
 import org.quorate.history.Restored;
 import org.quorate.history.Snapshot;
 import org.quorate.history.TreeChange;
+import org.quorate.spi.command.Table;
 
 /** Text for what the tree was. */
 final class HistoryText {

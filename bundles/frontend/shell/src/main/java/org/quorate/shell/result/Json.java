@@ -9,6 +9,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.quorate.quorum.QuorumExplanation;
+import org.quorate.spi.command.ProgramResult;
 
 /**
  * Results as JSON (RFC 8259): records and maps are objects, what is absent is {@code null}, and what has no form of its own is

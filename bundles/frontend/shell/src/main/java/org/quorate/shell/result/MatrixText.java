@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import org.quorate.ring.LinkMatrix;
 import org.quorate.ring.LinkMatrix.Cell;
 import org.quorate.ring.LinkMatrix.Row;
+import org.quorate.spi.command.Table;
 
 /** A table for each link: each row is what one node tells of its way to the others. */
 final class MatrixText {

@@ -7,6 +7,7 @@ import org.quorate.netcheck.Defect;
 import org.quorate.netcheck.Finding;
 import org.quorate.netcheck.Measures;
 import org.quorate.netcheck.PairReport;
+import org.quorate.spi.command.Table;
 
 /** {@code pvecm netcheck}: the figures of each direction, then what is wrong and what to do, in words. */
 public final class NetcheckText {

@@ -22,6 +22,7 @@ import org.quorate.quorum.QuorumStatus;
 import org.quorate.ring.LinkMatrix;
 import org.quorate.ring.LinkStatus;
 import org.quorate.ring.RingStatus;
+import org.quorate.spi.command.ProgramResult;
 import org.quorate.status.LogRecord;
 import org.quorate.status.NodeValues;
 import org.quorate.tree.MergeConflicts.Unacknowledged;

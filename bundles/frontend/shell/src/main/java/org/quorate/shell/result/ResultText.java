@@ -12,6 +12,7 @@ import org.quorate.access.MadeCertificate;
 import org.quorate.config.plan.Plan;
 import org.quorate.ring.LinkQuality;
 import org.quorate.ring.RingStatus;
+import org.quorate.spi.command.Table;
 import org.quorate.tree.TreeEntry;
 
 /** Text for everything that has no layout of its own to keep. */

@@ -6,6 +6,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import org.quorate.spi.command.Table;
 import org.quorate.status.LogRecord;
 import org.quorate.status.NodeValues;
 import org.quorate.tree.TreeLock;

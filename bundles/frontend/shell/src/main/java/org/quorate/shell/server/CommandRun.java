@@ -10,11 +10,11 @@ import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Converter;
 import org.jspecify.annotations.Nullable;
 import org.quorate.shell.result.ExitCodes;
-import org.quorate.shell.result.ProgramResult;
 import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.FrameType;
 import org.quorate.shell.wire.Hello;
+import org.quorate.spi.command.ProgramResult;
 
 /** One command for a script: plain output, an exit code, failures in one line. */
 final class CommandRun {

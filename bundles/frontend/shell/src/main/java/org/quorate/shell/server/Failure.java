@@ -1,7 +1,7 @@
 package org.quorate.shell.server;
 
 import org.apache.felix.gogo.runtime.CommandNotFoundException;
-import org.quorate.shell.command.CommandFailedException;
+import org.quorate.spi.command.CommandFailedException;
 
 /** What went wrong with a command: in one line, unless a command has more than one thing to tell. */
 final class Failure {

@@ -16,13 +16,13 @@ import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.impl.LineDisciplineTerminal;
 import org.quorate.node.NodeHome;
-import org.quorate.shell.command.CommandFailedException;
 import org.quorate.shell.command.SessionCommands;
 import org.quorate.shell.result.ExitCodes;
 import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.FrameType;
 import org.quorate.shell.wire.Hello;
+import org.quorate.spi.command.CommandFailedException;
 
 /**
  * A prompt on the terminal of a client: the client's end is raw, the line discipline (echo, interrupt, end of file) is

@@ -14,14 +14,14 @@ import org.apache.felix.service.command.CommandSession;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.quorate.shell.command.CommandFailedException;
 import org.quorate.shell.command.LogCommands;
 import org.quorate.shell.command.NodelistCommands;
 import org.quorate.shell.command.TreeCommands;
 import org.quorate.shell.corosync.Cmapctl;
 import org.quorate.shell.corosync.NodeServices;
-import org.quorate.shell.result.ProgramResult;
 import org.quorate.spi.command.Audited;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.ProgramResult;
 import org.quorate.spi.command.SessionVariables;
 
 class AuditingProxyTest {

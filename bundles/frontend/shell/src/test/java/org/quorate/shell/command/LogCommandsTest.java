@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.quorate.spi.command.CommandFailedException;
 
 class LogCommandsTest {
     private static final String NAME = "org.quorate.test.LogCommandsTest";

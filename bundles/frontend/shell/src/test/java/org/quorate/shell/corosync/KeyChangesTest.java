@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.shell.command.CommandFailedException;
 import org.quorate.shell.result.CmapValue;
+import org.quorate.spi.command.CommandFailedException;
 
 /** What is refused and how was seen at corosync 3.1.7; with all services it is compared in integration-tests. */
 class KeyChangesTest {

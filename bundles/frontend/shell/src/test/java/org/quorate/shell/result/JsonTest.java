@@ -13,6 +13,7 @@ import org.quorate.quorum.QuorumExplanation.Proof;
 import org.quorate.quorum.QuorumExplanation.Source;
 import org.quorate.quorum.QuorumStatus.Flag;
 import org.quorate.quorum.QuorumStatus.Node;
+import org.quorate.spi.command.ProgramResult;
 
 class JsonTest {
     /** Also the REST API writes it so. */

@@ -25,11 +25,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.node.NodeHome;
-import org.quorate.shell.command.CommandFailedException;
 import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.FrameType;
 import org.quorate.shell.wire.Hello;
+import org.quorate.spi.command.CommandFailedException;
 
 class ShellServerTest {
     private static final Semaphore LINGERS = new Semaphore(0);
