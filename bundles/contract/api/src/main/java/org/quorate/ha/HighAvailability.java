@@ -53,6 +53,6 @@ public interface HighAvailability {
      * @throws HaRefusedException if HA is not suspended, or there is no quorum
      */
     default void adopt() throws HaRefusedException, InterruptedException {
-        throw new HaRefusedException("this provider of high availability cannot adopt services");
+        throw new HaRefusedException("this high availability provider cannot adopt services");
     }
 }

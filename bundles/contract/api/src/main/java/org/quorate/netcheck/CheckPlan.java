@@ -33,9 +33,9 @@ public record CheckPlan(int count, int intervalMicros, int longCount, int longIn
 
     /** Refuses what is out of bounds. */
     public CheckPlan {
-        within("packets of the rate test", count, 1, MOST_COUNT);
+        within("packets in the rate test", count, 1, MOST_COUNT);
         within("microseconds between packets", intervalMicros, LEAST_INTERVAL_MICROS, MOST_INTERVAL_MICROS);
-        within("packets of the long test", longCount, 0, MOST_LONG_COUNT);
+        within("packets in the long test", longCount, 0, MOST_LONG_COUNT);
         within(
                 "milliseconds between packets of the long test",
                 longIntervalMillis,

@@ -52,7 +52,7 @@ public final class Supervised {
     }
 
     static Runnable restarting(Runnable loop, Duration delay) {
-        var failures = new FailureLog("the thread starts again");
+        var failures = new FailureLog("the thread restarts");
         return () -> {
             while (true) {
                 try {
@@ -82,7 +82,7 @@ public final class Supervised {
                 if (errors != null) {
                     errors.stopNode(
                             "the node cannot run without thread "
-                                    + Thread.currentThread().getName() + "; see the log, and start the node again",
+                                    + Thread.currentThread().getName() + "; see the log and restart the node",
                             1);
                 }
             }

@@ -104,7 +104,7 @@ class SupervisedTest {
         };
         Supervised.restarting(loop, Duration.ZERO).run();
         assertThat(runs).hasValue(3);
-        assertThat(log).singleElement().asString().contains("the thread starts again");
+        assertThat(log).singleElement().asString().contains("the thread restarts");
     }
 
     @Test
@@ -127,7 +127,7 @@ class SupervisedTest {
                 .start(Supervised.vital(SupervisedTest::fail))
                 .join();
         assertThat(stops)
-                .containsExactly("1 the node cannot run without thread store; see the log, and start the node again");
+                .containsExactly("1 the node cannot run without thread store; see the log and restart the node");
         assertThat(log).singleElement().asString().contains("thread store failed: " + FAILURE);
     }
 }

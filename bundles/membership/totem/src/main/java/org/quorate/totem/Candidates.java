@@ -99,7 +99,7 @@ final class Candidates {
 
     /** Gives up all who have not agreed, and answers who they are. */
     List<Integer> failTheSilent() {
-        assert agreeing.contains(self) : "a node does not give up on itself";
+        assert agreeing.contains(self) : "a node never declares itself failed";
         var silent = silent();
         failed.addAll(silent);
         return silent;

@@ -208,9 +208,9 @@ final class Hearsay {
     /** Who is left out, and for whom; empty if nobody is. */
     String description() {
         var text = new StringBuilder();
-        leftOut.forEach((node, by) -> text.append(text.isEmpty() ? "; left out: node " : ", node ")
+        leftOut.forEach((node, by) -> text.append(text.isEmpty() ? "; excluded: node " : ", node ")
                 .append(Integer.toUnsignedString(node))
-                .append(by.equals(node) ? ", which does not agree with this one" : ", which does not hear node ")
+                .append(by.equals(node) ? ", which disagrees with this node" : ", which does not receive from node ")
                 .append(by.equals(node) ? "" : Integer.toUnsignedString(by)));
         return text.toString();
     }

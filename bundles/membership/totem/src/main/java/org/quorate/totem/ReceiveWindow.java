@@ -46,7 +46,7 @@ final class ReceiveWindow {
 
     /** Takes the place of the packet with its number, which nobody else has seen. */
     void replace(Multicast packet) {
-        assert has(packet.seq()) : "a packet of this node is kept until all have it";
+        assert has(packet.seq()) : "a local packet is retained until all members have received it";
         packets[packet.seq() & (SIZE - 1)] = packet;
     }
 

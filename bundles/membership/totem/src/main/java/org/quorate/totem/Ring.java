@@ -112,7 +112,7 @@ public final class Ring {
             }
             case RingEvent.Reform() -> {
                 if (phase == Phase.OPERATIONAL) {
-                    gather("asked to form the ring anew");
+                    gather("new ring requested");
                 }
             }
             case RingEvent.Reconfigured(var next) -> use(next);
@@ -227,7 +227,7 @@ public final class Ring {
         int stranger = multicast.originator();
         if (isNews(multicast.ring(), stranger)) {
             search.found(stranger);
-            gather("message of another ring from node " + Integer.toUnsignedString(stranger));
+            gather("foreign message from node " + Integer.toUnsignedString(stranger));
         } else {
             inviteIfLeftOut(stranger);
         }
@@ -279,12 +279,12 @@ public final class Ring {
         }
         var next = path.visit(token, formation.isRepresentative(), operational ? null : formation.recovery());
         if (!operational && formation.recovery().standstill() > settings.failRecvConst()) {
-            gather("the recovery stands still");
+            gather("recovery stalled");
             return;
         }
         if (path.failedToReceive(next)) {
             search.failToReceive();
-            gather("failed to receive: a packet is missing here that others have");
+            gather("failed to receive: this node lacks a packet that others have");
             return;
         }
         if (phase == Phase.RECOVERY) {
@@ -517,7 +517,7 @@ public final class Ring {
             case RECOVERY -> gather("token lost in recovery");
             case GATHER -> {
                 if (search.isWaitingForCommit()) {
-                    giveUpTheSilent("no commit token came");
+                    giveUpTheSilent("commit token timeout");
                 }
             }
         }
@@ -525,14 +525,14 @@ public final class Ring {
 
     private void askAgain() {
         if (search.misses(patienceNanos(), watch.isLost(now))) {
-            giveUpTheSilent("no answer");
+            giveUpTheSilent("no response");
             return;
         }
         var others = search.takeSides(patienceNanos());
         if (others.isEmpty()) {
             sendJoin();
         } else {
-            gather("no agreement; given up: " + others);
+            gather("no agreement; declared failed: " + others);
         }
     }
 
@@ -560,12 +560,12 @@ public final class Ring {
     }
 
     private void giveUpTheSilent(String why) {
-        gather(why + "; given up: " + search.giveUpTheSilent());
+        gather(why + "; declared failed: " + search.giveUpTheSilent());
     }
 
     /** Timers that run keep their deadlines; but a pause is told from the ticks, which have to be as frequent as is expected. */
     private void use(RingSettings next) {
-        assert next.self() == self : "a node keeps its id while it runs";
+        assert next.self() == self : "the node id cannot change at run time";
         settings = next;
         search.use(next);
         path.use(next);

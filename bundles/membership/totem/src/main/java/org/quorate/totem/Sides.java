@@ -20,7 +20,7 @@ final class Sides {
      * @param givenUp by each of those who speak, the node itself among them
      */
     static List<Integer> of(int node, SortedMap<Integer, Set<Integer>> givenUp) {
-        assert givenUp.containsKey(node) : "a node speaks to itself";
+        assert givenUp.containsKey(node) : "a node always reaches itself";
         var left = new ArrayList<>(givenUp.entrySet());
         while (true) {
             var side = new ArrayList<SortedMap.Entry<Integer, Set<Integer>>>();

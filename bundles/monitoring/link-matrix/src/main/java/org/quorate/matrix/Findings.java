@@ -59,7 +59,8 @@ final class Findings {
             var deaf = there.heard() ? b : a;
             say(
                     there,
-                    hearing.name() + " hears " + deaf.name() + ", " + deaf.name() + " does not hear " + hearing.name());
+                    hearing.name() + " receives from " + deaf.name() + ", " + deaf.name() + " does not receive from "
+                            + hearing.name());
         } else if (there.connected() != back.connected()) {
             var reaching = there.connected() ? a : b;
             var failing = there.connected() ? b : a;
@@ -86,15 +87,15 @@ final class Findings {
         if (Changes.lossDiffers(there, back)) {
             say(
                     there,
-                    a.name() + " loses " + percent(there) + " of its pings to " + b.name() + ", " + b.name() + " "
-                            + percent(back) + " of its own to " + a.name());
+                    a.name() + " loses " + percent(there) + " of its pings to " + b.name() + ", " + b.name() + " loses "
+                            + percent(back) + " of its pings to " + a.name());
         }
     }
 
     /** The other one tells nothing. */
     private void one(Row a, Row b, Cell cell) {
         if (cell.measured() && cell.heard() && !cell.connected()) {
-            say(cell, a.name() + " hears " + b.name() + ", but is not answered by it");
+            say(cell, a.name() + " receives from " + b.name() + ", but gets no replies from it");
         }
     }
 

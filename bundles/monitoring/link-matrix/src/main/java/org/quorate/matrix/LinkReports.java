@@ -141,7 +141,7 @@ public final class LinkReports implements ClusterLinks, GroupListener {
 
     @Override
     public void expelled(String reason) {
-        LOG.log(Level.WARNING, "links: nothing is told to the others any more: {0}; restart this bundle", reason);
+        LOG.log(Level.WARNING, "links: stopped reporting to the other nodes: {0}; restart this bundle", reason);
         reports.clear();
         looks.shutdownNow();
     }

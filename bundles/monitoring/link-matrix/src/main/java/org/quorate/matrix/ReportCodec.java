@@ -69,7 +69,7 @@ final class ReportCodec {
         }
         int version = in.get();
         if (version != VERSION) {
-            throw new MalformedReportException("a report of version " + version + ", this node speaks " + VERSION);
+            throw new MalformedReportException("a report of version " + version + ", this node uses " + VERSION);
         }
         in.get();
         int count = Short.toUnsignedInt(in.getShort());
@@ -92,7 +92,7 @@ final class ReportCodec {
         long jitter = TimeUnit.MICROSECONDS.toNanos(Integer.toUnsignedLong(in.getInt()));
         int loss = Short.toUnsignedInt(in.getShort());
         if (link >= LINK_NUMBERS || loss > TEN_THOUSAND) {
-            throw new MalformedReportException("link " + link + " with a loss of " + loss + " in ten thousand");
+            throw new MalformedReportException("link " + link + " with a loss of " + loss + " per ten thousand");
         }
         return new Cell(
                 node,

@@ -20,9 +20,9 @@ class FindingsTest {
     @Test
     void whoHearsAndIsNotHeardIsNamedFirst() {
         assertThat(Findings.of(rows(down(2, true), down(1, false))))
-                .containsExactly("link 0: n1 hears n2, n2 does not hear n1");
+                .containsExactly("link 0: n1 receives from n2, n2 does not receive from n1");
         assertThat(Findings.of(rows(down(2, false), down(1, true))))
-                .containsExactly("link 0: n2 hears n1, n1 does not hear n2");
+                .containsExactly("link 0: n2 receives from n1, n1 does not receive from n2");
         assertThat(Findings.of(rows(good(2), down(1, true))))
                 .containsExactly("link 0: n1 reaches n2, n2 does not reach n1");
     }
@@ -33,7 +33,7 @@ class FindingsTest {
                 .containsExactly(
                         "link 0: packets of 1500 bytes arrive from n1 at n2, of 1300 from n2 at n1",
                         "link 0: the round trip from n1 to n2 takes 1.000 ms, from n2 to n1 5.000 ms",
-                        "link 0: n1 loses 0% of its pings to n2, n2 20% of its own to n1");
+                        "link 0: n1 loses 0% of its pings to n2, n2 loses 20% of its pings to n1");
     }
 
     @Test
@@ -46,7 +46,7 @@ class FindingsTest {
     void ofANodeThatTellsNothingIsKnownWhatTheOtherSees() {
         var silent = new Row(2, "n2", Telling.SILENT, List.of());
         assertThat(Findings.of(List.of(new Row(1, "n1", Telling.TELLS, List.of(down(2, true))), silent)))
-                .containsExactly("link 0: n1 hears n2, but is not answered by it");
+                .containsExactly("link 0: n1 receives from n2, but gets no replies from it");
         assertThat(Findings.of(List.of(silent, new Row(3, "n3", Telling.ABSENT, List.of()))))
                 .isEmpty();
     }

@@ -290,7 +290,7 @@ public final class LinkLayer implements AutoCloseable {
 
     private static void check(ByteBuffer frame) {
         if (frame.remaining() < LEAST_FRAME_BYTES || frame.remaining() > Reassembly.MOST_BYTES) {
-            throw new IllegalArgumentException("a frame of " + frame.remaining() + " bytes");
+            throw new IllegalArgumentException("invalid frame size: " + frame.remaining() + " bytes");
         }
     }
 
@@ -472,7 +472,7 @@ public final class LinkLayer implements AutoCloseable {
     public void update(LinkSettings others, long now) {
         if (others.localNodeId() != settings.localNodeId()) {
             throw new IllegalArgumentException("the id of this node cannot change from " + settings.localNodeId()
-                    + " to " + others.localNodeId() + " while it runs");
+                    + " to " + others.localNodeId() + " while the node is running");
         }
         settings = others;
         keys.use(others.crypto(), others.accepted());

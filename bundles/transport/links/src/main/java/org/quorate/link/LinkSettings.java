@@ -57,11 +57,12 @@ public record LinkSettings(
     public record Node(int nodeId, SortedMap<Integer, InetAddress> addresses) {
         public Node {
             if (nodeId < 1 || nodeId > MOST_NODE_ID) {
-                throw new IllegalArgumentException("node id " + nodeId + "; with knet it is 1 to " + MOST_NODE_ID);
+                throw new IllegalArgumentException(
+                        "node id " + nodeId + "; knet requires an id from 1 to " + MOST_NODE_ID);
             }
             if (!addresses.isEmpty() && (addresses.firstKey() < 0 || addresses.lastKey() >= MOST_LINKS)) {
-                throw new IllegalArgumentException(
-                        "node " + nodeId + " has links " + addresses.keySet() + "; they are 0 to " + (MOST_LINKS - 1));
+                throw new IllegalArgumentException("node " + nodeId + " has links " + addresses.keySet()
+                        + "; link numbers must be 0 to " + (MOST_LINKS - 1));
             }
             addresses = Collections.unmodifiableSortedMap(new TreeMap<>(addresses));
         }
@@ -79,8 +80,9 @@ public record LinkSettings(
     public record Link(int priority, long pingIntervalNanos, long pingTimeoutNanos, int precision, int pongCount) {
         public Link {
             if (pingIntervalNanos <= 0 || pingTimeoutNanos <= 0 || precision < 1 || pongCount < 1) {
-                throw new IllegalArgumentException("knet_ping_interval, knet_ping_timeout, knet_ping_precision and"
-                        + " knet_pong_count must be more than 0");
+                throw new IllegalArgumentException(
+                        "knet_ping_interval, knet_ping_timeout, knet_ping_precision and knet_pong_count must be"
+                                + " greater than 0");
             }
         }
 
@@ -124,14 +126,14 @@ public record LinkSettings(
             }
         }
         if (!ids.contains(localNodeId)) {
-            throw new IllegalArgumentException("node " + localNodeId + " is not among the nodes");
+            throw new IllegalArgumentException("node " + localNodeId + " is not in the nodelist");
         }
         if (mtuBytes != 0 && (mtuBytes < LEAST_MTU_BYTES || mtuBytes > MOST_MTU_BYTES)) {
             throw new IllegalArgumentException(
-                    "knet_mtu " + mtuBytes + "; it is 0 or " + LEAST_MTU_BYTES + " to " + MOST_MTU_BYTES);
+                    "knet_mtu " + mtuBytes + "; must be 0 or " + LEAST_MTU_BYTES + " to " + MOST_MTU_BYTES);
         }
         if (pmtudIntervalNanos <= 0) {
-            throw new IllegalArgumentException("knet_pmtud_interval must be more than 0");
+            throw new IllegalArgumentException("knet_pmtud_interval must be greater than 0");
         }
     }
 

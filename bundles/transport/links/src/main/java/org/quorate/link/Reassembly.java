@@ -112,7 +112,7 @@ final class Reassembly {
             }
         }
         if (oldest == null) {
-            throw new AssertionError("there are buffers");
+            throw new AssertionError("at least one buffer exists");
         }
         return oldest;
     }

@@ -33,7 +33,7 @@ public final class DatagramLoop implements AutoCloseable {
     public DatagramPort bind(InetSocketAddress address, DatagramOptions options, DatagramListener listener)
             throws IOException {
         if (ports.stream().anyMatch(port -> port.address().equals(address))) {
-            throw new IOException("it is in use by this node already");
+            throw new IOException("already in use by this node");
         }
         return added(sockets.bind(address, options, listener));
     }

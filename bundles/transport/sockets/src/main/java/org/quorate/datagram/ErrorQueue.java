@@ -121,7 +121,7 @@ final class ErrorQueue {
         try {
             return recvmsg != null && (long) recvmsg.invokeExact(descriptor, header, MSG_ERRQUEUE | MSG_DONTWAIT) >= 0;
         } catch (Throwable e) {
-            throw new AssertionError("recvmsg throws nothing", e);
+            throw new AssertionError("recvmsg does not throw", e);
         }
     }
 
@@ -151,7 +151,7 @@ final class ErrorQueue {
         try {
             return new InetSocketAddress(InetAddress.getByAddress(address), port);
         } catch (UnknownHostException e) {
-            throw new AssertionError("four bytes or sixteen are an address", e);
+            throw new AssertionError("an address has 4 or 16 bytes", e);
         }
     }
 }

@@ -49,7 +49,8 @@ final class MountSession implements AutoCloseable {
 
     /** Mounts, and serves from then on. */
     static MountSession open(Path folder, Trees trees, Settings settings) throws MountException {
-        return new MountSession(MountState.mount(folder), trees, settings).start("mounted the tree at {0}");
+        return new MountSession(MountState.mount(folder), trees, settings)
+                .start("mounted the cluster file system at {0}");
     }
 
     /**
@@ -61,7 +62,7 @@ final class MountSession implements AutoCloseable {
         try {
             session = MountState.takeOver(handover).map(state -> new MountSession(state, trees, settings));
         } catch (RuntimeException | LinkageError failure) {
-            LOG.log(Level.WARNING, "the mount cannot be taken over ({0}); it is made anew", failure.toString());
+            LOG.log(Level.WARNING, "cannot take over the mount ({0}); mounting again", failure.toString());
         }
         session.ifPresentOrElse(taken -> taken.start("took over the mount at {0}"), handover.release());
         return session;
@@ -87,7 +88,7 @@ final class MountSession implements AutoCloseable {
         if (takenAway.compareAndSet(false, true)) {
             LOG.log(
                     Level.DEBUG,
-                    "the connection of the mount at {0} ended (errno {1})",
+                    "the FUSE connection of the mount at {0} closed (errno {1})",
                     state.point().path(),
                     errno);
         }

@@ -56,7 +56,7 @@ final class Negotiation {
         if (init.major() < MAJOR || init.major() == MAJOR && init.minor() < LEAST_MINOR) {
             LOG.log(
                     Level.ERROR,
-                    "this kernel speaks FUSE {0}.{1}; the mount needs {2}.{3}, which is in Linux 5.4",
+                    "this kernel supports FUSE {0}.{1}; the mount requires {2}.{3} (Linux 5.4 or newer)",
                     init.major(),
                     init.minor(),
                     MAJOR,

@@ -92,7 +92,7 @@ final class Reader implements Runnable {
             }
             return !stopped;
         } catch (InterruptedException e) {
-            throw new AssertionError("nobody interrupts a reader but by a signal", e);
+            throw new AssertionError("a reader is interrupted only by a signal", e);
         }
     }
 

@@ -38,20 +38,20 @@ public final class TreeMount {
     private static final Logger LOG = System.getLogger(TreeMount.class.getName());
     private static final long CHECK_MILLIS = 500;
 
-    @ObjectClassDefinition(name = "Mount of the cluster's tree")
+    @ObjectClassDefinition(name = "Cluster file system mount")
     @interface Config {
         @AttributeDefinition(
                 name = "Group",
-                description = "Group of all files, which may read what is not private. Without that group: root's.")
+                description = "Group that owns all files and can read those that are not private. If the group does not"
+                        + " exist, root's group is used.")
         String group() default "www-data";
 
         @AttributeDefinition(
                 name = "Readers",
                 min = "0",
                 max = "16",
-                description =
-                        "Threads that take requests from the kernel while several programs read at once; else one does."
-                                + " 0: one for each processor, at most 4.")
+                description = "Number of threads that handle kernel requests while several programs read concurrently;"
+                        + " otherwise one thread is used. 0: one per processor, at most 4.")
         int readers() default 0;
 
         @AttributeDefinition(
@@ -59,15 +59,17 @@ public final class TreeMount {
                 min = "0",
                 max = "1000",
                 description =
-                        "Microseconds for which a reader stays awake after a request, if a processor is free; five times as long while a change is under way. 0: never.")
+                        "Microseconds that a reader thread busy-polls after a request if a processor is idle; five"
+                                + " times as long while a write is in progress. 0 disables polling.")
         int poll_microseconds() default 100;
 
         @AttributeDefinition(
-                name = "Wait for the tree",
+                name = "File system wait timeout",
                 min = "0",
                 max = "60",
                 description =
-                        "Seconds for which callers wait while the tree or this bundle is being exchanged, before they get errors.")
+                        "Seconds that callers wait while the cluster file system or this bundle is being replaced,"
+                                + " before they get errors.")
         int tree_wait_seconds() default 5;
     }
 
@@ -128,7 +130,8 @@ public final class TreeMount {
         if (session != null && session.isLost()) {
             LOG.log(
                     Level.WARNING,
-                    "{0} was unmounted while the node runs and is mounted again; stop the node to unmount it",
+                    "{0} was unmounted while the node was running and is being mounted again; stop the node to"
+                            + " unmount it",
                     folder);
             var lost = session;
             session = null;
@@ -157,7 +160,7 @@ public final class TreeMount {
         } catch (MountException failure) {
             if (!lastFailure.equals(failure.toString())) {
                 lastFailure = failure.toString();
-                LOG.log(Level.WARNING, "{0}; the node runs without mount and keeps trying", failure.getMessage());
+                LOG.log(Level.WARNING, "{0}; the node continues without the mount and retries", failure.getMessage());
             }
         }
     }

@@ -76,7 +76,7 @@ public final class CorosyncEngine implements ProcessGroups, ClusterRing, Cluster
 
     @Deactivate
     void close() {
-        host.stop("the engine is going");
+        host.stop("the engine is stopping");
     }
 
     /** Called with the configuration, and again when it was read anew: nodes may have other names. */
@@ -100,10 +100,10 @@ public final class CorosyncEngine implements ProcessGroups, ClusterRing, Cluster
         int bytes = group.getBytes(StandardCharsets.UTF_8).length;
         if (bytes == 0 || bytes > MAX_NAME_BYTES) {
             throw new IllegalArgumentException(
-                    "a group's name has 1 to " + MAX_NAME_BYTES + " bytes; this has " + bytes + ": " + group);
+                    "a group name must have 1 to " + MAX_NAME_BYTES + " bytes; found " + bytes + ": " + group);
         }
         if (!joined.add(group)) {
-            throw new IllegalArgumentException("group " + group + ": this process is in it");
+            throw new IllegalArgumentException("group " + group + ": this process is already a member");
         }
         var self = new GroupMember(configuration.members().localNodeId(), pid);
         var process = new JoinedGroup(host, group, self, listener, () -> joined.remove(group));

@@ -187,8 +187,8 @@ final class CorosyncHost implements DaemonEvents {
                 pause(live());
             }
         } catch (RuntimeException | Error e) {
-            LOG.log(Level.ERROR, "corosync: stopped by a defect: " + e, e);
-            fatal.accept("corosync: stopped by a defect (" + e + "); see the log, and report it");
+            LOG.log(Level.ERROR, "corosync: stopped by an internal error: " + e, e);
+            fatal.accept("corosync: stopped by an internal error (" + e + "); see the log and report the error");
         }
     }
 
@@ -198,7 +198,7 @@ final class CorosyncHost implements DaemonEvents {
         var pause = Duration.ZERO;
         try (var connected = daemon.connect(this)) {
             check(connected);
-            outage.ended("connected, as node " + Integer.toUnsignedString(connected.localNodeId()));
+            outage.ended("connected as node " + Integer.toUnsignedString(connected.localNodeId()));
             session = connected;
             transport = Optional.of(connected.transport());
             serve(connected);
@@ -210,7 +210,7 @@ final class CorosyncHost implements DaemonEvents {
         ring = RingId.NONE;
         members = List.of();
         tally.away();
-        groups.forEach(group -> group.lost("corosync is lost"));
+        groups.forEach(group -> group.lost("lost the connection to corosync"));
         return pause;
     }
 
@@ -218,9 +218,10 @@ final class CorosyncHost implements DaemonEvents {
         var local = configured.get().local();
         if (connected.localNodeId() != local.nodeId()) {
             throw new CorosyncException(
-                    "it is node " + Integer.toUnsignedString(connected.localNodeId()) + " here, but this node is "
-                            + Integer.toUnsignedString(local.nodeId()) + " (" + local.name() + ") by its configuration",
-                    "start the node with the corosync.conf of this corosync, and with its name in it");
+                    "the daemon is node " + Integer.toUnsignedString(connected.localNodeId())
+                            + ", but this node is configured as " + Integer.toUnsignedString(local.nodeId()) + " ("
+                            + local.name() + ")",
+                    "start the node with the daemon's corosync.conf and the node name from that file");
         }
     }
 
@@ -272,7 +273,7 @@ final class CorosyncHost implements DaemonEvents {
             try {
                 runTasks();
             } catch (CorosyncException e) {
-                throw new AssertionError("there is no daemon that could fail", e);
+                throw new AssertionError("no daemon is connected", e);
             }
             groups.removeIf(JoinedGroup::isOver);
             if (!woken.get()) {

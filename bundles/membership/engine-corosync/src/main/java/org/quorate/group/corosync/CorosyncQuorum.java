@@ -45,7 +45,7 @@ public final class CorosyncQuorum implements Quorum {
     @Override
     public void expectVotes(int votes) throws QuorumRefusedException {
         var refusal = host.ask(session -> request(session, votes), ANSWER_WITHIN)
-                .orElse("corosync does not answer; try again when it does");
+                .orElse("corosync is not responding; try again later");
         if (!refusal.isEmpty()) {
             throw new QuorumRefusedException("expected votes " + votes + ": " + refusal);
         }
@@ -54,7 +54,7 @@ public final class CorosyncQuorum implements Quorum {
     @Override
     public void setVotes(int nodeId, int votes) throws QuorumRefusedException {
         throw new QuorumRefusedException("votes " + votes
-                + ": the daemon counts them; use corosync-quorumtool of corosync, with the same options");
+                + ": the daemon manages the votes; run corosync's corosync-quorumtool with the same options");
     }
 
     /** Why not; empty if it is done. */
@@ -64,6 +64,6 @@ public final class CorosyncQuorum implements Quorum {
         }
         return session.expectVotes(votes)
                 ? ""
-                : "corosync refuses it: it is less than the votes present, or the partition would lose its quorum";
+                : "rejected by corosync: the value is less than the votes present, or the partition would lose quorum";
     }
 }

@@ -133,12 +133,12 @@ final class JoinedGroup implements ProcessGroup, GroupEvents {
         }
         boolean admitted = !out.get() && room.tryAcquire(cost(length), deadline.toNanos(), TimeUnit.NANOSECONDS);
         if (out.get()) {
-            throw new GroupException(GroupException.Cause.LEFT, text("this process is not in it any more"));
+            throw new GroupException(GroupException.Cause.LEFT, text("this process has left"));
         }
         if (!admitted) {
             throw new GroupException(
                     GroupException.Cause.BUSY,
-                    text("corosync has taken nothing for " + deadline.toMillis() + " ms; try again"));
+                    text("corosync accepted no message for " + deadline.toMillis() + " ms; try again"));
         }
         var message = ByteBuffer.allocate((int) length);
         for (var part : parts) {

@@ -60,7 +60,7 @@ final class Tally {
 
     /** There is no corosync, or it has no ring yet. */
     void away() {
-        publish(nothing(), "quorum: in no ring, not quorate");
+        publish(nothing(), "quorum: not in a ring, not quorate");
     }
 
     private QuorumStatus nothing() {
@@ -173,7 +173,7 @@ final class Tally {
         } catch (RuntimeException e) {
             LOG.log(
                     Level.ERROR,
-                    "quorum: {0} failed when it was told of a count: {1}; report it to its author",
+                    "quorum: listener {0} failed: {1}; report the error to its author",
                     listener.getClass().getName(),
                     e);
         }

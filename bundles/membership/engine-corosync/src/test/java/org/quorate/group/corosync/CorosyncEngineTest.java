@@ -139,7 +139,7 @@ class CorosyncEngineTest {
         var started = engine();
         var group = joined(started);
         daemon.kill();
-        heard.await("expelled: corosync is lost");
+        heard.await("expelled: lost the connection to corosync");
         assertThatThrownBy(() -> group.send(DEADLINE, text("too late")))
                 .isInstanceOfSatisfying(
                         GroupException.class, e -> assertThat(e.reason()).isEqualTo(GroupException.Cause.LEFT));
@@ -151,7 +151,7 @@ class CorosyncEngineTest {
         again.send(DEADLINE, text("new life"));
         heard.await("message new life");
         daemon.kill();
-        heard.await("expelled: corosync is lost", 2);
+        heard.await("expelled: lost the connection to corosync", 2);
         assertThat(warnings).hasSize(2);
     }
 
@@ -246,10 +246,11 @@ class CorosyncEngineTest {
         other.send(DEADLINE, text("behind it"));
         heard.await("message behind it");
         daemon.kill();
-        heard.await("expelled: corosync is lost");
+        heard.await("expelled: lost the connection to corosync");
         hold.countDown();
-        held.await("expelled: corosync is lost");
-        assertThat(held.all()).containsExactly("members 1", "message before", "expelled: corosync is lost");
+        held.await("expelled: lost the connection to corosync");
+        assertThat(held.all())
+                .containsExactly("members 1", "message before", "expelled: lost the connection to corosync");
     }
 
     @Test
@@ -258,7 +259,7 @@ class CorosyncEngineTest {
         var started = engine();
         joined(started);
         started.close();
-        heard.await("expelled: the engine is going");
+        heard.await("expelled: the engine is stopping");
         assertThat(daemon.joined()).isEmpty();
     }
 
@@ -268,8 +269,8 @@ class CorosyncEngineTest {
         engine = new CorosyncEngine(Nodes.of(1), (message, _) -> stopped.add(message), other, DEADLINE);
         other.awaitAttempts(2);
         assertThat(warnings)
-                .containsExactly("it is node 2 here, but this node is 1 (n1) by its configuration; start the node with"
-                        + " the corosync.conf of this corosync, and with its name in it");
+                .containsExactly("the daemon is node 2, but this node is configured as 1 (n1); start the node with"
+                        + " the daemon's corosync.conf and the node name from that file");
     }
 
     // ---- ring and quorum
@@ -313,7 +314,7 @@ class CorosyncEngineTest {
                 .hasSize(6);
         daemon.kill();
         counts.await("false 0.0", 2);
-        heard.await("expelled: corosync is lost");
+        heard.await("expelled: lost the connection to corosync");
         assertThat(started.status().phase()).isEqualTo(RingPhase.GATHER);
         assertThat(started.status().transport()).isEmpty();
         assertThat(started.status().links()).isEmpty();
@@ -326,12 +327,12 @@ class CorosyncEngineTest {
         var quorum = new CorosyncQuorum(started);
         assertThatThrownBy(() -> quorum.expectVotes(2))
                 .isInstanceOf(QuorumRefusedException.class)
-                .hasMessageContaining("expected votes 2: corosync does not answer");
+                .hasMessageContaining("expected votes 2: corosync is not responding");
         daemon.start();
         joined(started);
         quorum.expectVotes(2);
         assertThat(daemon.expected).isEqualTo(2);
-        assertThatThrownBy(() -> quorum.expectVotes(1)).hasMessageContaining("corosync refuses it");
+        assertThatThrownBy(() -> quorum.expectVotes(1)).hasMessageContaining("rejected by corosync");
     }
 
     @Test

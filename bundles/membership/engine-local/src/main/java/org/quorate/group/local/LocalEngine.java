@@ -41,7 +41,7 @@ public final class LocalEngine implements ProcessGroups, ClusterRing {
 
     @Deactivate
     void close() {
-        joined.forEach(group -> group.expel("the engine is going"));
+        joined.forEach(group -> group.expel("the engine is stopping"));
     }
 
     @Override
@@ -49,10 +49,10 @@ public final class LocalEngine implements ProcessGroups, ClusterRing {
         int bytes = name.getBytes(StandardCharsets.UTF_8).length;
         if (bytes == 0 || bytes > MAX_NAME_BYTES) {
             throw new IllegalArgumentException(
-                    "a group's name has 1 to " + MAX_NAME_BYTES + " bytes; this has " + bytes + ": " + name);
+                    "a group name must have 1 to " + MAX_NAME_BYTES + " bytes; found " + bytes + ": " + name);
         }
         if (joined.stream().anyMatch(group -> group.name().equals(name))) {
-            throw new IllegalArgumentException("group " + name.strip() + ": this process is in it");
+            throw new IllegalArgumentException("group " + name.strip() + ": this process is already a member");
         }
         var group = new LocalGroup(name, self, listener, joined::remove);
         joined.add(group);

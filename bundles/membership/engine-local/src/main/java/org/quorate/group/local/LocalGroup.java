@@ -89,7 +89,7 @@ final class LocalGroup implements ProcessGroup {
         if (!room.tryAcquire(kib, deadline.toNanos(), TimeUnit.NANOSECONDS)) {
             throw new GroupException(
                     GroupException.Cause.BUSY,
-                    "group " + name.strip() + ": its listener took nothing for " + deadline.toMillis() + " ms");
+                    "group " + name.strip() + ": its listener accepted no message for " + deadline.toMillis() + " ms");
         }
         var message = ByteBuffer.allocate((int) bytes);
         for (var part : parts) {

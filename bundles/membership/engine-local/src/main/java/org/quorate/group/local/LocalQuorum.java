@@ -60,6 +60,6 @@ public final class LocalQuorum implements Quorum {
     }
 
     private static QuorumRefusedException alone(String what) {
-        return new QuorumRefusedException(what + ": this node is in no cluster; start it without --local");
+        return new QuorumRefusedException(what + ": this node is not in a cluster; start it without --local");
     }
 }

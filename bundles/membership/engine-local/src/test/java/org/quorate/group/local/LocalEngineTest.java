@@ -77,7 +77,7 @@ class LocalEngineTest {
         engine.join("g", listener);
         engine.close();
         assertThat(next()).isEqualTo("members 1");
-        assertThat(next()).isEqualTo("expelled: the engine is going");
+        assertThat(next()).isEqualTo("expelled: the engine is stopping");
     }
 
     @Test

@@ -10,7 +10,7 @@ record CfgRequests(Consumer<String> fatal, Runnable reloading) implements Cfg.Re
 
     @Override
     public void kill(int byNode, String reason) {
-        fatal.accept("node " + Integer.toUnsignedString(byNode) + " asked this node to end: " + reason);
+        fatal.accept("node " + Integer.toUnsignedString(byNode) + " asked this node to shut down: " + reason);
     }
 
     @Override
@@ -20,7 +20,7 @@ record CfgRequests(Consumer<String> fatal, Runnable reloading) implements Cfg.Re
 
     @Override
     public void reload(int byNode) {
-        LOG.log(Level.INFO, "node {0} asks all to read corosync.conf again", Integer.toUnsignedString(byNode));
+        LOG.log(Level.INFO, "node {0} asked all nodes to reload corosync.conf", Integer.toUnsignedString(byNode));
         reloading.run();
     }
 }

@@ -40,7 +40,8 @@ final class Detours {
         }
         ways.forEach((target, way) -> log.accept(
                 Level.WARNING,
-                "node " + Integer.toUnsignedString(target) + " does not hear this node; its frames go by way of node "
+                "node " + Integer.toUnsignedString(target)
+                        + " does not receive from this node; its frames are relayed through node "
                         + Integer.toUnsignedString(way)));
     }
 }

@@ -100,7 +100,7 @@ final class LiveSettings implements Changeover.Steps {
     private static void refuse(NodeSettings wanted, String why) {
         LOG.log(
                 Level.ERROR,
-                "ring: version {0} of the configuration cannot be used: {1}; the ring stays as it is",
+                "ring: configuration version {0} cannot be applied: {1}; the ring is unchanged",
                 Long.toUnsignedString(wanted.version()),
                 why);
     }
@@ -115,15 +115,16 @@ final class LiveSettings implements Changeover.Steps {
         } else if (current.relocation(wanted) == Relocation.BY_RESTART) {
             refuse(
                     wanted,
-                    "some nodes keep their addresses, and others would have no link meanwhile; restart all nodes");
+                    "some nodes keep their addresses, and others would have no link during the change; restart"
+                            + " all nodes");
         } else if (!host.isSynchronised()) {
             next = wanted; // who is in the ring will be known then
             host.schedule(LOOK, () -> loadAgain(wanted));
         } else if (!host.isAmongItsOwn()) {
             refuse(
                     wanted,
-                    "a corosync node is a member, whose transport and addresses cannot change while it runs; restart all"
-                            + " nodes");
+                    "a member runs corosync, which cannot change its transport or addresses at run time;"
+                            + " restart all nodes");
         } else if (openBeside(wanted)) {
             host.event(new RingEvent.Reconfigured(current.ring().between(wanted.ring())));
             next = wanted;
@@ -143,8 +144,8 @@ final class LiveSettings implements Changeover.Steps {
         if (transport.isEmpty()) {
             refuse(
                     wanted,
-                    "there is no transport " + wanted.transport()
-                            + "; set totem.transport to another, or put a bundle with it into deploy");
+                    "no bundle provides transport " + wanted.transport()
+                            + "; change totem.transport, or copy a bundle that provides it to the deploy directory");
             return false;
         }
         try {
@@ -175,7 +176,7 @@ final class LiveSettings implements Changeover.Steps {
     /** The bundle of a transport goes. */
     void lost(Transport transport) {
         if (wire.closeBeside(transport)) {
-            LOG.log(Level.WARNING, "ring: the transport that was beside the one in use is gone");
+            LOG.log(Level.WARNING, "ring: the transport opened alongside the active one was removed");
         }
     }
 
@@ -207,15 +208,16 @@ final class LiveSettings implements Changeover.Steps {
             LOG.log(
                     Level.WARNING,
                     takesSession
-                            ? "ring: version {0} of the configuration waits: {1} was not heard by its transport and addresses yet"
-                            : "ring: version {0} of the configuration waits for a link to {1} that stays; see ring:links",
+                            ? "ring: configuration version {0} is pending: nothing received yet from {1} on the new"
+                                    + " transport and addresses"
+                            : "ring: configuration version {0} is pending: no link to {1} would remain up; see ring:links",
                     Long.toUnsignedString(wanted.version()),
                     wanted.names(uncarried));
         } else if (!missing.isEmpty()) {
             LOG.log(
                     Level.WARNING,
-                    "ring: version {0} of the configuration waits for {1}: not the same is loaded there; look at"
-                            + " corosync.conf and the key, then config:reload there",
+                    "ring: configuration version {0} is pending: {1} loaded a different configuration; check"
+                            + " corosync.conf and the key there, then run config:reload there",
                     Long.toUnsignedString(wanted.version()),
                     wanted.names(missing));
         }
@@ -241,7 +243,7 @@ final class LiveSettings implements Changeover.Steps {
         try {
             send(wanted);
         } catch (IOException e) {
-            LOG.log(Level.ERROR, "ring: {0}; trying again", e.getMessage());
+            LOG.log(Level.ERROR, "ring: {0}; retrying", e.getMessage());
             host.schedule(RETRY, this::useNext);
             return;
         }
@@ -276,7 +278,7 @@ final class LiveSettings implements Changeover.Steps {
         try {
             wire.update(wanted.links());
         } catch (IOException e) {
-            LOG.log(Level.ERROR, "ring: {0}; the key before is still accepted", e.getMessage());
+            LOG.log(Level.ERROR, "ring: {0}; the previous key is still accepted", e.getMessage());
         }
         settle(wanted);
     }
@@ -296,10 +298,7 @@ final class LiveSettings implements Changeover.Steps {
         current = wanted;
         changeover.uses(wanted.fingerprint());
         host.settled(wanted);
-        LOG.log(
-                Level.INFO,
-                "ring: version {0} of the configuration is in use",
-                Long.toUnsignedString(wanted.version()));
+        LOG.log(Level.INFO, "ring: configuration version {0} is active", Long.toUnsignedString(wanted.version()));
         var other = waiting;
         waiting = null;
         if (other != null) {

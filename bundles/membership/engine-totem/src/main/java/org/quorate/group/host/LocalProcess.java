@@ -175,8 +175,8 @@ final class LocalProcess implements ProcessGroup, CpgListener {
         if (!host.submit(new Outgoing.Message(pieces, sequel(urgency)), deadline)) {
             throw new GroupException(
                     GroupException.Cause.BUSY,
-                    "group " + name.strip() + ": no room to send within " + deadline.toMillis() + " ms; the ring is "
-                            + host.phase());
+                    "group " + name.strip() + ": send queue still full after " + deadline.toMillis()
+                            + " ms; the ring is " + host.phase());
         }
     }
 
@@ -200,7 +200,7 @@ final class LocalProcess implements ProcessGroup, CpgListener {
 
     @Override
     public void whenHeldByAll(Runnable task) {
-        assert calling.isHeldByCurrentThread() : "only who is called by the group knows what was delivered";
+        assert calling.isHeldByCurrentThread() : "only a callback of this group can query what was delivered";
         boolean taken = Thread.currentThread() != thread;
         host.awaitHolders(place, () -> {
             if (calling.isHeldByCurrentThread()) {

@@ -38,7 +38,7 @@ final class Misfits {
         int place = Arrays.binarySearch(ids, e.sender());
         return named.get(place < 0 ? ids.length : place).add(e.kind())
                 ? Optional.of("ring: " + nameOf(e.sender()) + " " + e.getMessage()
-                        + "; its packets are ignored, and it cannot be a member until both are alike")
+                        + "; its packets are ignored, and it cannot join until both nodes match")
                 : Optional.empty();
     }
 

@@ -166,7 +166,7 @@ record NodeSettings(long version, RingSettings ring, TransportSettings links, St
             digest.update(text.getBytes(StandardCharsets.UTF_8));
             return ByteBuffer.wrap(digest.digest(key)).getLong();
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java lacks SHA-256", e);
+            throw new IllegalStateException("this Java runtime does not support SHA-256", e);
         } finally {
             Arrays.fill(key, (byte) 0);
         }

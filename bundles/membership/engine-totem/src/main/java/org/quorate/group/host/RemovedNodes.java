@@ -66,8 +66,8 @@ public final class RemovedNodes implements QuorumListener {
         if (!named && heard.containsKey(node)) {
             LOG.log(
                     Level.WARNING,
-                    "ring: {0} sends as node {1}, which is no member in version {2} of the configuration; if it does not end by"
-                            + " itself, stop it",
+                    "ring: {0} sends as node {1}, which is not a member in configuration version {2}; stop"
+                            + " that node if it does not exit",
                     address.getHostAddress(),
                     Integer.toUnsignedString(node),
                     Long.toUnsignedString(version));

@@ -86,7 +86,7 @@ final class Replacement {
         } else if (reachesAll()) {
             next = null;
             wire.succeed();
-            LOG.log(Level.INFO, "ring: the transport of another bundle is in use; the ring has not noticed");
+            LOG.log(Level.INFO, "ring: switched to the transport of another bundle without a membership change");
         } else {
             host.schedule(LOOK, () -> look(successor));
         }
@@ -105,8 +105,8 @@ final class Replacement {
         } catch (IOException e) {
             LOG.log(
                     Level.WARNING,
-                    "ring: the transport of another bundle is preferred, but cannot be opened beside the one in use, which stays:"
-                            + " {0}",
+                    "ring: the preferred transport of another bundle cannot be opened alongside the active"
+                            + " one, which stays in use: {0}",
                     e.getMessage());
             return false;
         }
@@ -116,7 +116,7 @@ final class Replacement {
         if (next == successor && wire.hasBeside() && !busy.getAsBoolean()) {
             LOG.log(
                     Level.WARNING,
-                    "ring: the transport of another bundle is preferred, but does not reach {0}; the one in use stays",
+                    "ring: the preferred transport of another bundle does not reach {0}; the active one stays in use",
                     wire.unreached(host.members()));
             host.schedule(PATIENCE.multipliedBy(6), () -> remind(successor));
         }

@@ -190,7 +190,7 @@ final class RingHost implements Executive.Host {
     private void await(CountDownLatch done) {
         try {
             if (running && !done.await(5, TimeUnit.SECONDS) && running) {
-                LOG.log(Level.WARNING, "ring: a task was not carried out within 5 s");
+                LOG.log(Level.WARNING, "ring: a task did not run within 5 s");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -401,8 +401,8 @@ final class RingHost implements Executive.Host {
                 turn();
             }
         } catch (RuntimeException | Error e) {
-            LOG.log(Level.ERROR, "ring: stopped by a defect: " + e, e);
-            fatal.accept("ring: stopped by a defect (" + e + "); see the log, and report it");
+            LOG.log(Level.ERROR, "ring: stopped by an internal error: " + e, e);
+            fatal.accept("ring: stopped by an internal error (" + e + "); see the log and report the error");
         } finally {
             running = false;
             wire.close();
@@ -494,7 +494,7 @@ final class RingHost implements Executive.Host {
     }
 
     private void cannotPersist(IOException e) {
-        fatal.accept("ring: cannot use " + journal + " (" + e.getMessage() + "); make the folder writable");
+        fatal.accept("ring: cannot use " + journal + " (" + e.getMessage() + "); make the directory writable");
     }
 
     // ---- what the transport brings
@@ -555,7 +555,7 @@ final class RingHost implements Executive.Host {
             case RingEffect.Deliver _,
                     RingEffect.DeliverAhead _,
                     RingEffect.InstallTransitional _,
-                    RingEffect.InstallRegular _ -> throw new AssertionError("the executive keeps " + effect);
+                    RingEffect.InstallRegular _ -> throw new AssertionError("the executive handles " + effect);
         }
     }
 

@@ -34,7 +34,10 @@ final class RingIdJournal implements AutoCloseable {
         int length = file.read(bytes, 0);
         long sequence = length == Long.BYTES ? bytes.getLong(0) : -1;
         if (length > 0 && (sequence < 0 || sequence > MAX_SEQUENCE)) {
-            LOG.log(Level.WARNING, "ring: {0} is damaged and is ignored; the other nodes know the number", path);
+            LOG.log(
+                    Level.WARNING,
+                    "ring: {0} is corrupt and is ignored; the ring sequence number is recovered from the other nodes",
+                    path);
         }
         return sequence >= 0 && sequence <= MAX_SEQUENCE ? sequence : 0;
     }

@@ -75,8 +75,8 @@ public final class TotemGroups implements ProcessGroups, ClusterRing, RingContro
         try {
             journal = new RingIdJournal(home.state(), members.localNodeId());
         } catch (IOException e) {
-            var message = "ring: " + home.state() + " cannot keep the number of the ring (" + e.getMessage()
-                    + "); make the folder writable";
+            var message = "ring: " + home.state() + " cannot store the ring sequence number (" + e.getMessage()
+                    + "); make the directory writable";
             errors.stopNode(message, 1);
             throw new IllegalStateException(message, e);
         }
@@ -117,15 +117,15 @@ public final class TotemGroups implements ProcessGroups, ClusterRing, RingContro
                 awaiting = next;
                 LOG.log(
                         Level.ERROR,
-                        "ring: there is no transport {0}, so that {1} stays in use; set totem.transport to one of {2}, or"
-                                + " put a bundle with it into deploy: it is used then",
+                        "ring: no bundle provides transport {0}, so {1} stays in use; set totem.transport to one"
+                                + " of {2}, or copy a bundle that provides it to the deploy directory, which activates it",
                         next.transport(),
                         transport,
                         names());
             }
         } catch (ConfigurationException e) {
             e.problems().forEach(problem -> LOG.log(Level.ERROR, problem.toString()));
-            LOG.log(Level.ERROR, "ring: the configuration cannot be used; the ring stays as it is");
+            LOG.log(Level.ERROR, "ring: the configuration cannot be applied; the ring is unchanged");
         }
     }
 
@@ -134,12 +134,13 @@ public final class TotemGroups implements ProcessGroups, ClusterRing, RingContro
         if (engineExpected && !engineSeen) {
             LOG.log(
                     Level.WARNING,
-                    "ring: waits, as nothing counts votes yet; a large tree is read first, otherwise see bundle:list");
+                    "ring: waiting for the quorum provider; a large cluster file system is loaded first;"
+                            + " otherwise see bundle:list");
         } else if (inUse == null) {
             LOG.log(
                     Level.WARNING,
-                    "ring: there is no transport {0}, so that it does not start; set totem.transport to one of {1}, or"
-                            + " put a bundle with it into deploy",
+                    "ring: cannot start: no bundle provides transport {0}; set totem.transport to one of {1},"
+                            + " or copy a bundle that provides it to the deploy directory",
                     transport,
                     names());
         }
@@ -171,7 +172,7 @@ public final class TotemGroups implements ProcessGroups, ClusterRing, RingContro
             configuration.reload();
         } catch (ConfigurationException e) {
             e.problems().forEach(problem -> LOG.log(Level.ERROR, problem.toString()));
-            LOG.log(Level.ERROR, "corosync.conf is not used; the configuration stays as it is");
+            LOG.log(Level.ERROR, "corosync.conf was not applied; the previous configuration stays active");
         }
     }
 
@@ -182,7 +183,7 @@ public final class TotemGroups implements ProcessGroups, ClusterRing, RingContro
             left = List.copyOf(processes);
             processes.clear();
         }
-        left.forEach(process -> host.await(() -> process.expel("the ring is going")));
+        left.forEach(process -> host.await(() -> process.expel("the ring is stopping")));
         host.stop();
         journal.close();
     }
@@ -322,7 +323,7 @@ public final class TotemGroups implements ProcessGroups, ClusterRing, RingContro
                     "group name of " + bytes + " bytes; must be 1 to " + MAX_NAME_BYTES + ": " + group);
         }
         if (!joined.add(group)) {
-            throw new IllegalArgumentException("this process is in group " + group + " already");
+            throw new IllegalArgumentException("this process is already in group " + group);
         }
         var process = new LocalProcess(
                 host, group, new GroupMember(host.nodeId(), pid), listener, () -> joined.remove(group));

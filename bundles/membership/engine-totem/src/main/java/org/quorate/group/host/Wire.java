@@ -116,7 +116,7 @@ final class Wire {
                 failed.message()
                         .lines()
                         .forEach(reason ->
-                                LOG.log(Level.ERROR, "transport {0}: {1}; trying again every second", name, reason));
+                                LOG.log(Level.ERROR, "transport {0}: {1}; retrying every second", name, reason));
             }
             throw e;
         }

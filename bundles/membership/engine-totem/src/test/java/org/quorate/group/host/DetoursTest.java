@@ -31,7 +31,9 @@ class DetoursTest {
         detours.changed(NONE);
         detours.changed(TO_3_BY_2);
         aMomentPasses();
-        assertThat(log).containsExactly("WARNING node 3 does not hear this node; its frames go by way of node 2");
+        assertThat(log)
+                .containsExactly(
+                        "WARNING node 3 does not receive from this node; its frames are relayed through node 2");
         detours.changed(NONE);
         aMomentPasses();
         assertThat(log).hasSize(2).last().isEqualTo("INFO all nodes are reached directly");

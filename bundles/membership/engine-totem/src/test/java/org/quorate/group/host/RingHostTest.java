@@ -390,12 +390,12 @@ class RingHostTest {
         }
         assertThat(lines)
                 .containsExactly(
-                        "ring: node 2 (n2) speaks version 2 of the protocol, this node 3; its packets are ignored, and"
-                                + " it cannot be a member until both are alike",
-                        "ring: node 2 (n2) has the other byte order; its packets are ignored, and it cannot be a"
-                                + " member until both are alike",
-                        "ring: a node that is not in the nodelist speaks version 4 of the protocol, this node 3; its"
-                                + " packets are ignored, and it cannot be a member until both are alike");
+                        "ring: node 2 (n2) uses protocol version 2, this node uses 3; its packets are ignored, and"
+                                + " it cannot join until both nodes match",
+                        "ring: node 2 (n2) uses a different byte order; its packets are ignored, and it cannot"
+                                + " join until both nodes match",
+                        "ring: a node that is not in the nodelist uses protocol version 4, this node uses 3; its"
+                                + " packets are ignored, and it cannot join until both nodes match");
         var status = hosts.get(0).status();
         assertThat(status.ring()).isEqualTo(ring);
         assertThat(status.counters())

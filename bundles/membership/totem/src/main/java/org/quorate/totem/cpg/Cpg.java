@@ -61,7 +61,7 @@ public final class Cpg implements Service {
     public void join(String group, int pid, CpgListener listener) {
         var process = new Membership(group, pid);
         if (local.putIfAbsent(process, listener) != null) {
-            throw new IllegalArgumentException("process " + pid + " is in group " + group + " already");
+            throw new IllegalArgumentException("process " + pid + " is already in group " + group);
         }
         localByGroup.computeIfAbsent(group, _ -> new ArrayList<>()).add(process);
         send.accept(CpgCodec.joinOrLeave(CpgCodec.JOIN, group, pid, CpgReason.JOIN));

@@ -71,7 +71,7 @@ public final class FrameCodec {
         if (magic == MAGIC_OTHER_ORDER) {
             int sender = Integer.reverseBytes(in.getInt(5));
             throw new MalformedFrameException(
-                    MalformedFrameException.Kind.BYTE_ORDER, sender, "has the other byte order");
+                    MalformedFrameException.Kind.BYTE_ORDER, sender, "uses a different byte order");
         }
         if (magic != MAGIC) {
             throw new MalformedFrameException("magic 0x" + Integer.toHexString(magic), 0);
@@ -82,7 +82,7 @@ public final class FrameCodec {
             throw new MalformedFrameException(
                     MalformedFrameException.Kind.VERSION,
                     sender,
-                    "speaks version " + Byte.toUnsignedInt(in.get(2)) + " of the protocol, this node " + VERSION);
+                    "uses protocol version " + Byte.toUnsignedInt(in.get(2)) + ", this node uses " + VERSION);
         }
         return switch (type) {
             case TOKEN -> token(in, sender);
@@ -235,7 +235,7 @@ public final class FrameCodec {
         need(in, RELAYED_BYTES + HEADER_BYTES);
         int type = in.get(RELAYED_BYTES + 3);
         if (type < TOKEN || type > HOLD_CANCEL) {
-            throw new MalformedFrameException("type " + type + " led around", RELAYED_BYTES + 3);
+            throw new MalformedFrameException("type " + type + " in a relayed frame", RELAYED_BYTES + 3);
         }
         var frame = decode(in.slice(RELAYED_BYTES, in.limit() - RELAYED_BYTES));
         return new Relayed(sender, in.getInt(13), in.getInt(17), frame);

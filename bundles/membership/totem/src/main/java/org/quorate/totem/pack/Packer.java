@@ -81,7 +81,7 @@ public final class Packer {
 
     /** One packet in the place of two that follow each other, of which the first {@linkplain #endsWhole ends whole}. The header is left empty. */
     public static byte[] join(byte[] first, byte[] second) {
-        assert endsWhole(first) : "only the last block of a packet can go on in the next";
+        assert endsWhole(first) : "only the last block of a packet can continue in the next packet";
         int firstLengths = Short.BYTES * count(first);
         int secondLengths = Short.BYTES * count(second);
         return ByteBuffer.allocate(first.length + areaOf(second))

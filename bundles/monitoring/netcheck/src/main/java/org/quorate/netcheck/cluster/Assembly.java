@@ -73,7 +73,7 @@ final class Assembly implements GroupListener, AutoCloseable {
         try {
             group.send(TO_SAY, MessageCodec.encode(message));
         } catch (GroupException e) {
-            throw new CheckException("the ring does not take messages (" + e.getMessage() + "); see ring:status");
+            throw new CheckException("the ring is not accepting messages (" + e.getMessage() + "); see ring:status");
         }
     }
 
@@ -91,7 +91,7 @@ final class Assembly implements GroupListener, AutoCloseable {
         } catch (IOException e) {
             LOG.log(
                     Level.WARNING,
-                    "netcheck: a message of node " + Integer.toUnsignedString(sender.nodeId()) + " is ignored: "
+                    "netcheck: a message from node " + Integer.toUnsignedString(sender.nodeId()) + " is ignored: "
                             + e.getMessage());
         }
     }
@@ -115,9 +115,9 @@ final class Assembly implements GroupListener, AutoCloseable {
         var answer = asked.remove(begin.id());
         if (round != null) {
             if (answer != null) {
-                answer.completeExceptionally(new CheckException("a check that node "
+                answer.completeExceptionally(new CheckException("a check started by node "
                         + Integer.toUnsignedString(round.initiator())
-                        + " has begun is under way; wait for its end"));
+                        + " is in progress; wait for it to finish"));
             }
             return;
         }
@@ -147,6 +147,6 @@ final class Assembly implements GroupListener, AutoCloseable {
     @Override
     public void expelled(String reason) {
         members = List.of();
-        LOG.log(Level.WARNING, "netcheck: out of the group: " + reason);
+        LOG.log(Level.WARNING, "netcheck: removed from the group: " + reason);
     }
 }

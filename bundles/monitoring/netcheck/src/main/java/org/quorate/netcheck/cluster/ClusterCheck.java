@@ -87,12 +87,12 @@ public final class ClusterCheck implements NetworkCheck {
         boolean multicast = configuration.cluster().totem().transport().equals("udp");
         var wanted = multicast ? plan.withMulticast() : plan;
         var begin = new Message.Begin(random.nextLong(), key, wanted, taking);
-        var round = await(assembly.ask(begin), TO_BEGIN, "the ring delivers nothing; see ring:status");
+        var round = await(assembly.ask(begin), TO_BEGIN, "the ring is not delivering messages; see ring:status");
         try {
             var outcome = await(
                     round.outcome(),
                     TO_END.plusNanos(wanted.durationNanos()),
-                    "not all nodes have said what they found; see the log of each");
+                    "not all nodes reported their results; see the log of each node");
             return report(wanted, members, taking, nodes.isEmpty(), outcome);
         } finally {
             assembly.say(new Message.End(begin.id()));
@@ -112,16 +112,16 @@ public final class ClusterCheck implements NetworkCheck {
                     .filter(candidate -> candidate.name().equals(name)
                             || text(candidate.nodeId()).equals(name))
                     .findFirst()
-                    .orElseThrow(() -> new CheckException("there is no node " + name + "; there are "
+                    .orElseThrow(() -> new CheckException("unknown node " + name + "; the nodes are "
                             + String.join(
                                     ", ",
                                     members.nodes().stream()
                                             .map(ResolvedNode::name)
                                             .toList())));
             if (!present.contains(node.nodeId())) {
-                throw new CheckException(
-                        "node " + name + " is no member at the moment, or has no network check; start it,"
-                                + " or run 'quorate netcheck' on both machines");
+                throw new CheckException("node " + name
+                        + " is not currently a member, or has no network check bundle; start it, or run 'quorate"
+                        + " netcheck' on both machines");
             }
             taking.add(node.nodeId());
         }
@@ -133,7 +133,7 @@ public final class ClusterCheck implements NetworkCheck {
         }
         taking.add(members.localNodeId());
         if (taking.size() < 2) {
-            throw new CheckException("this node is alone: there is nobody to measure with; see pvecm:nodes");
+            throw new CheckException("this node is the only member: a check needs a second node; see pvecm:nodes");
         }
         return taking;
     }
@@ -163,9 +163,9 @@ public final class ClusterCheck implements NetworkCheck {
                 halves.put(node.name(), found.halves());
                 hints.addAll(bonds(found.hints()));
             } else if (taking.contains(node.nodeId())) {
-                hints.add(absent(node, true, ready == null ? "it left the cluster meanwhile" : ready.problem()));
+                hints.add(absent(node, true, ready == null ? "it left the cluster during the check" : ready.problem()));
             } else if (all) {
-                hints.add(absent(node, false, "it is no member at the moment"));
+                hints.add(absent(node, false, "it is not currently a member"));
             }
         }
         try {
@@ -187,8 +187,8 @@ public final class ClusterCheck implements NetworkCheck {
         return new Finding(
                 Defect.SILENT,
                 failed,
-                node.name() + " did not take part: " + (why.isEmpty() ? "it did not say what it found" : why),
-                "see its log, and measure again when it is a member; 'quorate netcheck' measures without a cluster");
+                node.name() + " did not take part: " + (why.isEmpty() ? "it reported no results" : why),
+                "see its log, and repeat the check when it is a member; 'quorate netcheck' works without a cluster");
     }
 
     private static String text(int nodeId) {

@@ -32,7 +32,8 @@ final class Guests implements AutoCloseable {
 
     Reception receive(ClusterMembers members) throws CheckException {
         if (open.size() >= MOST) {
-            throw new CheckException(MOST + " machines measure with this node already; try again in half a minute");
+            throw new CheckException(
+                    MOST + " machines are already running a check with this node; try again in 30 seconds");
         }
         byte[] secret = new byte[CODE_BYTES];
         random.nextBytes(secret);
@@ -58,7 +59,7 @@ final class Guests implements AutoCloseable {
         try (exchange) {
             exchange.run(() -> System.nanoTime() - endNanos < 0 && !isDone(check));
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "netcheck: a machine that is no member cannot measure: {0}", e.getMessage());
+            LOG.log(Level.DEBUG, "netcheck: cannot run a check with a non-member: {0}", e.getMessage());
         } finally {
             open.remove(exchange);
         }

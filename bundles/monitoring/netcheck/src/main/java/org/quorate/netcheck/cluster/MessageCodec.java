@@ -100,7 +100,7 @@ final class MessageCodec {
                 default -> throw new IOException("kind " + kind);
             };
         } catch (BufferUnderflowException | IllegalArgumentException e) {
-            throw new IOException("it makes no sense: " + e.getMessage(), e);
+            throw new IOException("malformed message: " + e.getMessage(), e);
         }
     }
 
@@ -146,7 +146,7 @@ final class MessageCodec {
     /** Checked before anything is allocated. */
     private static int count(int found, int most) throws IOException {
         if (found < 0 || found > most) {
-            throw new IOException("found " + found + " of something, of which there are at most " + most);
+            throw new IOException("found a count of " + found + ", must be at most " + most);
         }
         return found;
     }

@@ -110,7 +110,7 @@ final class Participation implements Runnable {
         } catch (TimeoutException _) {
             return Map.of(); // the others have waited as long
         } catch (ExecutionException e) {
-            throw new AssertionError("nobody completes it so", e);
+            throw new AssertionError("the future never completes exceptionally", e);
         }
     }
 

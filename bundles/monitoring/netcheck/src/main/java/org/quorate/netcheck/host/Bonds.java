@@ -86,21 +86,20 @@ public record Bonds(Path folder) {
             case "balance-rr", "balance-xor", "balance-tlb", "balance-alb" ->
                 Optional.of(hint(
                         where
-                                + ": if one of its ports fails without losing its carrier, nodes hear only some of the others",
-                        "use an interface of its own for the cluster, or LACP with bond-lacp-rate fast"));
+                                + ": if one of its ports fails without losing carrier, nodes reach only some of their peers",
+                        "use a dedicated interface for the cluster, or LACP with bond-lacp-rate fast"));
             case "broadcast" ->
-                Optional.of(hint(where + ": each packet comes twice", "use an interface of its own for the cluster"));
+                Optional.of(hint(where + ": each packet arrives twice", "use a dedicated interface for the cluster"));
             case "active-backup" ->
                 Optional.of(hint(
-                        where + ": it does not change over if a port fails without losing its carrier",
-                        "give the cluster a second link over another interface"));
+                        where + ": it does not fail over if a port fails without losing carrier",
+                        "add a second cluster link on another interface"));
             case "802.3ad" ->
                 read(bond, "lacp_rate").equals("slow")
                         ? Optional.of(hint(
                                 where
-                                        + " with LACP rate slow: a failed port is noticed after 90 s, and nodes are fenced"
-                                        + " after about 60",
-                                "set bond-lacp-rate fast on node and switch: then it takes 3 s"))
+                                        + " with LACP rate slow: a failed port is detected after 90 s, but nodes are fenced after about 60 s",
+                                "set bond-lacp-rate fast on the node and the switch to detect a failure in 3 s"))
                         : Optional.empty();
             default -> Optional.empty();
         };

@@ -96,8 +96,8 @@ public final class Exchange implements CheckOutput, AutoCloseable {
     private static DatagramChannel bound(InetSocketAddress address) throws IOException {
         if (address.getPort() != 0 && !Places.isFree(address)) {
             throw new IOException("UDP port " + address.getPort() + " of "
-                    + address.getAddress().getHostAddress() + " cannot be bound: another program has it (ss -ulpn shows"
-                    + " it), or no interface has the address");
+                    + address.getAddress().getHostAddress()
+                    + " cannot be bound: another program is using it (see ss -ulpn), or no interface has the address");
         }
         return shared(address);
     }
@@ -209,7 +209,7 @@ public final class Exchange implements CheckOutput, AutoCloseable {
         var place = places.stream()
                 .filter(candidate -> candidate.link() == session.link())
                 .findFirst()
-                .orElseThrow(() -> new IOException("there is no link " + session.link()));
+                .orElseThrow(() -> new IOException("unknown link " + session.link()));
         var channel = shared(place.address());
         try {
             channel.connect(session.target());

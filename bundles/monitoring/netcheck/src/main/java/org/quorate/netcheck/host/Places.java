@@ -25,7 +25,7 @@ public final class Places {
         var found = NetworkInterface.getByInetAddress(address.getAddress());
         if (found == null && !address.getAddress().isLoopbackAddress()) {
             throw new IOException("no interface of this machine has the address "
-                    + address.getAddress().getHostAddress() + " (ip addr shows them)");
+                    + address.getAddress().getHostAddress() + " (see ip addr)");
         }
         int mtu = found == null ? 0 : found.getMTU();
         return new Place(link, address, mtu > 0 ? mtu : USUAL_MTU);

@@ -26,44 +26,46 @@ final class Contact {
         if (sender.denied() >= MANY_DENIALS) {
             return failed(
                     Defect.DUPLICATE_ADDRESS,
-                    "another machine than " + other + " answers for " + target,
-                    "find out who has the address (ip neigh, arping -D) and give it to one machine only");
+                    "a machine other than " + other + " answers for " + target,
+                    "find the machines that use the address (ip neigh, arping -D) and assign it to only one");
         }
         if (sender.refusal().isPresent()) {
             return failed(
                     Defect.REFUSED_HERE,
-                    half.node() + " itself does not let packets out to " + place + " ("
+                    half.node() + " blocks outgoing packets to " + place + " ("
                             + sender.refusal().get() + ")",
-                    "look at its firewall and routes (nft list ruleset, ip route get " + target + ")");
+                    "check its firewall and routes (nft list ruleset, ip route get " + target + ")");
         }
         if (half.heard().anything()) {
             return failed(
                     Defect.ONE_WAY,
                     "one way only: nothing that " + half.node() + " sends arrives at " + other + ", but what " + other
                             + " sends arrives",
-                    "look at the firewall of " + other + " for UDP port "
+                    "check the firewall of " + other + " for UDP port "
                             + half.target().getPort()
-                            + ", and at a port or cable of the switch that has failed in one direction");
+                            + ", and check for a switch port or cable that has failed in one direction");
         }
         if (sender.unreachable() > 0) {
             return failed(
                     Defect.NOBODY_LISTENS,
-                    "the machine at " + target + " says that nobody listens on UDP port "
+                    "the machine at " + target + " reports that nothing is listening on UDP port "
                             + half.target().getPort(),
-                    "start the check there, too, or correct the port; a firewall that rejects says the same");
+                    "start the check there too, or correct the port; a firewall that rejects packets has the"
+                            + " same effect");
         }
         if (sender.machineAnswers()) {
             return failed(
                     Defect.PORT_BLOCKED,
-                    "the machine at " + target + " answers ping, but nothing comes through on UDP port "
+                    "the machine at " + target + " answers ping, but no packets get through on UDP port "
                             + half.target().getPort(),
-                    "let UDP ports 5405 to 5412 through the firewalls on both machines and between them,"
-                            + " and see that the check runs there");
+                    "allow UDP ports 5405 to 5412 in the firewalls on and between both machines, and make sure"
+                            + " the check is running there");
         }
         return failed(
                 Defect.SILENT,
-                "nothing is heard from " + place + ", and its machine does not answer ping",
-                "see that it is up, that both are in one network (ip addr), and that cable and VLAN are right");
+                "no packets received from " + place + ", and its machine does not answer ping",
+                "check that the machine is up, that both are in the same network (ip addr), and that"
+                        + " cabling and VLAN are correct");
     }
 
     private static Finding failed(Defect defect, String text, String nextStep) {

@@ -79,7 +79,7 @@ final class HalfCodec {
             }
             return halves;
         } catch (BufferUnderflowException | MalformedProbeException e) {
-            throw new IOException("the figures of a node make no sense: " + e.getMessage(), e);
+            throw new IOException("malformed results from a node: " + e.getMessage(), e);
         }
     }
 

@@ -67,18 +67,18 @@ final class ProbeCodec {
         var packet = new byte[length];
         in.get(packet);
         if (!seal.holds(packet, length - Seal.BYTES)) {
-            throw new MalformedProbeException("a packet that is not of this check");
+            throw new MalformedProbeException("the packet does not belong to this check");
         }
         try {
             return fields(ByteBuffer.wrap(packet, 0, length - Seal.BYTES));
         } catch (BufferUnderflowException | IllegalArgumentException e) {
-            throw new MalformedProbeException("a packet that makes no sense: " + e.getMessage());
+            throw new MalformedProbeException("malformed packet: " + e.getMessage());
         }
     }
 
     private static Probe fields(ByteBuffer in) throws MalformedProbeException {
         if (in.getInt() != MAGIC) {
-            throw new MalformedProbeException("another version");
+            throw new MalformedProbeException("unsupported version");
         }
         int number = in.get();
         var kind = ProbeKind.of(number).orElseThrow(() -> new MalformedProbeException("kind " + number));

@@ -40,7 +40,8 @@ final class Quality {
 
     private static final double NANOS_OF_MILLI = 1e6;
 
-    private static final String WHEN_IDLE = "measure again when they are not; a cluster suffers from it as well";
+    private static final String WHEN_IDLE =
+            "repeat the check when the machines are idle; the load also affects a cluster";
 
     private final CheckPlan plan;
     private final Half half;
@@ -80,8 +81,8 @@ final class Quality {
                         true,
                         half.other() + " sees the packets of " + half.node() + " come from " + seen + ", not from "
                                 + own,
-                        "take the address translation (NAT, masquerading) or the second address out of the way: nodes"
-                                + " know each other by their addresses")));
+                        "remove the address translation (NAT, masquerading) or the second address: nodes identify"
+                                + " each other by address")));
     }
 
     private void loss(List<Finding> findings) {
@@ -98,18 +99,18 @@ final class Quality {
                     Defect.RATE,
                     true,
                     text(
-                            "%.1f %% are lost at %d packets a second, hardly one while there are few; about %.0f a second"
-                                    + " come through",
+                            "packet loss is %.1f%% at %d packets per second but negligible at a low rate; about %.0f"
+                                    + " packets per second get through",
                             100 * fast, 1_000_000 / plan.intervalMicros(), seconds > 0 ? heard.fast() / seconds : 0.0),
-                    "look for a limit of rate or a link that is too slow or busy (ethtool, tc qdisc, storm control of the"
-                            + " switch)"));
+                    "check for a rate limit or a slow or congested link (ethtool, tc qdisc, storm control on"
+                            + " the switch)"));
         } else {
             findings.add(new Finding(
                     Defect.LOSS,
                     true,
-                    text("%.1f %% of %d packets are lost, of which less than 1 %% may be", 100 * share, sent.counted()),
-                    "look at cables, ports and their error counters (ip -s link, ethtool -S), and for an address that two"
-                            + " machines have"));
+                    text("packet loss is %.1f%% of %d packets; it must be below 1%%", 100 * share, sent.counted()),
+                    "check cables, ports and their error counters (ip -s link, ethtool -S), and check for a"
+                            + " duplicate address"));
         }
     }
 
@@ -126,8 +127,8 @@ final class Quality {
                     Defect.LATENCY,
                     false,
                     text(
-                            "a round trip takes %.1f ms, the quick ones %.1f ms, but the machines themselves were late by %.1f ms:"
-                                    + " they are busy",
+                            "a round trip takes %.1f ms (the fastest %.1f ms), but the machines had a scheduling delay"
+                                    + " of %.1f ms: they are busy",
                             trips.medianNanos() / NANOS_OF_MILLI,
                             trips.quickNanos() / NANOS_OF_MILLI,
                             lateNanos / NANOS_OF_MILLI),
@@ -137,24 +138,25 @@ final class Quality {
                     Defect.LATENCY,
                     true,
                     text(
-                            "a round trip takes %.1f ms, more than 10 ms: no cluster of more than three nodes works so",
+                            "a round trip takes %.1f ms, more than 10 ms: too slow for a cluster of more than three nodes",
                             millis),
-                    "use a network within one site; a node far away can be a quorum device"));
+                    "use a network within one site; a remote machine can be a QNetd server"));
         } else if (network > MOST_TRIP_NANOS) {
             findings.add(new Finding(
                     Defect.LATENCY,
                     true,
                     text(
-                            "a round trip takes %.1f ms, more than 5 ms: it may do for two or three nodes, and is no promise",
+                            "a round trip takes %.1f ms, more than 5 ms: this may work for two or three nodes, but is"
+                                    + " not guaranteed",
                             millis),
-                    "use a network of its own for the cluster, within one site"));
+                    "use a dedicated cluster network within one site"));
         }
         if (trips.jitterNanos() > MOST_JITTER_NANOS && trips.jitterNanos() - lateNanos <= MOST_JITTER_NANOS) {
             findings.add(new Finding(
                     Defect.JITTER,
                     false,
                     text(
-                            "round trips differ by %.1f ms, but the machines themselves were late by %.1f ms: they are busy",
+                            "round trips vary by %.1f ms, but the machines had a scheduling delay of %.1f ms: they are busy",
                             trips.jitterNanos() / NANOS_OF_MILLI, lateNanos / NANOS_OF_MILLI),
                     WHEN_IDLE));
         } else if (trips.jitterNanos() > MOST_JITTER_NANOS) {
@@ -162,11 +164,11 @@ final class Quality {
                     Defect.JITTER,
                     true,
                     text(
-                            "round trips differ: most take %.1f ms, one in twenty %.1f ms longer and more, the longest %.1f ms",
+                            "round trips vary: most take %.1f ms, 5%% take at least %.1f ms longer, the longest takes %.1f ms",
                             trips.medianNanos() / NANOS_OF_MILLI,
                             trips.jitterNanos() / NANOS_OF_MILLI,
                             trips.worstNanos() / NANOS_OF_MILLI),
-                    "keep storage, backup and guests off this network, or give the cluster one of its own"));
+                    "keep storage, backup and guest traffic off this network, or use a dedicated cluster network"));
         }
     }
 
@@ -175,10 +177,10 @@ final class Quality {
             findings.add(new Finding(
                     Defect.MTU,
                     true,
-                    "packets above " + sent.pathBytes() + " bytes do not arrive, though the interface takes "
-                            + sent.interfaceBytes() + ": MTU too small on the way",
-                    "give interfaces, bridges, VLANs and tunnels on the way one MTU (ip link show), or the interfaces "
-                            + sent.pathBytes()));
+                    "packets above " + sent.pathBytes() + " bytes do not arrive, although the interface MTU allows "
+                            + sent.interfaceBytes() + ": the path MTU is too small",
+                    "set the same MTU on all interfaces, bridges, VLANs and tunnels on the path (ip link"
+                            + " show), or set the interfaces to " + sent.pathBytes()));
         }
     }
 
@@ -197,20 +199,19 @@ final class Quality {
                     Defect.MULTICAST_DIES,
                     plan.needsMulticast(),
                     text(
-                            "multicast works at first and ends about %.0f s after the begin, while unicast goes on: IGMP"
-                                    + " snooping without an IGMP querier",
+                            "multicast stops after about %.0f s while unicast continues: IGMP snooping without an IGMP querier",
                             secondsTo(heard.lastGroup())),
-                    "switch on an IGMP querier in this network, or IGMP snooping off on its switches and bridges"));
+                    "enable an IGMP querier in this network, or disable IGMP snooping on its switches and bridges"));
         } else if (lost > MOST_MULTICAST_LOSS && lost > 2 * share(sent.slow(), heard.slow())) {
             findings.add(new Finding(
                     Defect.MULTICAST_BLOCKED,
                     plan.needsMulticast(),
                     heard.group() == 0
                             ? "multicast does not arrive at all"
-                            : text("of the packets to a multicast group, %.0f %% are lost", 100 * lost),
+                            : text("multicast packet loss is %.0f%%", 100 * lost),
                     plan.needsMulticast()
-                            ? "let multicast through switches and firewalls, or use transport knet"
-                            : "nothing, unless transport udp is wanted; knet and udpu work without"));
+                            ? "allow multicast in switches and firewalls, or use transport knet"
+                            : "no action is needed unless you use transport udp; knet and udpu do not need multicast"));
         }
     }
 
@@ -228,13 +229,14 @@ final class Quality {
                 Defect.DUPLICATED,
                 heard.duplicated(),
                 "arrive twice",
-                "look for a loop between switches, mirrored ports, and a bond of mode broadcast",
+                "check for a loop between switches, mirrored ports, or a bond of mode broadcast",
                 findings);
         odd(
                 Defect.REORDERED,
                 heard.reordered(),
-                "are overtaken by later ones",
-                "look for a bond of mode balance-rr or unequal paths; prefer active-backup or LACP with layer2+3 hashing",
+                "arrive out of order",
+                "check for a bond of mode balance-rr or unequal paths; prefer active-backup or LACP with"
+                        + " layer2+3 hashing",
                 findings);
     }
 
@@ -243,7 +245,7 @@ final class Quality {
             findings.add(new Finding(
                     defect,
                     false,
-                    text("%.1f %% of the packets ", 100.0 * count / Math.max(1, heard.counted())) + what,
+                    text("%.1f%% of the packets ", 100.0 * count / Math.max(1, heard.counted())) + what,
                     nextStep));
         }
     }

@@ -232,7 +232,7 @@ public final class Session {
                 case FAST -> fast(nowNanos, out);
                 case LENGTHY -> lengthy(nowNanos, out);
                 case CLOSING -> end(nowNanos, out);
-                case OVER -> throw new AssertionError("nothing is due when it is over");
+                case OVER -> throw new AssertionError("a finished session has no deadline");
             }
             if (burst == BURST) {
                 return;

@@ -61,7 +61,7 @@ class BondsTest {
         above("bond0.7", "bond0");
         assertThat(new Bonds(folder).findings("n1", "vmbr0"))
                 .singleElement()
-                .satisfies(finding -> assertThat(finding.nextStep()).contains("second link"));
+                .satisfies(finding -> assertThat(finding.nextStep()).contains("second cluster link"));
     }
 
     @Test

@@ -234,7 +234,7 @@ class CheckScenarioTest {
         assertThat(found(MULTICAST, forgetful)).isEmpty();
         var lengthy = SimulatedPair.mesh(MULTICAST.lengthy(), forgetful).run();
         assertThat(SimulatedPair.defects(lengthy.report())).containsOnly(Defect.MULTICAST_DIES);
-        assertThat(lengthy.report().findings().getFirst().text()).contains("about 300 s after the begin");
+        assertThat(lengthy.report().findings().getFirst().text()).contains("stops after about 300 s");
         assertThat(lengthy.seconds()).isBetween(600.0, 610.0);
     }
 

@@ -30,7 +30,7 @@ final class Connection implements AutoCloseable {
                     Message.of(Kind.PREINIT).number(Option.SEQUENCE, 1).text(Option.CLUSTER_NAME, arbiter.cluster()));
             var reply = connection.read();
             if (reply.kind() != Kind.PREINIT_REPLY) {
-                throw new IOException("it answers with " + reply + "; is it corosync-qnetd?");
+                throw new IOException("unexpected reply " + reply + "; check that the server is corosync-qnetd");
             }
             if (isSecured(arbiter, (int) reply.number(Option.TLS_SUPPORTED).orElse(NOT_SUPPORTED))) {
                 connection = connection.secured(arbiter, certificates);
@@ -46,10 +46,10 @@ final class Connection implements AutoCloseable {
     private static boolean isSecured(Arbiter arbiter, int offered) throws IOException {
         var wanted = arbiter.net().tls();
         if (wanted.equals("required") && offered == NOT_SUPPORTED) {
-            throw new IOException("it has no TLS, and quorum.device.net.tls is required");
+            throw new IOException("the QNetd server does not support TLS, but quorum.device.net.tls is required");
         }
         if (wanted.equals("off") && offered == REQUIRED) {
-            throw new IOException("it wants TLS, and quorum.device.net.tls is off");
+            throw new IOException("the QNetd server requires TLS, but quorum.device.net.tls is off");
         }
         return !wanted.equals("off") && offered != NOT_SUPPORTED;
     }

@@ -168,7 +168,8 @@ final class Conversation {
                     NODE_LIST,
                     ASK_FOR_VOTE,
                     VOTE_INFO_REPLY,
-                    HEURISTICS_CHANGE -> List.of(new End("sent " + message + ", which is not its to send", true));
+                    HEURISTICS_CHANGE ->
+                List.of(new End("the QNetd server sent " + message + ", which only a client may send", true));
         };
     }
 
@@ -183,17 +184,23 @@ final class Conversation {
     private List<Effect> accepted(Message reply) {
         if (error(reply) != 0) {
             var why = switch ((int) error(reply)) {
-                case 3 -> "it wants TLS; set tls: on";
-                case 12 -> "it does not have algorithm " + arbiter.net().algorithm();
-                case 15 -> "another node has another tie_breaker";
-                case 16 -> "another node has another algorithm";
-                case 17 -> "it has node " + Integer.toUnsignedString(arbiter.nodeId()) + " already";
+                case 3 -> "the QNetd server requires TLS; set tls: on";
+                case 12 ->
+                    "the QNetd server does not support algorithm "
+                            + arbiter.net().algorithm();
+                case 15 -> "another node uses a different tie_breaker";
+                case 16 -> "another node uses a different algorithm";
+                case 17 ->
+                    "node " + Integer.toUnsignedString(arbiter.nodeId()) + " is already connected to the QNetd server";
                 default -> "error " + error(reply);
             };
             return List.of(new End(why, isPassing(reply)));
         }
         if (!reply.lists(Option.SUPPORTED_ALGORITHMS, algorithm())) {
-            return List.of(new End("it does not have algorithm " + arbiter.net().algorithm(), false));
+            return List.of(new End(
+                    "the QNetd server does not support algorithm "
+                            + arbiter.net().algorithm(),
+                    false));
         }
         accepted = true;
         return List.of(configuration(INITIAL_LIST), new Effect.Accepted());
@@ -216,7 +223,7 @@ final class Conversation {
     /** To be called several times in a heartbeat. Who has not decided is asked once more. */
     List<Effect> beat(long now) {
         if (now - answeredNanos > LEASE * arbiter.heartbeatMillis() * NANOS_OF_MILLI) {
-            return List.of(new End("it does not answer", true));
+            return List.of(new End("the QNetd server is not responding", true));
         }
         if (!accepted) {
             return List.of();

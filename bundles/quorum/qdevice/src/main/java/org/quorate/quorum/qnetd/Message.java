@@ -115,11 +115,12 @@ final class Message {
             int number = in.readUnsignedShort();
             int bytes = in.readInt();
             if (bytes < 0 || bytes > MAX_BYTES) {
-                throw new IOException("it sent a message of " + Integer.toUnsignedString(bytes) + " bytes");
+                throw new IOException(
+                        "the QNetd server sent a message of " + Integer.toUnsignedString(bytes) + " bytes");
             }
             var options = ByteBuffer.wrap(in.readNBytes(bytes));
             if (options.remaining() < bytes) {
-                throw new IOException("it ended in the middle of a message");
+                throw new IOException("the connection closed in the middle of a message");
             }
             if (number < Kind.values().length) {
                 return decode(Kind.values()[number], options);
@@ -133,7 +134,7 @@ final class Message {
             int number = in.remaining() < 4 ? -1 : Short.toUnsignedInt(in.getShort());
             int bytes = number < 0 ? 0 : Short.toUnsignedInt(in.getShort());
             if (number < 0 || bytes > in.remaining()) {
-                throw new IOException("it sent " + kind + " with an option that is cut off");
+                throw new IOException("the QNetd server sent " + kind + " with a truncated option");
             }
             var value = new byte[bytes];
             in.get(value);

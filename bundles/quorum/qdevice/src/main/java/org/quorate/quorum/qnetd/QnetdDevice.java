@@ -161,7 +161,9 @@ public final class QnetdDevice {
                 events.add(new Event.Came(connection, connection.read()));
             }
         } catch (EOFException e) {
-            events.add(new Event.Broke(connection, "it closed the connection; with TLS it may refuse the certificate"));
+            events.add(new Event.Broke(
+                    connection,
+                    "the QNetd server closed the connection; with TLS, it may have rejected the certificate"));
         } catch (IOException e) {
             events.add(new Event.Broke(connection, String.valueOf(e.getMessage())));
         }
@@ -178,7 +180,7 @@ public final class QnetdDevice {
                     case Effect.Send(var message) -> connection.send(message);
                     case Effect.Say(var opinion, var ring) -> say(opinion, ring);
                     case Effect.Accepted() -> {
-                        LOG.log(Level.INFO, "quorum device: {0} is asked", arbiter);
+                        LOG.log(Level.INFO, "quorum device: connected to {0}", arbiter);
                         problem = "";
                         if (status != null) {
                             events.add(new Event.Counted(status));
@@ -216,14 +218,14 @@ public final class QnetdDevice {
     /** What was taken back must not be given to others before this node knows it: so the arbiter hears nothing more then. */
     private void say(Opinion opinion, RingId ring) throws IOException, InterruptedException {
         if (!votes.say(opinion, ring)) {
-            throw new IOException("the ring of this node does not answer");
+            throw new IOException("the local ring is not responding");
         }
     }
 
     private void tell(Arbiter arbiter, String why) {
         if (!why.equals(problem) && !Thread.currentThread().isInterrupted()) {
             problem = why;
-            LOG.log(Level.WARNING, "quorum device: {0} gives no vote: {1}", arbiter, why);
+            LOG.log(Level.WARNING, "quorum device: no vote from {0}: {1}", arbiter, why);
         }
     }
 }

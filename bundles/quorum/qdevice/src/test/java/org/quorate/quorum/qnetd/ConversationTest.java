@@ -93,7 +93,8 @@ class ConversationTest {
         conversation.beat(4 * second);
         conversation.received(message("0009 00000008 0000 0004 00000006"));
         assertThat(hex(conversation.beat(11 * second).getFirst())).startsWith("0008");
-        assertThat(conversation.beat(12 * second)).containsExactly(new Effect.End("it does not answer", true));
+        assertThat(conversation.beat(12 * second))
+                .containsExactly(new Effect.End("the QNetd server is not responding", true));
     }
 
     @Test

@@ -32,7 +32,7 @@ final class Audience {
             } catch (RuntimeException e) {
                 LOG.log(
                         Level.ERROR,
-                        "quorum: {0} failed when it was told of a count: {1}; report it to its author",
+                        "quorum: listener {0} failed: {1}; report the error to its author",
                         listener.getClass().getName(),
                         e);
             }

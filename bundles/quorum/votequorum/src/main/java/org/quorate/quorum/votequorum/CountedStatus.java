@@ -96,7 +96,7 @@ final class CountedStatus {
     /** One line for the log, by which it reads as a transcript. */
     static String line(VoteCount count, RingId ring) {
         if (count.verdict() == Verdict.NO_RING) {
-            return "quorum: in no ring, not quorate";
+            return "quorum: not in a ring, not quorate";
         }
         var nodes =
                 count.members().keySet().stream().map(Integer::toUnsignedString).collect(Collectors.joining(" "));
@@ -106,7 +106,7 @@ final class CountedStatus {
             case MASTER_WINS -> "quorate by a quorum device";
             case TOO_FEW_VOTES -> "not quorate";
             case WAITING_FOR_ALL -> "not quorate, waiting for all nodes";
-            case NO_RING -> "not quorate, in no ring";
+            case NO_RING -> "not quorate, not in a ring";
         };
         return "quorum: ring " + ring + ", nodes " + nodes + ": " + reason + "; votes " + count.totalVotes() + " of "
                 + count.expectedVotes() + ", needed " + count.quorum();

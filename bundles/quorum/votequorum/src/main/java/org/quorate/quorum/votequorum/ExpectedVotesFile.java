@@ -40,7 +40,7 @@ final class ExpectedVotesFile implements AutoCloseable {
                     return votes;
                 }
             }
-            LOG.log(Level.WARNING, "quorum: {0} holds no number of votes and is ignored; delete it", file);
+            LOG.log(Level.WARNING, "quorum: {0} does not contain a vote count and is ignored; delete it", file);
         } catch (NoSuchFileException e) {
             return 0;
         } catch (IOException e) {

@@ -83,13 +83,13 @@ public final class Explainer implements QuorumExplainer {
         if (!counted.provider().equals(CountedStatus.PROVIDER)) {
             return Reasoning.uncounted(
                     counted.quorate(),
-                    "no votes are counted, as quorum.provider is not configured",
+                    "no votes are counted, because quorum.provider is not configured",
                     nodes,
                     Optional.empty());
         }
         if (counted.nodes().isEmpty()) {
             return Reasoning.uncounted(
-                    false, "this node is in no ring; see ring:status and the log", nodes, Optional.of(known));
+                    false, "this node is not in a ring; see ring:status and the log", nodes, Optional.of(known));
         }
         var impaired = new HashMap<Integer, String>();
         impairments.forEach(source -> impaired.putAll(source.impaired()));
@@ -99,7 +99,10 @@ public final class Explainer implements QuorumExplainer {
                     .explain(without, known.change());
         } catch (UnusableRulesException e) {
             return Reasoning.uncounted(
-                    counted.quorate(), e.getMessage() + "; counted as before", nodes, Optional.of(known));
+                    counted.quorate(),
+                    e.getMessage() + "; the previous quorum settings stay active",
+                    nodes,
+                    Optional.of(known));
         }
     }
 
@@ -121,7 +124,7 @@ public final class Explainer implements QuorumExplainer {
     private static void check(Set<Integer> without, List<ResolvedNode> nodes) {
         for (int id : without) {
             if (nodes.stream().noneMatch(node -> node.nodeId() == id)) {
-                throw new IllegalArgumentException("there is no node " + Integer.toUnsignedString(id) + "; there are "
+                throw new IllegalArgumentException("unknown node " + Integer.toUnsignedString(id) + "; the nodes are "
                         + nodes.stream()
                                 .map(node -> Integer.toUnsignedString(node.nodeId()))
                                 .collect(Collectors.joining(", ")));

@@ -44,11 +44,11 @@ record Reasoning(
     private static final int DEVICE = 0;
 
     private static final List<String> BLOCKED = List.of(
-            "changes to the files of the cluster; they can be read",
-            "taking a lock of the cluster",
+            "writes to the cluster file system; reads still work",
+            "acquiring cluster locks",
             "starting guests and services, and fencing");
 
-    private static final String BLOCKED_ON = "changes to the files of the cluster on ";
+    private static final String BLOCKED_ON = "writes to the cluster file system on ";
 
     /** Nobody counts, as there is no provider, or nothing to count. */
     static QuorumExplanation uncounted(
@@ -135,10 +135,11 @@ record Reasoning(
         var there = present + " of " + status.highestExpected() + " expected votes " + (present == 1 ? "is" : "are")
                 + " present";
         if (quorate && present < needed) {
-            return there + ", which is half, and the node that decides between halves is among them (auto_tie_breaker)";
+            return there + ", which is half, and the tie-breaker node is in this partition (auto_tie_breaker)";
         }
         if (!quorate && present >= needed) {
-            return there + ", which would do, but this partition has not seen all nodes since it began (wait_for_all)";
+            return there
+                    + ", which is enough, but this partition has not seen all nodes since it started (wait_for_all)";
         }
         boolean oneWillDo = rules.twoNode() && needed == 1;
         return there + ", " + needed + (needed == 1 ? " is" : " are") + " needed"
@@ -243,17 +244,16 @@ record Reasoning(
         int missing = needed - present;
         var enough = absent.stream().filter(node -> node.votes() >= missing).toList();
         if (rules.waitForAll() && !absent.isEmpty()) {
-            remedies.add(
-                    "start or connect " + names(absent, " and ") + ": all must be there together once (wait_for_all)");
+            remedies.add("start or connect " + names(absent, " and ")
+                    + ": all nodes must be online at the same time once (wait_for_all)");
         } else if (!enough.isEmpty()) {
             remedies.add("start or connect " + (enough.size() > 1 ? "one of " : "") + names(enough, ", "));
         } else if (!absent.isEmpty()) {
-            remedies.add("start or connect so many of " + names(absent, ", ") + " that " + missing
-                    + " more votes are present");
+            remedies.add("start or connect enough of " + names(absent, ", ") + " to add " + missing + " more votes");
         }
         if (present > 0 && missing > 0) {
-            remedies.add("pvecm expected " + present + ", if the others are off, and stay off until this partition is"
-                    + " connected with them");
+            remedies.add("pvecm expected " + present
+                    + ", only if the other nodes are powered off and stay off until they can reach this partition");
         }
         return remedies;
     }

@@ -109,7 +109,10 @@ public final class VotequorumEngine implements ServiceEngine, Quorum, DeviceVote
                 follow();
             }
         } catch (UnusableRulesException e) {
-            LOG.log(Level.WARNING, "{0}; the votes are counted as before, correct corosync.conf", e.getMessage());
+            LOG.log(
+                    Level.WARNING,
+                    "{0}; the previous quorum settings stay active; correct corosync.conf",
+                    e.getMessage());
         }
     }
 
@@ -230,7 +233,7 @@ public final class VotequorumEngine implements ServiceEngine, Quorum, DeviceVote
             // not taken in time, or a defect that has stopped the ring
         }
         return taken.compareAndSet(false, true)
-                ? Optional.of(what + ": the ring does not answer; see its log, and try again")
+                ? Optional.of(what + ": the ring is not responding; see the log and try again")
                 : answer.join();
     }
 
@@ -245,7 +248,7 @@ public final class VotequorumEngine implements ServiceEngine, Quorum, DeviceVote
     }
 
     private static String noRing(String what) {
-        return what + ": this node is in no ring; try again when it is";
+        return what + ": this node is not in a ring; try again after it has joined one";
     }
 
     // ---- ServiceEngine, on the ring thread
@@ -305,7 +308,7 @@ public final class VotequorumEngine implements ServiceEngine, Quorum, DeviceVote
             if (malformed++ % LOG_EVERY == 0) {
                 LOG.log(
                         Level.WARNING,
-                        "quorum: dropped message {0} of node {1}: {2}; malformed so far: {3}",
+                        "quorum: dropped message {0} from node {1}: {2}; malformed messages so far: {3}",
                         function,
                         Integer.toUnsignedString(senderNodeId),
                         e.getMessage(),

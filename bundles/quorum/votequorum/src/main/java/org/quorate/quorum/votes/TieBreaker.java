@@ -45,7 +45,7 @@ public sealed interface TieBreaker {
                 ids.add(Integer.parseUnsignedInt(word));
             } catch (NumberFormatException e) {
                 throw new UnusableRulesException("quorum.auto_tie_breaker_node: found \"" + list
-                        + "\", must be lowest, highest or node ids with blanks between them");
+                        + "\", must be lowest, highest or a space-separated list of node ids");
             }
         }
         return ids;

@@ -58,7 +58,7 @@ final class VoteArithmetic {
         }
         if (quorate && quorum > present) {
             return Optional.of("expected votes " + expected + ": the quorum would be " + quorum + ", and with "
-                    + present + " votes present it would be lost");
+                    + present + " votes present the partition would lose it");
         }
         return Optional.empty();
     }

@@ -476,7 +476,7 @@ public final class VoteQuorum {
         var id = Integer.toUnsignedString(node);
         var before = count.members().get(node);
         if (before == null) {
-            effects.add(new Refuse("votes " + votes + ": node " + id + " is no member of the ring"));
+            effects.add(new Refuse("votes " + votes + ": node " + id + " is not a member of the ring"));
         } else if (votes > VoteRules.MAX_VOTES) {
             effects.add(new Refuse("votes " + votes + ": must be at most " + VoteRules.MAX_VOTES));
         } else if (count.quorate() && count.totalVotes() - before + votes < count.quorum()) {

@@ -60,7 +60,7 @@ public record VoteRules(
         boolean lastManStanding = lastManStanding(nodes, options, notes);
         int deviceVotes = deviceVotes(nodes, options);
         if (nodes.isEmpty() && options.expectedVotes().isEmpty()) {
-            throw new UnusableRulesException("quorum: without a nodelist, expected_votes must be given");
+            throw new UnusableRulesException("quorum: expected_votes is required without a nodelist");
         }
         // As corosync does: votes of a device that are given are expected once they and the nodes come to more.
         int expected = options.expectedVotes().orElse(options.deviceVotes().isPresent() ? sum : sum + deviceVotes);
@@ -108,17 +108,18 @@ public record VoteRules(
                 || options.lastManStanding()
                 || options.tieBreaker().isPresent()
                 || options.allowDownscale()) {
-            throw new UnusableRulesException("quorum.device: cannot be had together with two_node, last_man_standing,"
-                    + " auto_tie_breaker or allow_downscale; remove one of them");
+            throw new UnusableRulesException(
+                    "quorum.device: cannot be combined with two_node, last_man_standing, auto_tie_breaker or"
+                            + " allow_downscale; remove one of them");
         }
         if (options.deviceVotes().isPresent()) {
             return options.deviceVotes().getAsInt();
         }
         if (options.expectedVotes().isPresent()) {
-            throw new UnusableRulesException("quorum.device.votes: must be given where expected_votes is given");
+            throw new UnusableRulesException("quorum.device.votes: required when expected_votes is set");
         }
         if (nodes.isEmpty() || nodes.values().stream().anyMatch(votes -> votes != 1)) {
-            throw new UnusableRulesException("quorum.device.votes: must be given unless each node has one vote");
+            throw new UnusableRulesException("quorum.device.votes: required unless each node has one vote");
         }
         return nodes.size() - 1;
     }
@@ -130,8 +131,8 @@ public record VoteRules(
                     "quorum.expected_votes: " + expected + ", must be 1 to " + MAX_EXPECTED_VOTES);
         }
         if (deviceVotes > 0 && options.expectedVotes().isPresent() && expected - deviceVotes < 2) {
-            throw new UnusableRulesException("quorum.expected_votes: " + expected + " leaves less than 2 beside the "
-                    + deviceVotes + " of the device");
+            throw new UnusableRulesException("quorum.expected_votes: " + expected
+                    + " leaves fewer than 2 votes in addition to the " + deviceVotes + " of the QDevice");
         }
     }
 

@@ -176,7 +176,7 @@ public final class VoteCodec {
 
     private static byte[] name(String name) {
         var bytes = name.getBytes(NAMES);
-        assert bytes.length > 0 && bytes.length <= NAME_BYTES : "a device name has 1 to 255 bytes";
+        assert bytes.length > 0 && bytes.length <= NAME_BYTES : "a device name must have 1 to 255 bytes";
         return Arrays.copyOf(bytes, NAME_BYTES);
     }
 
@@ -188,7 +188,7 @@ public final class VoteCodec {
             length++;
         }
         if (length == 0) {
-            throw new MalformedMessageException("no name at " + at);
+            throw new MalformedMessageException("missing name at " + at);
         }
         return new String(bytes, 0, length, NAMES);
     }

@@ -128,7 +128,7 @@ class ExplainerTest {
         assertThat(one.reason()).endsWith("; n2 cannot store changes");
         assertThat(one.tolerated()).isZero();
         assertThat(one.fatal()).containsExactly("n1", "n3");
-        assertThat(one.blocked()).containsExactly("changes to the files of the cluster on n2");
+        assertThat(one.blocked()).containsExactly("writes to the cluster file system on n2");
         assertThat(one.remedies()).containsExactly("repair n2: the disk is full");
 
         assertThat(withFullDisks(5, Set.of(2), Set.of()).tolerated()).isEqualTo(1);
@@ -136,7 +136,7 @@ class ExplainerTest {
         for (var stopped : List.of(withFullDisks(3, Set.of(2, 3), Set.of()), withFullDisks(3, Set.of(2), Set.of(3)))) {
             assertThat(stopped.quorate()).isTrue();
             assertThat(stopped.tolerated()).isZero();
-            assertThat(stopped.blocked()).contains("taking a lock of the cluster");
+            assertThat(stopped.blocked()).contains("acquiring cluster locks");
         }
     }
 
@@ -173,6 +173,6 @@ class ExplainerTest {
         var explainer = new Explainer(Nodes.configuration(1, 3, "provider: corosync_votequorum"), new CountMemory());
         assertThatThrownBy(() -> explainer.explain(Set.of(7)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("there is no node 7; there are 1, 2, 3");
+                .hasMessage("unknown node 7; the nodes are 1, 2, 3");
     }
 }

@@ -194,7 +194,7 @@ class VotequorumEngineTest {
         var engine = engine(1, 3);
         assertThatThrownBy(() -> engine.expectVotes(1))
                 .isInstanceOf(QuorumRefusedException.class)
-                .hasMessageContaining("in no ring");
+                .hasMessageContaining("not in a ring");
         ring.attach(1, engine);
         assertThatThrownBy(() -> engine.expectVotes(1)).hasMessageContaining("being formed");
     }
@@ -232,7 +232,7 @@ class VotequorumEngineTest {
         assertThatThrownBy(() -> engine.setVotes(2, 0))
                 .isInstanceOf(QuorumRefusedException.class)
                 .hasMessageContaining("would have 1 votes and lose its quorum of 2");
-        assertThatThrownBy(() -> engine.setVotes(3, 2)).hasMessageContaining("node 3 is no member of the ring");
+        assertThatThrownBy(() -> engine.setVotes(3, 2)).hasMessageContaining("node 3 is not a member of the ring");
         assertThatThrownBy(() -> engine.setVotes(2, 1 << 20)).hasMessageContaining("must be at most");
         assertThat(engine.status().totalVotes()).isEqualTo(2);
     }

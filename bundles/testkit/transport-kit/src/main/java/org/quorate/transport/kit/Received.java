@@ -20,7 +20,7 @@ public final class Received implements FrameReceiver {
     @Override
     public void received(ByteBuffer frame) {
         if (frame.order() != ByteOrder.LITTLE_ENDIAN) {
-            throw new AssertionError("a frame is handed on little endian");
+            throw new AssertionError("a frame is delivered in little-endian byte order");
         }
         var bytes = new byte[frame.remaining()];
         frame.get(bytes);

@@ -60,7 +60,7 @@ public final class TestNodes {
                 // the one before is in use; the system chooses another one
             }
         }
-        throw new IOException("no two ports are free on " + address);
+        throw new IOException("cannot find two free ports on " + address);
     }
 
     /** All of them. */

@@ -24,8 +24,8 @@ public final class CryptoKey implements AutoCloseable {
      */
     public static CryptoKey of(byte[] bytes) {
         if (bytes.length < LEAST_BYTES) {
-            throw new IllegalArgumentException("a key of " + bytes.length + " bytes; " + LEAST_BYTES + " to "
-                    + MOST_BYTES + " are needed, corosync-keygen makes one");
+            throw new IllegalArgumentException("the key has " + bytes.length + " bytes; " + LEAST_BYTES + " to "
+                    + MOST_BYTES + " are required; create a key with corosync-keygen");
         }
         return new CryptoKey(Arrays.copyOf(bytes, Math.min(bytes.length, MOST_BYTES)));
     }

@@ -7,10 +7,10 @@ public record CryptoSettings(CryptoCipher cipher, CryptoHash hash, CryptoKey key
 
     public CryptoSettings {
         if (hash == CryptoHash.NONE && cipher != CryptoCipher.NONE) {
-            throw new IllegalArgumentException("crypto_cipher without crypto_hash; set crypto_hash");
+            throw new IllegalArgumentException("crypto_cipher requires crypto_hash; set crypto_hash");
         }
         if (hash != CryptoHash.NONE && key.length() < CryptoKey.LEAST_BYTES) {
-            throw new IllegalArgumentException("crypto_hash without a key");
+            throw new IllegalArgumentException("crypto_hash requires a key");
         }
         if (hash == CryptoHash.NONE) {
             key = CryptoKey.none();

@@ -69,7 +69,8 @@ public final class Envelope implements AutoCloseable {
                     ? Optional.empty()
                     : Optional.of(Mac.getInstance(settings.hash().algorithm()));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java lacks " + settings.cipher() + " or " + settings.hash(), e);
+            throw new IllegalStateException(
+                    "this Java runtime does not support " + settings.cipher() + " or " + settings.hash(), e);
         }
         useKey();
     }
@@ -89,7 +90,7 @@ public final class Envelope implements AutoCloseable {
                 mac.get().init(macKey);
             }
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java does not take the key for " + settings.cipher(), e);
+            throw new IllegalStateException("this Java runtime rejects the key for " + settings.cipher(), e);
         }
     }
 
@@ -142,7 +143,7 @@ public final class Envelope implements AutoCloseable {
                 end += macBytes;
             }
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("a packet of " + length + " bytes cannot be sealed", e);
+            throw new IllegalStateException("a packet of " + length + " bytes cannot be encrypted or signed", e);
         }
         return end - at;
     }
@@ -168,7 +169,7 @@ public final class Envelope implements AutoCloseable {
             decryption.get().doFinal(sealed, 0, body, plain, 0);
             return unpadded(plain, body - AT);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("a datagram of " + length + " bytes cannot be opened", e);
+            throw new IllegalStateException("a datagram of " + length + " bytes cannot be decrypted or verified", e);
         }
     }
 

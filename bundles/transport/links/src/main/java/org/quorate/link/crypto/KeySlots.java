@@ -114,7 +114,7 @@ public final class KeySlots implements AutoCloseable {
                 return slot;
             }
         }
-        assert free != CLEAR : "there are two kinds of encryption at most";
+        assert free != CLEAR : "at most two crypto configurations are loaded";
         slots[free] = new Envelope(settings, stamps::put);
         return free;
     }

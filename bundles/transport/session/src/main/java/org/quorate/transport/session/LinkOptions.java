@@ -109,8 +109,8 @@ record LinkOptions(TransportSettings settings, List<Compression> compressions) {
                 .forEach(compression -> known.put(compression.name(), compression.model()));
         var id = known.get(model);
         if (id == null) {
-            throw new IOException("totem.knet_compression_model " + model + " is not known here; set it to one of "
-                    + known.keySet() + ", or install the bundle that has it");
+            throw new IOException("totem.knet_compression_model " + model + " is unknown; set it to one of "
+                    + known.keySet() + ", or install the bundle that provides it");
         }
         return new CompressionSettings(
                 id, number("knet_compression_threshold", 0), number("knet_compression_level", 0));

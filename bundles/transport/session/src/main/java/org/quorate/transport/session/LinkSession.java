@@ -316,11 +316,11 @@ public final class LinkSession implements TransportSession, LinkOutput {
                 Integer.toUnsignedString(nodeId),
                 up ? "up" : "down",
                 switch (why) {
-                    case ANSWERED -> "its pings are answered";
-                    case DATA -> "it sends again";
-                    case SILENT -> "its pings are not answered";
-                    case REFUSED -> "nobody is there";
-                    case REMOVED -> "it is not configured any more";
+                    case ANSWERED -> "ping replies received";
+                    case DATA -> "traffic resumed";
+                    case SILENT -> "ping timeout";
+                    case REFUSED -> "the peer is unreachable";
+                    case REMOVED -> "removed from the configuration";
                 });
     }
 

@@ -109,7 +109,7 @@ class LinkSessionTest {
                 .hasMessageContaining("[none, zlib], or install the bundle");
         assertThatThrownBy(() -> open(1, Optional.empty(), Map.of("knet_mtu", "300")))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("knet_mtu 300; it is 0 or 576 to 65535");
+                .hasMessageContaining("knet_mtu 300; must be 0 or 576 to 65535");
     }
 
     @Test

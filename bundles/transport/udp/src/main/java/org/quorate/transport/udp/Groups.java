@@ -70,8 +70,9 @@ record Groups(Map<String, String> options) implements Wire.Maker {
         var group = broadcast ? EVERYBODY : InetAddress.ofLiteral(given);
         if (group instanceof Inet4Address != local instanceof Inet4Address) {
             throw new IOException("link " + link + ": totem.interface." + (broadcast ? "broadcast" : "mcastaddr")
-                    + " means " + group.getHostAddress() + ", and this node's address is " + local.getHostAddress()
-                    + "; both are of IPv4 or both of IPv6");
+                    + " resolves to " + group.getHostAddress() + ", and this node's address is "
+                    + local.getHostAddress()
+                    + "; both must be IPv4 or both IPv6");
         }
         return group;
     }
@@ -80,8 +81,8 @@ record Groups(Map<String, String> options) implements Wire.Maker {
         var name = options.getOrDefault("cluster_name", "");
         if (name.isEmpty()) {
             throw new IOException(
-                    "totem.cluster_name is missing, and the multicast address is taken from it; add it, or"
-                            + " mcastaddr in an interface section");
+                    "totem.cluster_name is missing, and the multicast address is derived from it; add it, or"
+                            + " set mcastaddr in an interface section");
         }
         return ofName(name, link, ipv4);
     }

@@ -73,7 +73,7 @@ class UdpTransportTest {
                 .hasMessageContaining("totem.cluster_name is missing");
         assertThatThrownBy(() -> open(nodes, Map.of("interface.0.mcastaddr", "ff15::1")))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("totem.interface.mcastaddr means ff15:0:0:0:0:0:0:1");
+                .hasMessageContaining("totem.interface.mcastaddr resolves to ff15:0:0:0:0:0:0:1");
     }
 
     @Test

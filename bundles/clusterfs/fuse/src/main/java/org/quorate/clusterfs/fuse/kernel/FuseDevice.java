@@ -24,16 +24,17 @@ public final class FuseDevice implements AutoCloseable {
     /** Opens the device. */
     public static FuseDevice open() throws MountException {
         if (!System.getProperty("os.name", "").equals("Linux")) {
-            throw new MountException("mounting needs Linux");
+            throw new MountException("mounting requires Linux");
         }
         int result = Libc.open(PATH, Libc.O_RDWR | Libc.O_CLOEXEC);
         if (result < 0) {
             throw new MountException(
                     switch (-result) {
                         case Errno.ENOENT, Errno.ENODEV ->
-                            PATH + " is missing; load the module fuse, or pass the device to the container";
+                            PATH + " is missing; load the fuse module, or pass the device to the container";
                         case Errno.EACCES, Errno.EPERM ->
-                            PATH + " must not be opened by this user; run as root, or allow the container the device";
+                            PATH
+                                    + " cannot be opened by this user; run as root, or grant the container access to the device";
                         default -> PATH + " cannot be opened: errno " + -result;
                     });
         }

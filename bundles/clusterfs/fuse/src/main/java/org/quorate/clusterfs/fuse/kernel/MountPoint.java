@@ -38,7 +38,7 @@ public final class MountPoint {
         try {
             var point = locate(folder);
             if (point.detachStale()) {
-                LOG.log(Level.INFO, "mount {0}: detached the mount of a process that is gone", point.path);
+                LOG.log(Level.INFO, "mount {0}: detached a stale mount left by a process that exited", point.path);
             }
             point.createDirectory();
             point.checkContent();
@@ -83,8 +83,8 @@ public final class MountPoint {
             throw new MountException(
                     switch (-result) {
                         case Errno.EPERM, Errno.EACCES ->
-                            "mounting at " + path + " is not permitted; run as root, a container needs CAP_SYS_ADMIN";
-                        case Errno.ENODEV -> "this kernel has no FUSE; load the module fuse";
+                            "mounting at " + path + " is not permitted; run as root (a container needs CAP_SYS_ADMIN)";
+                        case Errno.ENODEV -> "this kernel has no FUSE support; load the fuse module";
                         default -> "mounting at " + path + " failed: errno " + -result;
                     });
         }
@@ -105,7 +105,7 @@ public final class MountPoint {
                 LOG.log(Level.INFO, "unmounted {0}", path);
             }
         } catch (IOException | MountException served) {
-            LOG.log(Level.DEBUG, "mount {0}: left as it is: {1}", path, served.getMessage());
+            LOG.log(Level.DEBUG, "mount {0}: left unchanged: {1}", path, served.getMessage());
         }
     }
 
@@ -138,7 +138,7 @@ public final class MountPoint {
                         path + " is already mounted by " + owner + "; stop it or choose another directory");
             }
             if (layer == MAX_STALE || Libc.umount(path.toString(), Libc.MNT_DETACH | Libc.UMOUNT_NOFOLLOW) < 0) {
-                throw new MountException(path + " has a dead mount that cannot be detached; try umount -l " + path);
+                throw new MountException(path + " has a stale mount that cannot be detached; try umount -l " + path);
             }
         }
     }

@@ -69,7 +69,7 @@ public final class RequestDecoder {
     private static Request batchForget(RequestHeader header, ByteBuffer in) throws MalformedRequestException {
         int count = in.getInt(need(header, 8));
         if (count < 0 || count > MAX_FORGETS || header.length() - BODY - 8 < count * 16L) {
-            throw new MalformedRequestException(Errno.EIO, "a batch of " + count + " forgets");
+            throw new MalformedRequestException(Errno.EIO, "a batch of " + count + " forget requests");
         }
         var forgets = new ArrayList<Request.Forget>(count);
         for (int i = 0, at = BODY + 8; i < count; i++, at += 16) {
@@ -155,7 +155,7 @@ public final class RequestDecoder {
             end++;
         }
         if (end >= header.length()) {
-            throw new MalformedRequestException(Errno.EIO, "opcode " + header.opcode() + " with a name without end");
+            throw new MalformedRequestException(Errno.EIO, "opcode " + header.opcode() + " with an unterminated name");
         }
         return name(in, from, end);
     }

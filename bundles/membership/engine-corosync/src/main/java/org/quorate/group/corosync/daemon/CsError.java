@@ -65,10 +65,10 @@ enum CsError {
     /** What has happened, for an operator whom a call has failed with this number. */
     static String verdict(int code) {
         return switch (of(code).orElse(LIBRARY)) {
-            case ACCESS, SECURITY -> "the daemon does not let this node in";
-            case VERSION, NOT_SUPPORTED, NOT_EXIST -> "the daemon does not know what it is asked";
-            case NO_MEMORY, NO_SPACE, NO_RESOURCES -> "there is no room for a connection";
-            default -> "the daemon does not answer";
+            case ACCESS, SECURITY -> "the daemon denied access to this node";
+            case VERSION, NOT_SUPPORTED, NOT_EXIST -> "the daemon does not support the request";
+            case NO_MEMORY, NO_SPACE, NO_RESOURCES -> "not enough resources for a connection";
+            default -> "the daemon is not responding";
         };
     }
 
@@ -76,10 +76,11 @@ enum CsError {
     static String advice(int code) {
         return switch (of(code).orElse(LIBRARY)) {
             case ACCESS, SECURITY ->
-                "run the node as root, or let its user in by a file in /etc/corosync/uidgid.d (corosync.conf(5))";
-            case VERSION, NOT_SUPPORTED, NOT_EXIST -> "use corosync 3.1 or newer, with the libraries of its version";
-            case NO_MEMORY, NO_SPACE, NO_RESOURCES -> "give the machine memory, or room in /dev/shm";
-            default -> "start it (systemctl start corosync), this node comes back by itself";
+                "run the node as root, or grant its user access with a file in /etc/corosync/uidgid.d"
+                        + " (corosync.conf(5))";
+            case VERSION, NOT_SUPPORTED, NOT_EXIST -> "use corosync 3.1 or newer, with matching libraries";
+            case NO_MEMORY, NO_SPACE, NO_RESOURCES -> "free memory or space in /dev/shm";
+            default -> "start it (systemctl start corosync); this node reconnects automatically";
         };
     }
 }

@@ -17,7 +17,7 @@ public final class LocalDaemon implements Daemon {
     public LocalDaemon() {
         eventfd = Libc.eventfd();
         if (eventfd < 0) {
-            throw new IllegalStateException("corosync: this process has no file descriptor left; raise its limit");
+            throw new IllegalStateException("corosync: this process is out of file descriptors; raise its limit");
         }
     }
 

@@ -49,7 +49,7 @@ final class NativeLibrary {
     Function function(String name, MemoryLayout... arguments) throws CorosyncException {
         var symbol = symbols.find(name)
                 .orElseThrow(() -> new CorosyncException(
-                        "the library " + file + " is too old, it has no " + name,
+                        "the library " + file + " is too old: it lacks " + name,
                         install(debianPackage) + " of corosync 3.1 or newer"));
         return new Function(name, LINKER.downcallHandle(symbol, FunctionDescriptor.of(JAVA_INT, arguments)));
     }

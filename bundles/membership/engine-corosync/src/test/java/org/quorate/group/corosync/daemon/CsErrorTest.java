@@ -21,8 +21,8 @@ class CsErrorTest {
     void aFailureIsOneLineWithTheNextStep() {
         var absent = CorosyncException.of("cpg_dispatch", CsError.LIBRARY.code());
         assertThat(absent)
-                .hasMessage("the daemon does not answer (cpg_dispatch: CS_ERR_LIBRARY); start it (systemctl start"
-                        + " corosync), this node comes back by itself");
+                .hasMessage("the daemon is not responding (cpg_dispatch: CS_ERR_LIBRARY); start it (systemctl start"
+                        + " corosync); this node reconnects automatically");
         assertThat(CorosyncException.of("cpg_join", 11).getMessage()).contains("CS_ERR_ACCESS", "uidgid.d");
         assertThat(CorosyncException.of("cpg_join", 77).getMessage()).contains("(cpg_join: error 77)");
         assertThat(CorosyncException.of("quorum_trackstart", 6).advice()).isEqualTo(absent.advice());

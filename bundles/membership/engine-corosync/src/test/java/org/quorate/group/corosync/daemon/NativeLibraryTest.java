@@ -22,7 +22,7 @@ class NativeLibraryTest {
         var library = NativeLibrary.load("libc.so.6", "libc6");
         assertThatThrownBy(() -> library.function("cpg_dance", JAVA_INT))
                 .isInstanceOf(CorosyncException.class)
-                .hasMessageContaining("libc.so.6 is too old, it has no cpg_dance; install the package libc6");
+                .hasMessageContaining("libc.so.6 is too old: it lacks cpg_dance; install the package libc6");
     }
 
     @Test
