@@ -1,28 +1,28 @@
 package org.quorate.group;
 
-/** A message could not be accepted. */
+/** Indicates that a message was not accepted for sending. */
 public final class GroupException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** What stood in the way. */
+    /** Classifies why a message was not accepted. */
     public enum Cause {
-        /** No room in the queue within the deadline; try again. */
+        /** The send queue stayed full until the deadline; the caller may retry. */
         BUSY,
-        /** The process is not in the group any more. */
+        /** The process is no longer a member of the group. */
         LEFT,
-        /** The message is larger than a message may be. */
+        /** The message exceeds the maximum message size. */
         TOO_LARGE
     }
 
     private final Cause reason;
 
-    /** Names what stood in the way, for programs and for people. */
+    /** Creates an exception with a cause for programs and a message for operators. */
     public GroupException(Cause reason, String message) {
         super(message);
         this.reason = reason;
     }
 
-    /** What stood in the way. */
+    /** Returns why the message was not accepted. */
     public Cause reason() {
         return reason;
     }

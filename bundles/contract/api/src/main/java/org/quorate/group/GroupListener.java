@@ -3,31 +3,36 @@ package org.quorate.group;
 import java.nio.ByteBuffer;
 import org.osgi.annotation.versioning.ConsumerType;
 
-/** Receives what happens in a group, in ring order, on the delivery thread of the joined process. */
+/** Receives the events of a group in ring order, on the delivery thread of the joined process. */
 @ConsumerType
 public interface GroupListener {
     /**
-     * A message, possibly our own.
+     * Receives a message, which may have been sent by this process.
      *
      * @param message little endian, read-only, valid only during the call
      */
     void delivered(GroupMember sender, ByteBuffer message);
 
     /**
-     * Offers a message before it is delivered, while the delivery thread has nothing to do; taking it saves waking that thread.
-     * A provider may call this on the thread that carries the token, so it must take microseconds and wait for nobody, or the
-     * cluster waits with it. What is not taken is {@linkplain #delivered delivered}, and all that comes behind it.
+     * Offers a message for immediate processing while the delivery thread is idle, which avoids waking that thread.
+     *
+     * <p>A provider may call this on the thread that holds the token. The method must return within microseconds and
+     * must not block; otherwise the whole cluster stalls. A declined message and the messages queued after it are
+     * {@linkplain #delivered delivered} normally.
      *
      * @param message little endian, read-only, valid only during the call
-     * @return whether the message is dealt with
+     * @return whether the listener consumed the message
      */
     default boolean take(GroupMember sender, ByteBuffer message) {
         return false;
     }
 
-    /** The group has other members now. The first call is the one that contains ourselves. */
+    /** Reports a change of the group's membership. The first call reports the membership that includes this process. */
     void membershipChanged(MembershipChange change);
 
-    /** The process is out of the group without having asked for it: the provider is going, or the listener was too slow. */
+    /**
+     * Reports that the process was removed from the group without asking to leave: the provider is stopping, or the
+     * listener was too slow.
+     */
     void expelled(String reason);
 }

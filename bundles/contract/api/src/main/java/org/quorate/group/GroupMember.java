@@ -3,10 +3,10 @@ package org.quorate.group;
 import java.util.Comparator;
 
 /**
- * A process in a group.
+ * Identifies a process in a group.
  *
- * @param nodeId its node, unsigned
- * @param pid its process id there, unsigned; several local members of different groups may share it
+ * @param nodeId id of its node, unsigned
+ * @param pid process id on that node, unsigned; local members of different groups may share it
  */
 public record GroupMember(int nodeId, int pid) implements Comparable<GroupMember> {
     private static final Comparator<GroupMember> ORDER = Comparator.<GroupMember>comparingLong(

@@ -3,18 +3,18 @@ package org.quorate.group;
 import java.util.List;
 
 /**
- * A change of a group's membership.
+ * Describes a change of a group's membership.
  *
- * @param members all members after the change, ascending
- * @param left those that are gone, with the reason
- * @param joined those that are new, with the reason
+ * @param members all members after the change, in ascending order
+ * @param left processes that left, each with the reason
+ * @param joined processes that joined, each with the reason
  */
 public record MembershipChange(List<GroupMember> members, List<Change> left, List<Change> joined) {
 
-    /** One process that came or went. */
+    /** Names a process that joined or left, and the reason. */
     public record Change(GroupMember member, Reason reason) {}
 
-    /** Why a process came or went; the numbers are CPG's. */
+    /** Classifies why a process joined or left. The codes are those of CPG. */
     public enum Reason {
         /** The process joined. */
         JOIN(1),
@@ -22,9 +22,9 @@ public record MembershipChange(List<GroupMember> members, List<Change> left, Lis
         LEAVE(2),
         /** Its node left the ring. */
         NODE_DOWN(3),
-        /** Its node came into the ring. */
+        /** Its node joined the ring. */
         NODE_UP(4),
-        /** The process ended without leaving. */
+        /** The process exited without leaving. */
         PROCESS_DOWN(5);
 
         private final int code;
@@ -33,7 +33,7 @@ public record MembershipChange(List<GroupMember> members, List<Change> left, Lis
             this.code = code;
         }
 
-        /** The number used on the wire and by {@code cpg.h}. */
+        /** Returns the code used on the wire and in {@code cpg.h}. */
         public int code() {
             return code;
         }

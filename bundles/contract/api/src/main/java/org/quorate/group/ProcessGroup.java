@@ -4,62 +4,75 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import org.osgi.annotation.versioning.ProviderType;
 
-/** This process in one group. Thread safe. */
+/** Represents the membership of this process in one group. Thread safe. */
 @ProviderType
 public interface ProcessGroup extends AutoCloseable {
-    /** Name of the group. */
+    /** Returns the name of the group. */
     String name();
 
-    /** The local node and process. */
+    /** Returns the local node and process. */
     GroupMember self();
 
     /**
-     * Queues a message; the buffers are copied, and messages of one thread keep their order. Returns when the message
-     * is in the queue, not when it is delivered. While the queue is full (the token is away, a new ring is being
-     * formed, or the network is slower than the senders) the call waits.
+     * Queues a message and returns without waiting for its delivery. The buffers are copied. Messages from one thread
+     * keep their order.
      *
-     * @param parts of one message, together at most {@link #maxMessageBytes()}
-     * @throws GroupException if there was no room within the deadline, or the process is out of the group. The message
-     *     was not and will not be sent.
+     * <p>Blocks while the queue is full, which happens when another node holds the token, a new ring is forming, or the
+     * network is slower than the senders.
+     *
+     * @param deadline maximum time to wait for space in the queue
+     * @param parts the parts of one message, at most {@link #maxMessageBytes()} bytes in total
+     * @throws GroupException if the queue stayed full until the deadline, the message is too large, or the process is
+     *     no longer a member. The message was not sent and never will be.
      */
     void send(Duration deadline, ByteBuffer... parts) throws GroupException, InterruptedException;
 
-    /** The same, for a provider that can make use of what the sender knows. */
+    /**
+     * Queues a message like {@link #send(Duration, ByteBuffer...)}, with a scheduling hint that the provider may
+     * ignore.
+     */
     default void send(Urgency urgency, Duration deadline, ByteBuffer... parts)
             throws GroupException, InterruptedException {
         send(deadline, parts);
     }
 
     /**
-     * Runs a task that sends, and waits for nothing. If the token rests at this node, a provider may then put the messages in order on this
-     * thread, and {@linkplain GroupListener#take offer} them to their listeners before it returns: that saves waking a thread and being woken by it.
+     * Runs a non-blocking task that sends messages. If this node holds an idle token, the provider may order the
+     * messages on the calling thread and {@linkplain GroupListener#take offer} them to their listeners before
+     * returning. This saves two thread wake-ups.
      */
     default void promptly(Runnable sending) {
         sending.run();
     }
 
     /**
-     * To be called by the listener, while it is called. Runs the task as the listener was called then, once all members of the ring have
-     * received what was delivered to this process so far, so that it outlives this node. If the ring breaks before, that is
-     * when the next one has formed: then all have it who came along, and the listener was told who did not. A provider that cannot
-     * know it runs the task at once.
+     * Runs a task once all ring members have received the messages delivered to this process so far, so that those
+     * messages survive the loss of this node. Call this only from a listener callback; the task runs in the same way as
+     * that callback.
+     *
+     * <p>If the ring breaks first, the task runs after the next ring has formed. All surviving members then have the
+     * messages, and the listener has been notified of the members that left. A provider that cannot track receipt runs
+     * the task immediately.
      */
     default void whenHeldByAll(Runnable task) {
         task.run();
     }
 
     /**
-     * Runs a task that waits for nothing, on whatever thread, once what was delivered to this process so far has left this node. That is at once, unless
-     * the provider keeps it back for a moment, as others here are about to send, too: then what is done for each can be done for all.
+     * Runs a non-blocking task, on any thread, once the messages delivered to this process so far have left this node.
+     * The task runs immediately unless the provider briefly delays transmission because other local senders are about
+     * to send. Per-message work can then be done once for the batch.
      */
     default void whenSent(Runnable task) {
         task.run();
     }
 
-    /** Largest message, in bytes. */
+    /** Returns the maximum message size in bytes. */
     int maxMessageBytes();
 
-    /** Leaves the group. The listener is not called after the return, unless it is the caller. */
+    /**
+     * Leaves the group. The listener is not called after this method returns, unless the listener itself is the caller.
+     */
     @Override
     void close();
 }

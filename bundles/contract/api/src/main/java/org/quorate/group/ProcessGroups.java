@@ -2,18 +2,19 @@ package org.quorate.group;
 
 import org.osgi.annotation.versioning.ProviderType;
 
-/** Process groups over the ring of this node. */
+/** Provides process groups over the ring of this node. */
 @ProviderType
 public interface ProcessGroups {
-    /** Longest group name in bytes of UTF-8. */
+    /** Maximum length of a group name, in UTF-8 bytes. */
     int MAX_NAME_BYTES = 127;
 
     /**
-     * Asks to join; the membership takes effect when {@link GroupListener#membershipChanged} names the process.
+     * Requests to join a group. The membership takes effect when {@link GroupListener#membershipChanged} lists this
+     * process.
      *
-     * @param group the name as it stands on the wire. Programs in C often count the final NUL: then it is part of the
-     *     name here, too.
-     * @throws IllegalArgumentException if the name is empty or too long, or this process is in the group already
+     * @param group the name exactly as sent on the wire. C programs often include the terminating NUL; to join their
+     *     groups, include it here too.
+     * @throws IllegalArgumentException if the name is empty or too long, or this process is already a member
      */
     ProcessGroup join(String group, GroupListener listener);
 }

@@ -1,13 +1,16 @@
 package org.quorate.group;
 
-/** What the sender of a message knows of those who wait for it. The order is the same for all, and so is what is certain. */
+/** Indicates how soon a message is needed. The hint affects neither ordering nor delivery guarantees. */
 public enum Urgency {
-    /** Nobody: another message is about to follow, and the other nodes may hear of it together with that one, or a millisecond later. */
+    /**
+     * Nothing waits for the message and another is about to follow. Other nodes may receive it with the next one, or a
+     * millisecond later.
+     */
     LATER,
 
-    /** They hear of it as soon as they can. */
+    /** Other nodes receive the message as soon as possible. */
     USUAL,
 
-    /** Its sender will ask {@link ProcessGroup#whenHeldByAll}: the ring does not put off to find it out. */
+    /** The sender will call {@link ProcessGroup#whenHeldByAll}, so the ring confirms receipt without delay. */
     AWAITED
 }

@@ -1,11 +1,11 @@
 /**
- * Closed process groups: all members of a group receive the same messages and the same changes of membership in the
- * same order (the CPG model of corosync, {@code cpg_overview(3)}).
+ * Provides closed process groups: all members receive the same messages and membership changes in the same order. This
+ * is corosync's CPG model; see {@code cpg_overview(3)}.
  *
- * <p>A message that a member sends is delivered to itself, too, in its place in the order. A change of membership is
- * an event in that order. Each joined process has a delivery thread of its own, on which its {@link
- * org.quorate.group.GroupListener} is called; a slow listener delays nobody else. A listener can {@linkplain
- * org.quorate.group.GroupListener#take take} a message before, where microseconds count.
+ * <p>A sender also receives its own messages, at their position in that order. Membership changes are events in the
+ * same order. Each joined process has its own delivery thread, which calls its {@link org.quorate.group.GroupListener},
+ * so a slow listener delays no other process. A latency-critical listener can
+ * {@linkplain org.quorate.group.GroupListener#take take} a message before it reaches that thread.
  */
 @Export
 @Version("1.3.0")

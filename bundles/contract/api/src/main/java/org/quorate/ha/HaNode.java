@@ -1,30 +1,30 @@
 package org.quorate.ha;
 
 /**
- * A node, as the master sees it.
+ * Describes a node as the HA master sees it.
  *
- * @param fencing what lets others have its services when it dies
+ * @param fencing how the node is fenced so that other nodes can recover its services after a failure
  */
 public record HaNode(String name, State state, Fencing fencing) {
-    /** What makes certain that a node runs nothing. */
+    /** Names the mechanism that guarantees that a node runs no services. */
     public enum Fencing {
-        /** {@code ha/fence.cfg} has a device for it. */
+        /** A fence device in {@code ha/fence.cfg}. */
         DEVICE,
-        /** Its own watchdog, which runs while it has services. */
+        /** The node's own watchdog, which is armed while the node has services. */
         WATCHDOG,
-        /** Nothing: somebody has to say that it is off. */
+        /** No mechanism: an operator must confirm that the node is off. */
         NONE
     }
 
-    /** What can be expected of it, in the words of Proxmox VE's {@code ha-manager}. */
+    /** Describes the availability of a node, in the terms of Proxmox VE's {@code ha-manager}. */
     public enum State {
-        /** It can run services. */
+        /** The node can run services. */
         ONLINE,
-        /** Services are taken from it. */
+        /** Services are moved off the node. */
         MAINTENANCE,
-        /** It is out of reach, or does not take part. */
+        /** The node is unreachable or does not participate in HA. */
         UNKNOWN,
-        /** It is out of reach with services, and to be fenced. */
+        /** The node is unreachable, has services and must be fenced. */
         FENCE
     }
 }

@@ -1,11 +1,11 @@
 package org.quorate.ha;
 
 /**
- * A service, as it is now.
+ * Describes the current state of a service.
  *
- * @param id type and name, as {@code ocf:web}
- * @param node where it is, or is to be; empty if nowhere
- * @param requested what somebody wants of it
- * @param problem why it is not as it should be; empty if all is well
+ * @param id type and name, such as {@code ocf:web}
+ * @param node the node that runs the service or is assigned to it; empty if there is none
+ * @param requested the configured target state
+ * @param problem why the service is not in the expected state; empty if there is no problem
  */
 public record HaService(String id, ServiceState state, String node, RequestedState requested, String problem) {}

@@ -3,15 +3,15 @@ package org.quorate.ha;
 import java.util.List;
 
 /**
- * All of it, as this node knows it.
+ * Describes the HA state as known to this node.
  *
- * @param master name of the node that decides; empty if there was nothing to decide yet
- * @param nodes by name; none then
- * @param services by id
- * @param problem why what is written in the configuration is not followed; empty if it is
+ * @param master name of the node that makes HA decisions; empty if no decision has been needed yet
+ * @param nodes sorted by name; empty if there is no master
+ * @param services sorted by id
+ * @param problem why the configuration is not applied; empty if it is applied
  */
 public record HaStatus(String master, List<HaNode> nodes, List<HaService> services, String problem) {
-    /** Takes copies of the lists. */
+    /** Copies the lists. */
     public HaStatus {
         nodes = List.copyOf(nodes);
         services = List.copyOf(services);

@@ -4,45 +4,47 @@ import java.util.Map;
 import java.util.SortedMap;
 import org.osgi.annotation.versioning.ProviderType;
 
-/** Keeps services running. */
+/** Manages highly available services. Thread safe. */
 @ProviderType
 public interface HighAvailability {
-    /** How it is with all services; answers at once, also without quorum. */
+    /** Returns the state of all services. Does not block and does not need quorum. */
     HaStatus status();
 
-    /** What is written in {@code ha/resources.cfg}: keys and values of each service. */
+    /** Returns the keys and values of each service in {@code ha/resources.cfg}. */
     SortedMap<String, SortedMap<String, String>> configuration();
 
     /**
-     * Adds a service to the file, or changes what is written of it.
+     * Adds a service to {@code ha/resources.cfg}, or updates its entry.
      *
-     * @param service its id
-     * @param values by key; an empty one takes the key out
-     * @param isNew whether the service must not be there, or must
-     * @throws HaRefusedException if the file would be wrong then, or cannot be changed
+     * @param service the service id
+     * @param values new values by key; an empty value removes the key
+     * @param isNew true if the service must not exist yet, false if it must exist
+     * @throws HaRefusedException if the result would be invalid, or the file cannot be written
      */
     void configure(String service, Map<String, String> values, boolean isNew)
             throws HaRefusedException, InterruptedException;
 
     /**
-     * Takes a service out of the file, whereupon it is stopped.
+     * Removes a service from {@code ha/resources.cfg}, which stops the service.
      *
-     * @throws HaRefusedException if it is not there, or the file cannot be changed
+     * @throws HaRefusedException if the service does not exist, or the file cannot be written
      */
     void remove(String service) throws HaRefusedException, InterruptedException;
 
     /**
-     * Has a service stopped where it is, and started on another node. Returns when the master is asked.
+     * Requests that a service be stopped and then started on another node. Returns once the request is submitted to the
+     * master.
      *
-     * @param service its id
-     * @throws HaRefusedException if it may not run there, or there is no quorum
+     * @param service the service id
+     * @throws HaRefusedException if the service may not run on that node, or the partition is not quorate
      */
     void relocate(String service, String node) throws HaRefusedException, InterruptedException;
 
     /**
-     * Takes all services from a node, or lets it have some again: those that it had come back. Returns when the master is asked.
+     * Enables or disables maintenance mode. Enabling moves all services off the node; disabling moves them back.
+     * Returns once the request is submitted to the master.
      *
-     * @throws HaRefusedException if there is no such node, or no quorum
+     * @throws HaRefusedException if the node does not exist, or the partition is not quorate
      */
     void maintenance(String node, boolean begins) throws HaRefusedException, InterruptedException;
 

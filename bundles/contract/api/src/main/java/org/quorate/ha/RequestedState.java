@@ -1,13 +1,13 @@
 package org.quorate.ha;
 
-/** What somebody wants of a service: {@code state} in {@code ha/resources.cfg}. */
+/** Names the target state of a service: {@code state} in {@code ha/resources.cfg}. */
 public enum RequestedState {
-    /** It is to run, on whatever node. */
+    /** The service should run, on any node. */
     STARTED,
-    /** It is not to run, and is stopped where it does. */
+    /** The service should not run, and is stopped if it does. */
     STOPPED,
-    /** As {@link #STOPPED}. Also forgets that the service failed. */
+    /** Like {@link #STOPPED}, and also clears the record of failures. */
     DISABLED,
-    /** It is left as it is. */
+    /** HA leaves the service in its current state. */
     IGNORED
 }

@@ -1,25 +1,28 @@
 package org.quorate.ha;
 
-/** Where a service stands, in the words of Proxmox VE's {@code ha-manager}. */
+/** Names the current state of a service, in the terms of Proxmox VE's {@code ha-manager}. */
 public enum ServiceState {
-    /** Its node is to start it. */
+    /** The assigned node has been asked to start the service. */
     REQUEST_START,
-    /** It runs. */
+    /** The service is running. */
     STARTED,
-    /** Its node is to stop it. */
+    /** The assigned node has been asked to stop the service. */
     REQUEST_STOP,
-    /** It runs nowhere. */
+    /** The service is not running on any node. */
     STOPPED,
-    /** It is stopped, to be started on another node. */
+    /** The service is being stopped in order to start on another node. */
     RELOCATE,
-    /** Its node is out of reach, and has to be fenced before it may run elsewhere. */
+    /** The node of the service is unreachable and must be fenced before the service can run elsewhere. */
     FENCE,
-    /** It runs nowhere, and there is no node for it yet. */
+    /** The service is not running and is waiting for an eligible node. */
     RECOVERY,
-    /** Its node's process is being restarted; it goes on there meanwhile. */
+    /** The node process is restarting; the service keeps running on that machine. */
     FREEZE,
-    /** It failed as often as it may. Nothing is done until its requested state is {@code disabled} or {@code stopped}. */
+    /**
+     * The service reached its failure limit. HA takes no action until the requested state is {@code disabled} or
+     * {@code stopped}.
+     */
     ERROR,
-    /** Nobody looks after it. */
+    /** HA does not manage the service. */
     IGNORED
 }

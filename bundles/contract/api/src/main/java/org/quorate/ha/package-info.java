@@ -1,8 +1,8 @@
 /**
- * Services that run on one node of the cluster, and on another when that one dies.
+ * Runs each service on one node of the cluster and recovers it on another node after a failure.
  *
- * <p>What there is to run says {@code ha/resources.cfg} in the tree. A service moves from a node that is out of reach only after that was
- * fenced. Values are immutable, calls thread safe.
+ * <p>Services are configured in {@code ha/resources.cfg} in the cluster file system. A service moves off an unreachable
+ * node only after that node has been fenced. Values are immutable and methods are thread safe.
  */
 @Export
 @Version("1.2.0")

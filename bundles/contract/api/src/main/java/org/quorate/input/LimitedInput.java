@@ -9,7 +9,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A stream that fails after {@link #MAX_BYTES}, so that reading all of it, or one line of it, needs bounded memory. */
+/** Fails after {@link #MAX_BYTES}, so that reading the whole stream, or one line of it, needs bounded memory. */
 public final class LimitedInput extends InputStream {
     /** 1 MiB, which is also the limit of a file in the cluster file system. */
     public static final int MAX_BYTES = 1 << 20;
@@ -19,11 +19,11 @@ public final class LimitedInput extends InputStream {
     private final InputStream source;
     private long count;
 
-    /** The input has more than {@link #MAX_BYTES}. The message follows the name of the input. */
+    /** Indicates that the input exceeds {@link #MAX_BYTES}. The message is worded to follow the name of the input. */
     public static final class TooLargeException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        /** Creates it with a message that states the limit. */
+        /** Creates an exception whose message states the limit. */
         public TooLargeException() {
             super("larger than the limit of " + MAX_BYTES + " bytes");
         }

@@ -1,4 +1,4 @@
-/** Limits on the input that Quorate's own bundles and programs hold in memory. */
+/** Limits the input that Quorate's own bundles and programs hold in memory. */
 @Export(attribute = "x-internal:=true")
 @Version("1.0.0")
 @NullMarked

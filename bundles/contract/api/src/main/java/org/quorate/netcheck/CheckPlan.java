@@ -1,37 +1,42 @@
 package org.quorate.netcheck;
 
 /**
- * How much is sent, by each node to each other on each link. All begin with two seconds of a hundred packets a second.
+ * Defines the traffic that each node sends to every other node on each link. Every check starts with 100 packets per
+ * second for 2 seconds.
  *
- * @param count packets of the rate test
- * @param intervalMicros between two of them
- * @param longCount packets of the long test, each with one to the multicast group; 0: none
- * @param longIntervalMillis between two of them
- * @param needsMulticast whether the cluster cannot work without, as with transport {@code udp}
+ * @param count number of packets in the rate test
+ * @param intervalMicros interval between packets of the rate test, in microseconds
+ * @param longCount number of packets in the long test, each accompanied by a multicast packet; 0 skips the test
+ * @param longIntervalMillis interval between packets of the long test, in milliseconds
+ * @param needsMulticast whether the cluster requires multicast, as transport {@code udp} does
  */
 public record CheckPlan(int count, int intervalMicros, int longCount, int longIntervalMillis, boolean needsMulticast) {
-    /** A hundred seconds of the usual rate. */
+    /** Maximum number of packets in the rate test: 100 seconds at the default rate. */
     public static final int MOST_COUNT = 100_000;
 
-    /** A thousand packets a second: a check is no flood. */
+    /** Minimum interval of the rate test: 1000 packets per second, so that a check does not flood the network. */
     public static final int LEAST_INTERVAL_MICROS = 1000;
 
-    /** One in ten seconds. */
+    /** Maximum interval of the rate test: 10 seconds. */
     public static final int MOST_INTERVAL_MICROS = 10_000_000;
 
-    /** An hour of the usual rate. */
+    /** Maximum number of packets in the long test: one hour at the default rate. */
     public static final int MOST_LONG_COUNT = 3600;
 
-    /** No more than in the first two seconds. */
+    /** Minimum interval of the long test, equal to the interval during the first 2 seconds. */
     public static final int LEAST_LONG_INTERVAL_MILLIS = 10;
 
-    /** Of the long test. */
+    /** Maximum interval of the long test: 10 seconds. */
     public static final int MOST_LONG_INTERVAL_MILLIS = 10_000;
 
-    /** As {@code omping -c 10000 -i 0.001}. */
+    /** The default plan, equivalent to {@code omping -c 10000 -i 0.001}. */
     public static final CheckPlan USUAL = new CheckPlan(10_000, 1000, 0, 1000, false);
 
-    /** Refuses what is out of bounds. */
+    /**
+     * Validates the values.
+     *
+     * @throws IllegalArgumentException if a value is out of range
+     */
     public CheckPlan {
         within("packets in the rate test", count, 1, MOST_COUNT);
         within("microseconds between packets", intervalMicros, LEAST_INTERVAL_MICROS, MOST_INTERVAL_MICROS);
@@ -50,17 +55,20 @@ public record CheckPlan(int count, int intervalMicros, int longCount, int longIn
         }
     }
 
-    /** With ten minutes of a packet a second, as {@code omping -c 600 -i 1}: longer than switches remember a group. */
+    /**
+     * Returns this plan with a long test of one packet per second for 10 minutes, like {@code omping -c 600 -i 1}. The
+     * test outlasts the multicast group timeout of switches.
+     */
     public CheckPlan lengthy() {
         return new CheckPlan(count, intervalMicros, 600, longIntervalMillis, needsMulticast);
     }
 
-    /** For a cluster that cannot do without multicast. */
+    /** Returns this plan for a cluster that requires multicast. */
     public CheckPlan withMulticast() {
         return new CheckPlan(count, intervalMicros, longCount, longIntervalMillis, true);
     }
 
-    /** What it takes from the first packet to the last, in nanoseconds. */
+    /** Returns the time from the first packet to the last, in nanoseconds. */
     public long durationNanos() {
         return 2_000_000_000L + count * 1000L * intervalMicros + longCount * 1_000_000L * longIntervalMillis;
     }

@@ -4,24 +4,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a check has found.
+ * Holds the results of a network check.
  *
- * @param pairs each direction between two nodes, by link and names
- * @param hints about machines; their text names the node
+ * @param pairs one report for each direction between two nodes, sorted by link and node names
+ * @param hints findings about single machines; the text of each names the node
  */
 public record CheckReport(List<PairReport> pairs, List<Finding> hints) {
-    /** Takes copies of the lists. */
+    /** Copies the lists. */
     public CheckReport {
         pairs = List.copyOf(pairs);
         hints = List.copyOf(hints);
     }
 
-    /** Whether the network is ready for a cluster. */
+    /** Returns whether the network is ready for a cluster. */
     public boolean isGood() {
         return pairs.stream().allMatch(PairReport::isGood) && hints.stream().noneMatch(Finding::failed);
     }
 
-    /** All that was found. */
+    /** Returns all findings. */
     public List<Finding> findings() {
         var all = new ArrayList<Finding>();
         pairs.forEach(pair -> all.addAll(pair.findings()));

@@ -1,41 +1,41 @@
 package org.quorate.netcheck;
 
-/** What can be wrong with the network between two nodes. */
+/** Classifies network problems between two nodes. */
 public enum Defect {
-    /** Nothing is heard of the other node, and its machine does not answer either. */
+    /** No packets arrive from the peer, and its machine does not answer ping. */
     SILENT,
-    /** The machine answers, but nothing comes to or from the port. */
+    /** The machine answers ping, but no packets get to or from the port. */
     PORT_BLOCKED,
-    /** The machine says that nobody listens on the port. */
+    /** The machine reports that nothing is listening on the port. */
     NOBODY_LISTENS,
-    /** This machine does not let the packets out. */
+    /** The local machine blocks the outgoing packets. */
     REFUSED_HERE,
-    /** One direction works, the other does not. */
+    /** Packets arrive in only one direction. */
     ONE_WAY,
-    /** Another machine answers for the address. */
+    /** Another machine answers for the same address. */
     DUPLICATE_ADDRESS,
-    /** The name means another address than that of the node. */
+    /** The name resolves to an address that is not the node's. */
     WRONG_ADDRESS,
-    /** Packets come from another address than they were sent from. */
+    /** The source address of packets is changed in transit. */
     TRANSLATED,
-    /** Packets are lost at any rate. */
+    /** Packets are lost regardless of the packet rate. */
     LOSS,
-    /** Packets are lost only if there are many. */
+    /** Packets are lost only at a high packet rate. */
     RATE,
-    /** Round trips take too long. */
+    /** The round-trip time is too high. */
     LATENCY,
-    /** Round trips differ too much. */
+    /** The round-trip time varies too much. */
     JITTER,
-    /** Large packets vanish without a word. */
+    /** Large packets are silently dropped. */
     MTU,
-    /** What is sent to a multicast group does not arrive. */
+    /** Multicast packets do not arrive. */
     MULTICAST_BLOCKED,
-    /** It arrives at first, and ends. */
+    /** Multicast packets arrive at first and then stop. */
     MULTICAST_DIES,
     /** Packets arrive twice. */
     DUPLICATED,
-    /** Packets overtake each other. */
+    /** Packets arrive out of order. */
     REORDERED,
-    /** An interface is a bond of a kind that is advised against. */
+    /** An interface is a bond in a mode that is not recommended. */
     BOND
 }

@@ -1,11 +1,11 @@
 package org.quorate.netcheck;
 
 /**
- * Something that is wrong.
+ * Describes a problem found by a check.
  *
- * @param failed whether the network is not ready for a cluster; else it is worth knowing
- * @param text what was seen
- * @param nextStep what to do about it
+ * @param failed true if the problem makes the network unfit for a cluster, false if it is only a hint
+ * @param text what was observed
+ * @param nextStep what the operator should do
  */
 public record Finding(Defect defect, boolean failed, String text, String nextStep) {
     @Override

@@ -3,18 +3,18 @@ package org.quorate.netcheck;
 import java.util.Optional;
 
 /**
- * What was measured from one node to another.
+ * Holds the measurements from one node to another.
  *
- * @param sent packets of all parts of the test, without those to a group
- * @param received how many of them have arrived, each counted once
- * @param packetsPerSecond at which those of the rate test arrived; 0 if too few did
- * @param roundTripNanos median of the round trips while little is sent; 0 if there was none
- * @param worstNanos the longest of them
- * @param jitterNanos nineteen of twenty round trips exceed the median by at most that
- * @param pathBytes size of the largest packet that is known to arrive, headers of IP included
- * @param multicastLoss how many of those to a group are lost, from 0 to 1; absent if none was sent
- * @param duplicated how many arrived again
- * @param reordered how many were overtaken
+ * @param sent unicast packets sent in all phases of the check
+ * @param received how many of those packets arrived, not counting duplicates
+ * @param packetsPerSecond arrival rate during the rate test; 0 if too few packets arrived
+ * @param roundTripNanos median round-trip time under low load, in nanoseconds; 0 if there was no round trip
+ * @param worstNanos the longest of those round-trip times, in nanoseconds
+ * @param jitterNanos 95th percentile of the round-trip time minus the median, in nanoseconds
+ * @param pathBytes size of the largest packet known to arrive, including IP headers
+ * @param multicastLoss fraction of multicast packets lost, from 0 to 1; empty if none were sent
+ * @param duplicated number of duplicate packets
+ * @param reordered number of packets that arrived out of order
  */
 public record Measures(
         long sent,
@@ -27,7 +27,7 @@ public record Measures(
         Optional<Double> multicastLoss,
         long duplicated,
         long reordered) {
-    /** From 0 to 1. */
+    /** Returns the fraction of packets lost, from 0 to 1. */
     public double loss() {
         return sent == 0 ? 0 : Math.clamp(1 - (double) received / sent, 0, 1);
     }

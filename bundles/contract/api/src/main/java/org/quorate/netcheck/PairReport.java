@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One direction between two nodes on one link.
+ * Holds the results for one direction between two nodes on one link.
  *
- * @param from name of the node that sent
- * @param to name of the node that should receive
- * @param link number of the network
- * @param fromAddress of the sender there, as text
- * @param toAddress of the receiver there, as text
- * @param measures absent if nothing came, or the test did not begin as the other direction is dead
- * @param findings what is wrong, the worst first; empty if all is well
+ * @param from name of the sending node
+ * @param to name of the receiving node
+ * @param link the link number
+ * @param fromAddress address of the sender on that link, as text
+ * @param toAddress address of the receiver on that link, as text
+ * @param measures empty if nothing arrived, or if the test did not start because the opposite direction is down
+ * @param findings the problems found, most severe first; empty if there are none
  */
 public record PairReport(
         String from,
@@ -22,12 +22,12 @@ public record PairReport(
         String toAddress,
         Optional<Measures> measures,
         List<Finding> findings) {
-    /** Takes a copy of the findings. */
+    /** Copies the findings. */
     public PairReport {
         findings = List.copyOf(findings);
     }
 
-    /** Whether a cluster can rely on it. */
+    /** Returns whether this direction is fit for a cluster. */
     public boolean isGood() {
         return findings.stream().noneMatch(Finding::failed);
     }

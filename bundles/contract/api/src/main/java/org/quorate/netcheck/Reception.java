@@ -4,13 +4,13 @@ import java.net.InetSocketAddress;
 import java.util.Map;
 
 /**
- * Where a node listens for a machine that wants to measure with it.
+ * Describes where a node listens for a machine that runs a check against it.
  *
- * @param code that both know; a secret
- * @param places by number of the link
+ * @param code the shared secret
+ * @param places listening addresses by link number
  */
 public record Reception(String code, Map<Integer, InetSocketAddress> places) {
-    /** Takes a copy of the places. */
+    /** Copies the addresses. */
     public Reception {
         places = Map.copyOf(places);
     }

@@ -1,9 +1,10 @@
 /**
- * Whether the network between the nodes is fit for a cluster: what is measured between each two of them, link by link, and
- * what that means.
+ * Checks whether the network is fit for a cluster, by measuring each pair of nodes on each link and evaluating the
+ * results.
  *
- * <p>Takes the place of {@code ping} and {@code omping} in Proxmox VE's preparations, and has their rules: round trips below
- * 5 ms, less than 1 % lost at a thousand packets a second, multicast also after ten minutes. Values are immutable.
+ * <p>Replaces {@code ping} and {@code omping} in the preparation of a Proxmox VE cluster and applies the same criteria:
+ * round trips below 5 ms, packet loss below 1% at 1000 packets per second, and multicast still working after 10
+ * minutes. Values are immutable.
  */
 @Export
 @Version("1.0.0")

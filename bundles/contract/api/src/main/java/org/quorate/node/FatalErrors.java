@@ -2,14 +2,15 @@ package org.quorate.node;
 
 import org.osgi.annotation.versioning.ProviderType;
 
-/** The way out for a component without which the node must not run. */
+/** Stops the node when an essential component fails. */
 @ProviderType
 public interface FatalErrors {
     /**
-     * Reports why the node cannot go on, in one line with the next step, and stops the node. Returns at once; callable
-     * from any thread. Only the first report counts.
+     * Reports why the node cannot continue, and stops the node. Does not block and can be called from any thread. Only
+     * the first report takes effect.
      *
-     * @param exitCode of the process: 1 for what the environment did, 2 for bad configuration
+     * @param message one line that states the problem and the next step
+     * @param exitCode exit code of the process: 1 for a failure of the environment, 2 for invalid configuration
      */
     void stopNode(String message, int exitCode);
 }

@@ -6,28 +6,31 @@ import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * Keeps what a component has open for the one that follows it, while its bundle is updated or its settings change; as systemd's file
- * descriptor store does for services. Nothing is kept beyond the end of the node. A service; thread safe.
+ * Keeps a component's open resources for its successor during a bundle update or settings change, like systemd's file
+ * descriptor store. Nothing is kept after the node exits. Registered as a service; thread safe.
  */
 @ProviderType
 public interface Handovers {
     /**
-     * What is handed over.
+     * Holds the resources that are handed over.
      *
-     * @param state of types of the JDK and of this API only: the successor has classes of its own
-     * @param release closes what is open, within moments and on any thread. Its bundle may be gone by then, so it must use no class of
-     *     it for the first time
+     * @param state objects of JDK types and types of this API only, because the successor has its own class loader
+     * @param release closes the resources; must finish quickly and can run on any thread. Its bundle may already be
+     *     uninstalled, so it must not load any further class from that bundle.
      */
     record Handover(List<?> state, Runnable release) {}
 
     /**
-     * Keeps it until it is taken. It is released when the patience is over or another one is left under its name; if the node is
-     * stopping, before this returns.
+     * Stores a handover until the successor takes it. The handover is released when the timeout expires or another one
+     * is stored under the same name. If the node is stopping, it is released before this method returns.
      *
-     * @param name by which the successor asks, such as the component's PID
+     * @param name the name that the successor asks for, such as the component's PID
      */
-    void leave(String name, Handover handover, Duration patience);
+    void leave(String name, Handover handover, Duration timeout);
 
-    /** What was left, which the caller now has to use or release. If empty, whatever was left has been released. */
+    /**
+     * Removes and returns a stored handover, which the caller must use or release. If the result is empty, any earlier
+     * handover has been released.
+     */
     Optional<Handover> take(String name);
 }

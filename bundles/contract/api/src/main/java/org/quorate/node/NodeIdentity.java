@@ -1,13 +1,14 @@
 package org.quorate.node;
 
 /**
- * Who this node is; a service, there only if it is known. Neither changes while the node runs.
+ * Identifies this node. Registered as a service only when the identity is known. Neither value changes while the node
+ * runs.
  *
- * @param nodeId unsigned; 0 for a node that is in no cluster
- * @param name up to its first dot, as the node is named in the tree
+ * @param nodeId unsigned; 0 if the node is not in a cluster
+ * @param name the node name up to its first dot, as used in the cluster file system
  */
 public record NodeIdentity(int nodeId, String name) {
-    /** Takes a name with or without its domain. */
+    /** Accepts a name with or without a domain. */
     public NodeIdentity {
         int dot = name.indexOf('.');
         name = dot < 0 ? name : name.substring(0, dot);

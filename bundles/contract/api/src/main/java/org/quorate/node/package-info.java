@@ -1,7 +1,7 @@
 /**
- * A node as an installation: its name and the folders that hold everything it owns.
+ * Describes the installation of a node: its name and the directories that hold its files.
  *
- * <p>All values are immutable and may be read from any thread.
+ * <p>All values are immutable and can be read from any thread.
  */
 @Export
 @Version("1.3.0")

@@ -2,39 +2,40 @@ package org.quorate.quorum;
 
 import org.osgi.annotation.versioning.ProviderType;
 
-/** Gives the cluster a quorum device, and takes it away ({@code pvecm qdevice}). A service; thread safe. */
+/** Adds and removes the cluster's QDevice ({@code pvecm qdevice}). Registered as a service; thread safe. */
 @ProviderType
 public interface QuorumDeviceSetup {
     /**
-     * What the authority of the arbiter is to sign.
+     * Holds a certificate signing request for the CA of the QNetd server.
      *
-     * @param cluster its name, which the certificate must have, too
-     * @param content PKCS#10, as DER
+     * @param cluster the cluster name, which the certificate must also carry
+     * @param content the PKCS#10 request, DER encoded
      */
     record Request(String cluster, byte[] content) {}
 
     /**
-     * Makes a key for the cluster, and keeps it for {@link #add}. Takes a second or two.
+     * Generates a key for the cluster and keeps it for {@link #add}. Blocks for one to two seconds.
      *
-     * @param force also with an odd number of nodes, where a device is of use only for the last node standing
-     * @throws QuorumRefusedException if there is a device, or the cluster is in no state to get one
+     * @param force whether to proceed with an odd number of nodes, where a QDevice helps only the last remaining node
+     * @throws QuorumRefusedException if a QDevice already exists, or the state of the cluster does not allow adding one
      */
     Request begin(boolean force) throws QuorumRefusedException, InterruptedException;
 
     /**
-     * Has all nodes ask the arbiter from now on. Returns when this node uses the configuration that says so.
+     * Configures all nodes to use the QNetd server. Returns once this node has applied the new configuration.
      *
-     * @param host name or address of the arbiter
-     * @param authority certificate of its authority (X.509, DER or PEM)
-     * @param certificate that of the cluster, signed by it
-     * @throws QuorumRefusedException if nothing was begun here, or they do not fit; then there is no device
+     * @param host name or address of the QNetd server
+     * @param caCertificate certificate of the server's CA (X.509, DER or PEM)
+     * @param certificate the cluster's certificate, signed by that CA
+     * @throws QuorumRefusedException if {@link #begin} was not called on this node, or the certificates do not match;
+     *     no QDevice is added
      */
-    void add(String host, byte[] authority, byte[] certificate) throws QuorumRefusedException, InterruptedException;
+    void add(String host, byte[] caCertificate, byte[] certificate) throws QuorumRefusedException, InterruptedException;
 
     /**
-     * Has no node ask it any more, and removes key and certificates.
+     * Removes the QDevice from all nodes, and deletes its key and certificates.
      *
-     * @throws QuorumRefusedException if there is none, or the cluster cannot be changed now
+     * @throws QuorumRefusedException if no QDevice exists, or the cluster cannot currently be changed
      */
     void remove() throws QuorumRefusedException, InterruptedException;
 }

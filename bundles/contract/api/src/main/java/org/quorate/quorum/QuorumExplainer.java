@@ -3,14 +3,14 @@ package org.quorate.quorum;
 import java.util.Set;
 import org.osgi.annotation.versioning.ProviderType;
 
-/** Says why this node's partition may act or may not. A service; thread safe, and answers at once in every state. */
+/** Explains why this node's partition is or is not quorate. Registered as a service; thread safe and never blocks. */
 @ProviderType
 public interface QuorumExplainer {
     /**
-     * The count at this moment.
+     * Explains the current vote tally, or the tally after a hypothetical failure.
      *
-     * @param without members that are supposed to fail now, all at once; empty: nobody
-     * @throws IllegalArgumentException if one of them is not configured; the message names those who are
+     * @param without ids of members that are assumed to fail simultaneously; empty for the actual state
+     * @throws IllegalArgumentException if one of the nodes is not configured; the message lists the configured nodes
      */
     QuorumExplanation explain(Set<Integer> without);
 }

@@ -7,22 +7,22 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Why a partition may act or may not, in numbers for programs and in words for people. Programs that show the arithmetic
- * need not repeat it.
+ * Explains why a partition is or is not quorate, in numbers and in text, so that clients need not repeat the
+ * calculation.
  *
- * @param quorate whether it may act
- * @param reason one sentence: what there is, what is needed, and by which rule
- * @param present votes that are there
- * @param required votes that are needed
- * @param expected votes that there should be
- * @param sources all who have votes, members first
- * @param tolerated so many more nodes may fail at once, whichever they are; 0 without quorum. Members that cannot store
- *     changes lower it.
- * @param fatal names of the members of which any one ends the quorum, or all writes, by failing
- * @param blocked what is not possible now; not empty despite quorum if members cannot store changes
- * @param remedies what would restore the quorum, quickest first, and what would repair members
- * @param since when it became so; absent if it has been so since this node began to look
- * @param event the ring by which it became so, as logs and {@code pvecm status} name it
+ * @param quorate whether the partition is quorate
+ * @param reason one sentence with the votes present, the votes required and the rule that applies
+ * @param present votes present
+ * @param required votes required for quorum
+ * @param expected expected votes
+ * @param sources all vote holders, members first
+ * @param tolerated how many more nodes, whichever they are, can fail simultaneously; 0 without quorum. Members that
+ *     cannot store changes lower this number.
+ * @param fatal names of the members whose failure alone would end the quorum or block all writes
+ * @param blocked operations that are currently unavailable; not empty even with quorum if members cannot store changes
+ * @param remedies actions that would restore quorum, fastest first, and actions that would repair members
+ * @param since when this state began; empty if it has not changed since this node started observing
+ * @param event the ring that caused this state, as shown in logs and by {@code pvecm status}
  */
 public record QuorumExplanation(
         boolean quorate,
@@ -38,7 +38,7 @@ public record QuorumExplanation(
         Optional<Instant> since,
         Optional<String> event) {
 
-    /** Takes copies. */
+    /** Copies the lists. */
     public QuorumExplanation {
         sources = List.copyOf(sources);
         fatal = List.copyOf(fatal);
@@ -47,10 +47,10 @@ public record QuorumExplanation(
     }
 
     /**
-     * Somebody with votes.
+     * Describes a vote holder: a node or the QDevice.
      *
-     * @param counted whether its votes are in the count
-     * @param lastProof that it is there, and votes; absent if this node never had one
+     * @param counted whether its votes are included in the tally
+     * @param lastProof the latest evidence that it is alive and voting; empty if this node has never had any
      */
     public record Source(int nodeId, String name, int votes, boolean counted, Optional<Proof> lastProof) {
         private Map<String, Object> document() {
@@ -66,9 +66,9 @@ public record QuorumExplanation(
     }
 
     /**
-     * What has shown that a source is there.
+     * Records evidence that a vote holder is alive.
      *
-     * @param by what it was, in words
+     * @param by a description of the evidence
      */
     public record Proof(Instant time, String by) {
         private Map<String, Object> document() {
@@ -80,8 +80,9 @@ public record QuorumExplanation(
     }
 
     /**
-     * For programs, the same whichever surface they ask, to be written as JSON in this order. Names and times are those of the REST API, in small
-     * letters and in seconds since 1970. What is true or false stays so: in many a script 0 counts as true.
+     * Returns the explanation as an ordered map for JSON output, identical for all front ends. As in the REST API,
+     * names are lower case and times are seconds since 1970. Booleans remain booleans, because many scripting languages
+     * treat 0 as true.
      */
     public Map<String, Object> document() {
         var document = new LinkedHashMap<String, Object>();

@@ -2,9 +2,15 @@ package org.quorate.quorum;
 
 import org.osgi.annotation.versioning.ConsumerType;
 
-/** A whiteboard service that is told of each new count. Called once with the current count when it is found. */
+/**
+ * Receives each new vote tally. Register it as a whiteboard service; it is called once with the current tally when it
+ * is discovered.
+ */
 @ConsumerType
 public interface QuorumListener {
-    /** The count changed. Called on the ring thread, or for the first call on the thread that registers; must return at once. */
+    /**
+     * Reports a changed vote tally. The first call runs on the registering thread and later calls run on the ring
+     * thread. Must not block.
+     */
     void quorumChanged(QuorumStatus status);
 }

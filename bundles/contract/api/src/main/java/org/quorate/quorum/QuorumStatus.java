@@ -7,19 +7,19 @@ import java.util.Set;
 import org.quorate.ring.RingId;
 
 /**
- * The vote count for one ring.
+ * Holds the vote tally of one ring.
  *
- * @param provider name of the rules, {@code corosync_votequorum} or {@link #NO_PROVIDER}
- * @param localNodeId this node
- * @param ring the ring that was counted
- * @param quorate whether this partition may act
- * @param expectedVotes what the local configuration expects
- * @param highestExpected the highest expectation among the members
- * @param totalVotes votes present, a quorum device's included
- * @param quorum votes needed
+ * @param provider the quorum provider: {@code corosync_votequorum} or {@link #NO_PROVIDER}
+ * @param localNodeId id of this node
+ * @param ring the ring to which the tally applies
+ * @param quorate whether this partition is quorate
+ * @param expectedVotes expected votes according to the local configuration
+ * @param highestExpected the highest expected votes of any member
+ * @param totalVotes votes present, including those of the QDevice
+ * @param quorum votes required for quorum
  * @param flags in the order in which {@code corosync-quorumtool} prints them
- * @param nodes the members, ascending
- * @param device the quorum device, if a member has one
+ * @param nodes the members, in ascending order
+ * @param device the QDevice, if any member has one
  */
 public record QuorumStatus(
         String provider,
@@ -34,10 +34,10 @@ public record QuorumStatus(
         List<Node> nodes,
         Optional<Device> device) {
 
-    /** Without {@code quorum.provider} nobody counts, and whatever ring there is may act. */
+    /** The provider name when {@code quorum.provider} is not set. No votes are counted and every ring is quorate. */
     public static final String NO_PROVIDER = "none";
 
-    /** A count without a quorum device. */
+    /** Creates a tally without a QDevice. */
     public QuorumStatus(
             String provider,
             int localNodeId,
@@ -64,38 +64,39 @@ public record QuorumStatus(
     }
 
     /**
-     * An arbiter outside the cluster.
+     * Describes the QDevice, which votes on behalf of a server outside the cluster.
      *
-     * @param votes that it has
-     * @param cast whether they count here
-     * @param seen by members that have one: whether they hear from it ({@code A}, {@code NA}), whether it votes for them ({@code V},
-     *     {@code NV}), and whether that alone makes them quorate ({@code MW}, {@code NMW}), as {@code corosync-quorumtool} prints it
+     * @param votes the number of votes of the device
+     * @param cast whether those votes count in this partition
+     * @param seen the flags of each member that has the device, as {@code corosync-quorumtool} prints them: whether the
+     *     device is alive ({@code A}, {@code NA}), whether it votes for the member ({@code V}, {@code NV}), and whether
+     *     that vote alone makes the member quorate ({@code MW}, {@code NMW})
      */
     public record Device(int votes, boolean cast, Map<Integer, String> seen) {
-        /** Takes a copy. */
+        /** Copies the map. */
         public Device {
             seen = Map.copyOf(seen);
         }
     }
 
-    /** A member and what it brings. */
+    /** Describes a member and its votes. */
     public record Node(int nodeId, int votes, String name, String address) {}
 
-    /** What shapes the count; the labels are those of {@code corosync-quorumtool}. */
+    /** Names a state or option that affects the tally. The labels are those of {@code corosync-quorumtool}. */
     public enum Flag {
-        /** {@code two_node}. */
+        /** {@code two_node} is in effect. */
         TWO_NODE("2Node"),
         /** The partition is quorate. */
         QUORATE("Quorate"),
-        /** {@code wait_for_all}. */
+        /** {@code wait_for_all} is in effect. */
         WAIT_FOR_ALL("WaitForAll"),
-        /** {@code last_man_standing}. */
+        /** {@code last_man_standing} is in effect. */
         LAST_MAN_STANDING("LastManStanding"),
-        /** {@code auto_tie_breaker}. */
+        /** {@code auto_tie_breaker} is in effect. */
         AUTO_TIE_BREAKER("AutoTieBreaker"),
-        /** {@code allow_downscale}. */
+        /** {@code allow_downscale} is in effect. */
         ALLOW_DOWNSCALE("AllowDownscale"),
-        /** A quorum device is registered. */
+        /** A QDevice is registered. */
         QDEVICE("Qdevice");
 
         private final String label;
@@ -104,7 +105,7 @@ public record QuorumStatus(
             this.label = label;
         }
 
-        /** As printed. */
+        /** Returns the label that {@code corosync-quorumtool} prints. */
         public String label() {
             return label;
         }

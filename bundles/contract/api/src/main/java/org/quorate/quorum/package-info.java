@@ -1,9 +1,9 @@
 /**
- * Who may act: the vote count of the current ring, and whether it is quorate.
+ * Provides the vote tally of the current ring and reports whether the ring is quorate.
  *
- * <p>Everything that must happen at most once in the cluster asks {@link org.quorate.quorum.Quorum} first. The rules
- * for two nodes, for waiting on all nodes and for ties follow corosync's {@code votequorum(5)}. Values are immutable;
- * listeners are called on the ring thread, in ring order, without locks held, and must return at once.
+ * <p>Check {@link org.quorate.quorum.Quorum} before any action that must happen at most once in the cluster. The rules
+ * for two nodes, waiting for all nodes and ties follow corosync's {@code votequorum(5)}. Values are immutable.
+ * Listeners are called on the ring thread, in ring order, without locks held, and must not block.
  */
 @Export
 @Version("1.3.0")

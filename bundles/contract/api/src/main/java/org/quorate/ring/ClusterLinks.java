@@ -2,9 +2,9 @@ package org.quorate.ring;
 
 import org.osgi.annotation.versioning.ProviderType;
 
-/** The links of all nodes, as each of them sees its own. */
+/** Provides the link status that each node reports for its own links. */
 @ProviderType
 public interface ClusterLinks {
-    /** What the nodes have told last; answers at once in every state. */
+    /** Returns the latest reports of all nodes. Never blocks. */
     LinkMatrix matrix();
 }

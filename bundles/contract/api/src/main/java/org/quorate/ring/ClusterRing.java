@@ -3,10 +3,10 @@ package org.quorate.ring;
 import java.util.Map;
 import org.osgi.annotation.versioning.ProviderType;
 
-/** The ring of this node, for those who look at it. */
+/** Provides read-only access to the state of this node's ring. */
 @ProviderType
 public interface ClusterRing {
-    /** The state at this moment; answers at once in every state. */
+    /** Returns the current state. Never blocks. */
     RingStatus status();
 
     /** Returns the reason for each link of this node that is down because its address is not bound, by link number. */

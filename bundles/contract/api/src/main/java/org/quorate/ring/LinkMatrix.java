@@ -3,53 +3,53 @@ package org.quorate.ring;
 import java.util.List;
 
 /**
- * Node by node: what each tells of its links to the others.
+ * Holds each node's report on its links to the other nodes.
  *
- * @param rows one for each configured node, ascending as unsigned numbers
- * @param findings pairs of nodes whose views of a link differ, each in one sentence
+ * @param rows one row per configured node, in ascending order of unsigned node id
+ * @param findings one sentence for each pair of nodes whose views of a link differ
  */
 public record LinkMatrix(List<Row> rows, List<String> findings) {
-    /** Takes copies of the lists. */
+    /** Copies the lists. */
     public LinkMatrix {
         rows = List.copyOf(rows);
         findings = List.copyOf(findings);
     }
 
-    /** Whether there is something to know of a node. */
+    /** Indicates whether a report from a node is available. */
     public enum Telling {
-        /** It has told. */
+        /** The node has reported its links. */
         TELLS,
-        /** It is a member of the ring and tells nothing: corosync's nodes do not. */
+        /** The node is a ring member but sends no reports, as is the case for corosync nodes. */
         SILENT,
-        /** It is not in the ring. */
+        /** The node is not in the ring. */
         ABSENT
     }
 
     /**
-     * One node.
+     * Holds the report of one node.
      *
-     * @param cells its links to other nodes, by node and number; empty unless it tells
+     * @param cells its links to other nodes, sorted by node and link number; empty unless the node has reported
      */
     public record Row(int nodeId, String name, Telling telling, List<Cell> cells) {
-        /** Takes a copy of the list. */
+        /** Copies the list. */
         public Row {
             cells = List.copyOf(cells);
         }
     }
 
     /**
-     * One link to one node.
+     * Describes one link to one peer.
      *
-     * @param nodeId the node at the other end
-     * @param link number of the network
-     * @param connected whether the node is reached by it
-     * @param measured whether its transport supervises the link; the rest holds only then
-     * @param used whether messages for the node take it
-     * @param heard whether packets come from the node by it, also while it is not reached
-     * @param mtuBytes size of the packets that are known to arrive there
-     * @param roundTripNanos mean of the round trips
-     * @param jitterNanos their mean deviation
-     * @param lossShare how many of the last pings were not answered, from 0 to 1
+     * @param nodeId id of the peer
+     * @param link the link number
+     * @param connected whether the peer is reachable over this link
+     * @param measured whether the transport monitors the link; the remaining components are valid only if it does
+     * @param used whether messages to the peer use this link
+     * @param heard whether packets arrive from the peer on this link, even if the peer is unreachable
+     * @param mtuBytes largest packet size known to reach the peer
+     * @param roundTripNanos mean round-trip time in nanoseconds
+     * @param jitterNanos mean deviation of the round-trip time in nanoseconds
+     * @param lossShare fraction of recent pings without a reply, from 0 to 1
      */
     public record Cell(
             int nodeId,

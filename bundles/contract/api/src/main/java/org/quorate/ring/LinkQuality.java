@@ -1,18 +1,18 @@
 package org.quorate.ring;
 
 /**
- * How good a link is, by what its pings tell.
+ * Describes the quality of a link, as measured by its pings.
  *
- * @param used whether messages for the node take it now
- * @param heard whether packets come from the node by it, also while our own are not answered
- * @param mtuBytes size of the packets that are known to arrive, headers of IP included
- * @param dataBytes how much of a message goes into one packet
- * @param roundTripNanos mean of the round trips; 0 before the first
- * @param jitterNanos their mean deviation
- * @param lossShare how many of the last pings were not answered, from 0 to 1
- * @param sent packets since the start
- * @param received packets since the start, of those that could be read
- * @param timesDown how often it went down
+ * @param used whether messages to the peer currently use this link
+ * @param heard whether packets arrive from the peer on this link, even if local pings get no reply
+ * @param mtuBytes largest packet size known to reach the peer, including IP headers
+ * @param dataBytes message payload per packet, in bytes
+ * @param roundTripNanos mean round-trip time in nanoseconds; 0 before the first reply
+ * @param jitterNanos mean deviation of the round-trip time in nanoseconds
+ * @param lossShare fraction of recent pings without a reply, from 0 to 1
+ * @param sent packets sent since startup
+ * @param received valid packets received since startup
+ * @param timesDown how many times the link went down
  */
 public record LinkQuality(
         boolean used,

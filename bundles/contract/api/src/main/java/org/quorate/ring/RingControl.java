@@ -2,17 +2,19 @@ package org.quorate.ring;
 
 import org.osgi.annotation.versioning.ProviderType;
 
-/** What an administrator asks of all nodes of the ring, those of corosync included. Callable from any thread. */
+/** Sends administrative requests to ring members, including corosync nodes. Can be called from any thread. */
 @ProviderType
 public interface RingControl {
-    /** All members, this node included, are to read {@code corosync.conf} again. Returns when the request is on its way. */
+    /**
+     * Asks all members, including this node, to reload {@code corosync.conf}. Returns once the request is submitted.
+     */
     void reload();
 
     /**
-     * A node is to end, at once and for good. Returns when the request is on its way.
+     * Asks a node to exit immediately and permanently. Returns once the request is submitted.
      *
-     * @param reason for the log of that node; of a long one only the beginning is sent
-     * @return false, and nothing is sent, if it is no member of the ring
+     * @param reason text for the log of that node; long text is truncated
+     * @return false if the node is not a ring member, in which case nothing is sent
      */
     boolean kill(int nodeId, String reason);
 }

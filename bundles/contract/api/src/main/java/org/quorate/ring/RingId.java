@@ -1,17 +1,17 @@
 package org.quorate.ring;
 
 /**
- * An agreed membership.
+ * Identifies an agreed membership.
  *
- * @param representative node id of the member with the lowest id, unsigned
- * @param sequence grows with each ring that any of its members took part in
+ * @param representative the lowest node id among the members, unsigned
+ * @param sequence increases with each ring in which any of the members participated
  */
 public record RingId(int representative, long sequence) {
 
-    /** No ring yet. */
+    /** The id used before the first ring has formed. */
     public static final RingId NONE = new RingId(0, 0);
 
-    /** As corosync 3 prints it: both parts in hexadecimal, {@code 1.1a8}. */
+    /** Formats the id as corosync 3 does, with both parts in hexadecimal: {@code 1.1a8}. */
     @Override
     public String toString() {
         return Integer.toHexString(representative) + "." + Long.toHexString(sequence);

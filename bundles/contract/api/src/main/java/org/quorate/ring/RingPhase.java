@@ -1,13 +1,13 @@
 package org.quorate.ring;
 
-/** The four phases of a ring. */
+/** Names the four phases of a ring. */
 public enum RingPhase {
     /** The token rotates and messages are ordered. */
     OPERATIONAL,
-    /** Nodes exchange joins to agree on the next membership. */
+    /** Nodes exchange join messages to agree on the next membership. */
     GATHER,
-    /** The commit token goes round the nodes that agreed. */
+    /** The commit token circulates among the nodes that agreed. */
     COMMIT,
-    /** Messages of the old ring are exchanged among its survivors. */
+    /** The surviving members of the old ring exchange its remaining messages. */
     RECOVERY
 }

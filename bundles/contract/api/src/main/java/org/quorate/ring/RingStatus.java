@@ -5,15 +5,15 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * A snapshot of the ring.
+ * Holds a snapshot of the ring.
  *
- * @param localNodeId this node
- * @param ring the last ring that was installed, {@link RingId#NONE} before the first
- * @param members its node ids, ascending as unsigned numbers
- * @param phase what the ring is doing now
- * @param transport name of the transport in use; absent while none is there
+ * @param localNodeId id of this node
+ * @param ring the last installed ring; {@link RingId#NONE} before the first
+ * @param members node ids of that ring, in ascending unsigned order
+ * @param phase the current phase
+ * @param transport name of the active transport; empty while there is none
  * @param links one entry for each link to each configured node
- * @param counters named totals since start, in the spelling of corosync's {@code stats.srp} keys where one exists
+ * @param counters totals since startup, named like corosync's {@code stats.srp} keys where an equivalent exists
  */
 public record RingStatus(
         int localNodeId,

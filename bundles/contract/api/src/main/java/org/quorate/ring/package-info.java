@@ -1,7 +1,7 @@
 /**
- * The ring as its observers see it: which nodes form it, in which phase it is, over which links it runs.
+ * Exposes the state of the ring: its members, its phase and its links.
  *
- * <p>Values are immutable snapshots and may be asked for from any thread. The terms are those of the Totem protocol
+ * <p>Values are immutable snapshots and can be requested from any thread. The terms are those of the Totem protocol
  * (Amir et al., TOCS 13:4, 1995) as corosync uses them.
  */
 @Export

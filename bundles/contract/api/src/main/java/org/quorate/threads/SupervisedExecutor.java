@@ -58,7 +58,7 @@ final class SupervisedExecutor extends ScheduledThreadPoolExecutor {
         };
     }
 
-    /** A task that is interrupted by the shutdown, or cannot schedule its successor after it, has no defect. */
+    /** Logs a failure, unless the shutdown interrupted the task or kept it from scheduling its successor. */
     private void report(FailureLog log, Throwable failure) {
         boolean stopped = failure instanceof RejectedExecutionException || failure instanceof InterruptedException;
         if (!(stopped && isShutdown())) {

@@ -1,4 +1,4 @@
-/** Failure handling for the background threads and scheduled tasks of Quorate's own bundles. */
+/** Handles failures in the background threads and scheduled tasks of Quorate's own bundles. */
 @Export(attribute = "x-internal:=true")
 @Version("1.0.0")
 @NullMarked

@@ -4,22 +4,22 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import org.osgi.annotation.versioning.ProviderType;
 
-/** What an engine may ask of its ring. */
+/** Gives a service engine access to its ring. */
 @ProviderType
 public interface EngineContext {
-    /** This node. */
+    /** Returns the id of this node. */
     int localNodeId();
 
     /**
-     * Sends a message to the same engine on all members, this one included. Callable on the ring thread only.
+     * Sends a message to the same engine on all members, including this one. Call only on the ring thread.
      *
-     * @param body what follows the header of 16 bytes, which is added
+     * @param body the payload; the ring prepends the 16-byte header
      */
     void send(int function, ByteBuffer body);
 
-    /** Runs a task on the ring thread, as soon as it is free. Callable from any thread. */
+    /** Runs a task on the ring thread as soon as that thread is free. Can be called from any thread. */
     void execute(Runnable task);
 
-    /** Runs a task on the ring thread after a delay. Callable on the ring thread only. */
+    /** Runs a task on the ring thread after a delay. Call only on the ring thread. */
     void schedule(Duration delay, Runnable task);
 }

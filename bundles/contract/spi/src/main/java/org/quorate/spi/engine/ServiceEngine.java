@@ -6,43 +6,43 @@ import org.osgi.annotation.versioning.ConsumerType;
 import org.quorate.ring.RingId;
 
 /**
- * A replicated state machine with a number of its own; a whiteboard service. When an engine comes or goes on a running
- * ring, the ring is formed anew, so that its synchronisation takes place.
+ * Implements a replicated state machine with its own service id. Register it as a whiteboard service. Adding or
+ * removing an engine on a running ring forms a new ring, so that the engines synchronise.
  */
 @ConsumerType
 public interface ServiceEngine {
-    /** Number on the wire; 5 is votequorum. */
+    /** Returns the service id used on the wire; votequorum uses 5. */
     int serviceId();
 
-    /** The engine is part of the ring from now on. */
+    /** Reports that the engine is now attached to the ring. */
     void attached(EngineContext context);
 
-    /** The engine is not called after this. */
+    /** Reports that the engine is detached. No further calls follow. */
     void detached();
 
     /**
-     * A new ring begins to synchronise.
+     * Starts the synchronisation of a new ring.
      *
-     * @param transitional members that were in the previous ring with this node, ascending
-     * @param members all members, ascending
+     * @param transitional members that were in the previous ring with this node, in ascending order
+     * @param members all members, in ascending order
      */
     void syncBegin(RingId ring, List<Integer> transitional, List<Integer> members);
 
-    /** The engine's turn: it sends its state through the context. */
+    /** Asks the engine to send its state through the context. */
     void syncProcess();
 
-    /** The states of all members were delivered. */
+    /** Reports that the states of all members have been delivered. */
     void syncActivate();
 
-    /** The ring broke before the engine was activated. */
+    /** Reports that the ring broke before the engine was activated. */
     void syncAbort();
 
     /**
-     * A message of this engine on some node, possibly our own.
+     * Receives a message from this engine on any node, including the local one.
      *
-     * @param function number of the message
-     * @param message little endian and whole, the 16-byte header included; valid only during the call. Its length is at
-     *     least 16; all else must be checked.
+     * @param function the message type
+     * @param message the whole message including the 16-byte header; little endian and valid only during the call. It
+     *     has at least 16 bytes; the engine must validate everything else.
      */
     void delivered(int function, int senderNodeId, ByteBuffer message);
 }

@@ -1,8 +1,8 @@
 /**
- * What a service engine implements: a state machine that is replicated over the ring beside the process groups, and
- * takes part in the synchronisation after each change of the ring (corosync's service engines: votequorum, cmap, ...).
+ * Defines service engines: state machines that are replicated over the ring alongside the process groups and
+ * synchronise after each membership change. They correspond to corosync's service engines, such as votequorum and cmap.
  *
- * <p>All methods are called on the ring thread and must return at once.
+ * <p>All methods are called on the ring thread and must not block.
  */
 @Export
 @Version("1.0.0")

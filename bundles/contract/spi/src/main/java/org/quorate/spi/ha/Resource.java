@@ -3,13 +3,13 @@ package org.quorate.spi.ha;
 import java.util.Map;
 
 /**
- * What is to be run.
+ * Describes a resource to run.
  *
- * @param name in {@code ha/resources.cfg}, without its type
- * @param options keys and values of its section there that are the runtime's
+ * @param name the name in {@code ha/resources.cfg}, without the type
+ * @param options the runtime-specific keys and values of its section in that file
  */
 public record Resource(String name, Map<String, String> options) {
-    /** Takes a copy of the options. */
+    /** Copies the options. */
     public Resource {
         options = Map.copyOf(options);
     }

@@ -1,23 +1,26 @@
 package org.quorate.spi.ha;
 
-/** How it is with a resource after a call. */
+/** Reports the state of a resource after an operation. */
 public sealed interface ResourceAnswer {
-    /** It runs here. */
+    /** Indicates that the resource is running on this node. */
     record Running() implements ResourceAnswer {}
 
-    /** Nothing of it runs here. */
+    /** Indicates that no part of the resource is running on this node. */
     record Stopped() implements ResourceAnswer {}
 
-    /** It is not as it was to be, or nobody knows. The reason is for people. */
+    /**
+     * Indicates that the resource is not in the intended state, or that its state is unknown. The reason is text for
+     * the operator.
+     */
     record Failed(String reason, Remedy remedy) implements ResourceAnswer {}
 
-    /** Where another attempt to start it makes sense. */
+    /** Indicates where another start attempt can succeed. */
     enum Remedy {
-        /** Here, too. */
+        /** On any node, including this one. */
         HERE,
-        /** On other nodes only: something is missing on this one. */
+        /** Only on other nodes, because this node lacks a prerequisite. */
         ELSEWHERE,
-        /** Nowhere until somebody changes its configuration. */
+        /** On no node until the configuration of the resource changes. */
         NOWHERE
     }
 }

@@ -4,23 +4,26 @@ import java.time.Duration;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * Runs one kind of resources on this machine. What it starts goes on when the node's process ends, so that a node can be
- * restarted without them.
+ * Runs one type of resource on this machine. Started resources outlive the node process, so a node can restart without
+ * restarting them.
  *
- * <p>Thread safe. Each resource has one call at a time; calls of several come at the same time. Each ends when its patience does:
- * what it did until then is unknown, and is a failure.
+ * <p>Implementations must be thread safe. Calls for one resource are serialised; calls for different resources run
+ * concurrently. Each call must return when its timeout expires. The outcome is then unknown and counts as a failure.
  */
 @ConsumerType
 public interface ResourceRuntime {
-    /** Service property: the type in {@code ha/resources.cfg}, as {@code ocf}. Of several, the highest ranking is used. */
+    /**
+     * Service property that names the type in {@code ha/resources.cfg}, such as {@code ocf}. If several runtimes have
+     * the same type, the one with the highest ranking is used.
+     */
     String TYPE = "ha.type";
 
-    /** Whether it runs here; changes nothing. */
-    ResourceAnswer monitor(Resource resource, Duration patience) throws InterruptedException;
+    /** Checks whether the resource is running on this node, without changing anything. */
+    ResourceAnswer monitor(Resource resource, Duration timeout) throws InterruptedException;
 
-    /** Starts it, and answers when it does its work; what runs already is left alone. */
-    ResourceAnswer start(Resource resource, Duration patience) throws InterruptedException;
+    /** Starts the resource and returns once it is operational. Does nothing if it is already running. */
+    ResourceAnswer start(Resource resource, Duration timeout) throws InterruptedException;
 
-    /** Stops it, and answers when nothing of it runs any more; what does not run is left alone. */
-    ResourceAnswer stop(Resource resource, Duration patience) throws InterruptedException;
+    /** Stops the resource and returns once no part of it is running. Does nothing if it is already stopped. */
+    ResourceAnswer stop(Resource resource, Duration timeout) throws InterruptedException;
 }

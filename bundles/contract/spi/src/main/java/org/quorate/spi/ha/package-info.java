@@ -1,8 +1,8 @@
 /**
- * Runtimes of what high availability keeps running: programs, units, machines.
+ * Defines runtimes for the resources that HA manages, such as programs, units and machines.
  *
- * <p>A runtime is a service with the property {@link org.quorate.spi.ha.ResourceRuntime#TYPE}. It knows one kind of resources and nothing of
- * the cluster: whoever calls it has seen to it that the resource runs nowhere else.
+ * <p>A runtime is a service with the property {@link org.quorate.spi.ha.ResourceRuntime#TYPE}. It handles one type of
+ * resource and is unaware of the cluster. The caller guarantees that the resource is not running on another node.
  */
 @Export
 @Version("1.0.0")

@@ -3,12 +3,12 @@ package org.quorate.spi.quorum;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * A reason why this node does not vote; a service for as long as it holds. The node is a member of its ring like any
- * other, with no votes. Who must not vote from the start registers this before the ring is opened, in start level 1.
+ * Withholds this node's votes while it is registered as a service. The node remains a normal ring member with no votes.
+ * To withhold the votes from startup, register the service in start level 1, before the ring opens.
  */
 @ConsumerType
 @FunctionalInterface
 public interface Abstention {
-    /** The reason, as it is now, to follow the words "this node casts no votes: ". */
+    /** Returns the current reason, worded to follow "this node casts no votes: ". */
     String reason();
 }

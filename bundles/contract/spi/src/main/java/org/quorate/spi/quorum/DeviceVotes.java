@@ -3,28 +3,33 @@ package org.quorate.spi.quorum;
 import org.osgi.annotation.versioning.ProviderType;
 import org.quorate.ring.RingId;
 
-/** Where a quorum device casts its votes on this node; a service of whoever counts them. Called on threads that may wait. */
+/**
+ * Accepts the votes of a QDevice on this node. The quorum provider registers this service. Call it only on threads that
+ * may block.
+ */
 @ProviderType
 public interface DeviceVotes {
-    /** What a device says of a ring. */
+    /** Describes the decision of a QDevice about a ring. */
     enum Opinion {
-        /** It is not heard from. */
+        /** The device is not responding. */
         SILENT,
-        /** It has not decided. */
+        /** The device has not decided yet. */
         UNDECIDED,
-        /** It does not vote for the ring. */
+        /** The device does not vote for the ring. */
         AGAINST,
-        /** It votes for the ring. */
+        /** The device votes for the ring. */
         FOR
     }
 
     /**
-     * Counts, unless the node is in another ring: then the device has to decide about that.
+     * Applies the decision to the vote tally. If the node is now in a different ring, the decision is ignored and the
+     * device must decide again.
      *
-     * @return whether it is so; if not, an arbiter that has taken its vote back must not give it to others yet
+     * @return whether the call was processed; if false, a QNetd server that withdrew its vote must not yet give it to
+     *     another partition
      */
     boolean say(Opinion opinion, RingId ring) throws InterruptedException;
 
-    /** This node has no device any more. */
+    /** Unregisters the QDevice of this node. */
     void leave();
 }

@@ -4,8 +4,9 @@ import java.util.Map;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * A whiteboard service that names ring members that vote but cannot store changes. Their votes keep the quorum, but a
- * write needs a quorum without them. The explanation of the quorum takes this into account; the vote tally does not.
+ * Names ring members that vote but cannot store changes. Register it as a whiteboard service. Their votes keep the
+ * quorum, but a write needs a quorum without them. The quorum explanation takes this into account; the vote tally does
+ * not.
  */
 @ConsumerType
 @FunctionalInterface

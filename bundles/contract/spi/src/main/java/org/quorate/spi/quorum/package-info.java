@@ -1,7 +1,7 @@
 /**
- * What takes part in the count of the votes without counting them: reasons why a node must not vote, and quorum devices.
+ * Defines inputs to the vote tally: reasons why a node must not vote, and quorum devices.
  *
- * <p>Services of this package are looked for by whoever counts; they may come and go at any time.
+ * <p>The quorum provider tracks the services of this package. They can be registered and unregistered at any time.
  */
 @Export
 @Version("1.2.0")

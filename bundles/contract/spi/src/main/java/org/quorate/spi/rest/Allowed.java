@@ -5,19 +5,22 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Who may call a method. Without it only {@code root@pam} may. */
+/** Declares who may call a method. Without this annotation, only {@code root@pam} may call it. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface Allowed {
-    /** Whoever is logged in. */
+    /** Allows any authenticated user. */
     String USERS = "user";
 
-    /** Everybody. */
+    /** Allows any caller, without authentication. */
     String WORLD = "world";
 
-    /** A privilege, {@code Sys.Audit}, or {@link #USERS} or {@link #WORLD}. */
+    /** Returns the required privilege, such as {@code Sys.Audit}, or {@link #USERS} or {@link #WORLD}. */
     String value();
 
-    /** Where it is needed; {@code {node}} stands for the parameter of that name. */
+    /**
+     * Returns the ACL path on which the privilege is required. A placeholder such as {@code {node}} is replaced by the
+     * parameter of that name.
+     */
     String path() default "/";
 }

@@ -5,28 +5,28 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** What a parameter may be. All that are wrong are told at once, by their names. */
+/** Declares the valid values of a parameter. All invalid parameters of a request are reported together, by name. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.PARAMETER, ElementType.FIELD})
 public @interface Field {
-    /** What it is, for the documentation of the API. */
+    /** Returns the description for the API documentation. */
     String value();
 
-    /** Whether it may be left out. */
+    /** Returns whether the parameter may be omitted. */
     boolean optional() default false;
 
-    /** The regular expression that a text matches as a whole. */
+    /** Returns the regular expression that a whole text value must match. */
     String pattern() default ".*";
 
-    /** The same in words, to follow "must be". */
+    /** Returns a description of the pattern, worded to follow "must be". */
     String rule() default "one line of text";
 
-    /** Longest text, in characters. */
+    /** Returns the maximum length of a text value, in characters. */
     int longest() default 256;
 
-    /** Least number. */
+    /** Returns the minimum of a numeric value. */
     long least() default 0;
 
-    /** Largest number. */
+    /** Returns the maximum of a numeric value. */
     long most() default Integer.MAX_VALUE;
 }

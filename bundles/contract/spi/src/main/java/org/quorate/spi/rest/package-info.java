@@ -1,7 +1,10 @@
 /**
- * What a resource of the REST API says about its methods. A resource is a service with the annotations of the Jakarta REST whiteboard
- * ({@code @JakartarsResource}, {@code @Path}); its paths are below {@code /api2/json}. What it returns, maps, lists, texts and numbers,
- * becomes {@code data}. Callers, parameters and permissions are checked before a method is called, by these annotations.
+ * Defines annotations for the methods of REST resources.
+ *
+ * <p>A resource is a service with the Jakarta REST whiteboard annotations ({@code @JakartarsResource}, {@code @Path}).
+ * Its paths are below {@code /api2/json}. Its return value (maps, lists, strings and numbers) becomes {@code data} in
+ * the response. Before calling a method, the server checks the caller, parameters and permissions against these
+ * annotations.
  */
 @Export
 @Version("1.0.0")

@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.quorate.spi.transport.FrameReceiver;
 
-/** What one node was handed. */
+/** Records what a transport delivered to one node. */
 public final class Received implements FrameReceiver {
     private final List<byte[]> frames = new ArrayList<>();
     private final List<Drop> drops = new ArrayList<>();
@@ -43,27 +43,27 @@ public final class Received implements FrameReceiver {
         return OptionalLong.empty();
     }
 
-    /** Nodes that send and are not in the nodelist, if the transport tells them. */
+    /** Returns the senders that are not in the nodelist, if the transport reports them. */
     public Set<Integer> strangers() {
         return strangers;
     }
 
-    /** Nodes at which nobody is, as the network says. */
+    /** Returns the nodes that the network reported as unreachable. */
     public Set<Integer> refused() {
         return refused;
     }
 
-    /** In the order in which they came. */
+    /** Returns the frames in order of arrival. */
     public List<byte[]> frames() {
         return frames;
     }
 
-    /** In the order in which they were told. */
+    /** Returns the drops in the order in which they were reported. */
     public List<Drop> drops() {
         return drops;
     }
 
-    /** Forgets all. */
+    /** Clears the recorded data. */
     public void clear() {
         frames.clear();
         drops.clear();

@@ -15,7 +15,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.quorate.spi.transport.Encryption;
 import org.quorate.spi.transport.TransportSettings;
 
-/** Nodes on loopback networks that nobody else has, on ports that the system chose; their ids count from 1. */
+/** Provides test nodes on private loopback networks, with ports chosen by the system. Node ids start at 1. */
 public final class TestNodes {
     private static final int LINK_STEP = 10;
     private static final int TOKEN_MILLIS = 1000;
@@ -23,7 +23,11 @@ public final class TestNodes {
 
     private final List<TransportSettings.Node> nodes = new ArrayList<>();
 
-    /** So many, with so many links each. */
+    /**
+     * Creates {@code count} nodes with {@code links} links each.
+     *
+     * @throws IOException if no free ports are found
+     */
     public TestNodes(int count, int links) throws IOException {
         var random = ThreadLocalRandom.current();
         var network = "127." + random.nextInt(1, 255) + "." + random.nextInt(255) + ".";
@@ -45,12 +49,12 @@ public final class TestNodes {
         nodes.addAll(some);
     }
 
-    /** So many of them. */
+    /** Returns the first {@code count} nodes. */
     public TestNodes first(int count) {
         return new TestNodes(nodes.subList(0, count));
     }
 
-    /** The one before it is free, too: some send from there. */
+    /** Returns a free port whose predecessor is also free, because some transports send from that port. */
     private static int freePort(String address) throws IOException {
         for (int i = 0; i < ATTEMPTS; i++) {
             try (var probe = new DatagramSocket(new InetSocketAddress(address, 0));
@@ -63,17 +67,17 @@ public final class TestNodes {
         throw new IOException("cannot find two free ports on " + address);
     }
 
-    /** All of them. */
+    /** Returns all nodes. */
     public List<TransportSettings.Node> all() {
         return nodes;
     }
 
-    /** Where a node receives. */
+    /** Returns the address on which a node receives on a link. */
     public InetSocketAddress address(int id, int link) {
         return Objects.requireNonNull(nodes.get(id - 1).addresses().get(link));
     }
 
-    /** What a session of a node is told. */
+    /** Returns the settings for a session of the given node. */
     public TransportSettings settings(
             int id, int netMtuBytes, Optional<Encryption> encryption, Map<String, String> options) {
         return new TransportSettings(id, nodes, netMtuBytes, TOKEN_MILLIS, "passive", encryption, options);

@@ -33,14 +33,17 @@ import org.quorate.spi.transport.Transport;
 import org.quorate.spi.transport.TransportSession;
 import org.quorate.spi.transport.TransportSettings;
 
-/** What each transport promises to the ring. To be extended with a transport; the other methods have usual answers. */
+/**
+ * Tests the guarantees that every transport gives the ring. A subclass implements {@link #transport}; the other methods
+ * have defaults.
+ */
 @Timeout(value = 2, unit = TimeUnit.MINUTES) // of what waits for ever
 public abstract class TransportContract {
     private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final int STEPS = 6000;
     private static final int COUNT = 3;
 
-    /** A length that no other frame has: of those that only show that a node is heard. They may come late. */
+    /** Length of the frames that only probe reachability, which may arrive late. No other frame has this length. */
     private static final int GREETING_BYTES = 17;
 
     // The header of Totem. A transport may write into a frame which node it is for.
@@ -51,25 +54,25 @@ public abstract class TransportContract {
     private final Map<Integer, Received> received = new HashMap<>();
     private TestNodes nodes;
 
-    /** A transport as a node has it. */
+    /** Returns the transport under test, as a node would use it. */
     protected abstract Transport transport();
 
-    /** How many links each node has. */
+    /** Returns the number of links per node. */
     protected int links() {
         return 1;
     }
 
-    /** What frames are enveloped with. */
+    /** Returns the encryption to apply to frames. */
     protected Optional<Encryption> encryption() {
         return Optional.empty();
     }
 
-    /** Keys of the {@code totem} section. */
+    /** Returns the options of the {@code totem} section. */
     protected Map<String, String> options() {
         return Map.of();
     }
 
-    /** The largest frame there is; where a frame is a datagram of UDP, 65507 bytes. */
+    /** Returns the maximum frame size in bytes: 65507 if each frame is one UDP datagram. */
     protected int largestFrameBytes() {
         return 65_536;
     }
@@ -304,7 +307,10 @@ public abstract class TransportContract {
         return session;
     }
 
-    /** Until all have heard all: a transport may need a while, in which frames are lost. */
+    /**
+     * Opens all sessions and waits until every node has received from every other. A transport may lose frames until
+     * then.
+     */
     private void openAll() throws IOException {
         for (int id = 1; id <= COUNT; id++) {
             open(id);
@@ -318,7 +324,7 @@ public abstract class TransportContract {
         received.values().forEach(Received::clear);
     }
 
-    /** Until all others that are open have heard the node, and what it had sent before. */
+    /** Waits until all other open sessions have received from the sender, including its earlier frames. */
     private void awaitFrom(int sender) {
         var greeting = frame(GREETING_BYTES);
         var others = new TreeSet<>(sessions.keySet());
@@ -331,7 +337,7 @@ public abstract class TransportContract {
         });
     }
 
-    /** All sessions are of this thread, and take turns. */
+    /** Polls all sessions in turn on the calling thread until the condition holds. */
     private void until(BooleanSupplier condition) {
         for (int i = 0; i < STEPS && !condition.getAsBoolean(); i++) {
             turn(STEP_NANOS / sessions.size());
@@ -370,7 +376,7 @@ public abstract class TransportContract {
         return Objects.requireNonNull(received.get(node));
     }
 
-    /** But for what the transport may have written into them. */
+    /** Compares frames, ignoring the bytes that the transport may overwrite. */
     private static void assertSame(List<byte[]> came, List<byte[]> sent) {
         assertThat(came.stream().map(TransportContract::withoutTarget))
                 .containsExactlyElementsOf(
@@ -383,7 +389,7 @@ public abstract class TransportContract {
         return copy;
     }
 
-    /** With the header of a merge-detect to all, which is a frame as good as any. */
+    /** Creates a frame with the header of a broadcast merge-detect message; any frame type would do. */
     private static byte[] frame(int bytes) {
         var frame = new byte[bytes];
         ThreadLocalRandom.current().nextBytes(frame);

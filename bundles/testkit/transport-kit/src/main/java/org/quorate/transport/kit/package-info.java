@@ -1,6 +1,7 @@
 /**
- * What each transport promises, as tests: a vendor extends {@link org.quorate.transport.kit.TransportContract} with its own
- * transport. Three nodes take turns on the thread of the test, on loopback addresses that nobody else has.
+ * Provides contract tests for transports. To test a transport, extend
+ * {@link org.quorate.transport.kit.TransportContract}. Three nodes take turns on the test thread, using private
+ * loopback addresses.
  */
 @Export
 @Version("1.0.0")
