@@ -22,7 +22,7 @@ class DaemonEngineTest extends EngineContractTest {
         int from = node.log().length();
         try (var tour = cluster().tour("lost")) {
             cluster().daemon(2).kill();
-            assertThat(tour.of(node).await("expelled ")).isEqualTo("corosync is lost");
+            assertThat(tour.of(node).await("expelled ")).isEqualTo("lost the connection to corosync");
         }
         Await.until("it has no quorum", () -> !isQuorate(2));
         assertThat(node.shell("tree:mkdir /refused").output()).contains("no quorum");
@@ -38,8 +38,8 @@ class DaemonEngineTest extends EngineContractTest {
         assertThat(log.lines().filter(line -> line.contains("WARNING") && line.contains(" corosync: ")))
                 .singleElement()
                 .asString()
-                .contains("corosync: the daemon does not answer (")
-                .contains("start it (systemctl start corosync), this node comes back by itself");
+                .contains("corosync: the daemon is not responding (")
+                .contains("start it (systemctl start corosync); this node reconnects automatically");
         assertThat(log).contains("corosync: connected, as node 2");
         node.shell("tree:rm /before");
         node.shell("tree:rm /meanwhile");
@@ -53,7 +53,7 @@ class DaemonEngineTest extends EngineContractTest {
         node.start();
         Await.until(
                 "it says what it waits for",
-                () -> node.log().substring(from).contains("corosync: the daemon does not answer"));
+                () -> node.log().substring(from).contains("corosync: the daemon is not responding"));
         Await.until("it answers", () -> node.status("phase").equals("GATHER"));
         cluster().whole();
     }

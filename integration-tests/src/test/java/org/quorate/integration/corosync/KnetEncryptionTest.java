@@ -177,7 +177,9 @@ class KnetEncryptionTest extends KnetCheckpoints {
             removed.start();
             Await.until(
                     "our node names it",
-                    () -> cluster.ours().log().contains("sends as node 3, which is no member in version 2"));
+                    () -> cluster.ours()
+                            .log()
+                            .contains("sends as node 3, which is not a member in configuration version 2"));
             Await.until("it is alone", () -> removed.sees(1));
             var links = removed.statistic("stats.knet.node" + OURS + ".link0.tx_ping_packets");
             Await.until(
@@ -196,7 +198,7 @@ class KnetEncryptionTest extends KnetCheckpoints {
     }
 
     private static void awaitInUse(MixedCluster cluster) {
-        var line = "version " + cluster.configuration().version() + " of the configuration is in use";
+        var line = "ring: configuration version " + cluster.configuration().version() + " is active";
         Await.until(line, () -> cluster.ours().log().contains(line));
     }
 

@@ -80,7 +80,8 @@ class KnetLinksTest extends KnetCheckpoints {
             var other = cluster.real(1);
             victim.kill();
             Await.until("the link is down", () -> link(cluster, 0, victim).endsWith("disconnected"));
-            assertThat(cluster.ours().log()).contains("link 0 to node " + victim.id() + " is down: nobody is there");
+            assertThat(cluster.ours().log())
+                    .contains("link 0 to node " + victim.id() + " is down: the peer is unreachable");
             assertThat(link(cluster, 0, other)).endsWith("connected, used");
             cluster.whole();
         }

@@ -36,7 +36,7 @@ class LinkMatrixTest {
             awaitDeaf(cluster, List.of());
             long gathers = cluster.node(1).counter("gather_entered");
             cluster.network().drop(2, "deaf", "ip saddr " + cluster.network().address(1, 1));
-            awaitDeaf(cluster, List.of("link 1: n1 hears n2, n2 does not hear n1"));
+            awaitDeaf(cluster, List.of("link 1: n1 receives from n2, n2 does not receive from n1"));
             cluster.network().heal();
             awaitDeaf(cluster, List.of());
             assertThat(cluster.node(1).counter("gather_entered")).isEqualTo(gathers);

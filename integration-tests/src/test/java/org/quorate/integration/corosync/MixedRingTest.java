@@ -445,7 +445,7 @@ abstract class MixedRingTest {
                         .exitCode())
                 .isZero();
         cluster.ours().awaitEnd();
-        assertThat(cluster.ours().output()).contains("node " + cluster.real(0).id() + " asked this node to end");
+        assertThat(cluster.ours().output()).contains("node " + cluster.real(0).id() + " asked this node to shut down");
     }
 
     @Test

@@ -52,7 +52,7 @@ class NetcheckClusterTest {
                     .contains("n3    n2")
                     .doesNotContain("n1");
             assertThat(cluster.node(1).shell(COMMAND + " n9").output())
-                    .contains("there is no node n9; there are n1, n2, n3");
+                    .contains("unknown node n9; the nodes are n1, n2, n3");
         }
     }
 

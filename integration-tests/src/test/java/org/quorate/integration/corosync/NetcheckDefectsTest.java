@@ -68,21 +68,21 @@ class NetcheckDefectsTest {
 
     @Test
     void nobodyAnswersAWrongCode() throws IOException, InterruptedException {
-        failed(netcheck.askWrongly(), "answers ping, but nothing comes through on UDP port 5412");
+        failed(netcheck.askWrongly(), "answers ping, but no packets get through on UDP port 5412");
         assertThat(netcheck.listener()).doesNotContain("Verdict");
     }
 
     @Test
     void nobodyListens() throws IOException, InterruptedException {
-        failed(netcheck.askNobody(), "says that nobody listens on UDP port 5412");
+        failed(netcheck.askNobody(), "reports that nothing is listening on UDP port 5412");
     }
 
     @Test
     void twoPercentAreLost() throws IOException, InterruptedException {
         network.lose(2, 2);
         var result = netcheck.ask();
-        failed(result, "are lost, of which less than 1 % may be");
-        assertThat(result.output()).doesNotContain("packets a second, hardly");
+        failed(result, "packets; it must be below 1%");
+        assertThat(result.output()).doesNotContain("packets per second but negligible");
     }
 
     @Test
@@ -90,19 +90,19 @@ class NetcheckDefectsTest {
         network.drop(2, "way", "ip saddr " + network.address(1) + " udp dport 5412");
         var results = netcheck.mesh();
         failed(results.get(0), "n1 -> n2, link 0: one way only: nothing that n1 sends arrives at n2");
-        failed(results.get(1), "answers ping, but nothing comes through");
+        failed(results.get(1), "answers ping, but no packets get through");
     }
 
     @Test
     void largePacketsVanish() throws IOException, InterruptedException {
         network.drop(2, "large", "meta length > 1400");
-        failed(netcheck.ask(), "packets above 1400 bytes do not arrive, though the interface takes 1500");
+        failed(netcheck.ask(), "packets above 1400 bytes do not arrive, although the interface MTU allows 1500");
     }
 
     @Test
     void thePortIsBlocked() throws IOException, InterruptedException {
         network.drop(2, "port", PORT);
-        failed(netcheck.ask(), "answers ping, but nothing comes through on UDP port 5412");
+        failed(netcheck.ask(), "answers ping, but no packets get through on UDP port 5412");
     }
 
     @Test
@@ -114,21 +114,21 @@ class NetcheckDefectsTest {
     @Test
     void theFirewallOfTheMachineItselfIsInTheWay() throws IOException, InterruptedException {
         network.forbid(1, PORT);
-        failed(netcheck.ask(), "itself does not let packets out");
+        failed(netcheck.ask(), "blocks outgoing packets");
     }
 
     @Tag("extended")
     @Test
     void roundTripsTakeMoreThanFiveMilliseconds() throws IOException, InterruptedException {
         try (var _ = wire(3_500, 0, 0, 0)) {
-            failed(netcheck.askInQuiet(), "more than 5 ms: it may do for two or three nodes");
+            failed(netcheck.askInQuiet(), "more than 5 ms: this may work for two or three nodes");
         }
     }
 
     @Test
     void roundTripsTakeMoreThanTenMilliseconds() throws IOException, InterruptedException {
         try (var _ = wire(8_000, 0, 0, 0)) {
-            failed(netcheck.askInQuiet(), "more than 10 ms: no cluster of more than three nodes works so");
+            failed(netcheck.askInQuiet(), "more than 10 ms: too slow for a cluster of more than three nodes");
         }
     }
 
@@ -136,7 +136,7 @@ class NetcheckDefectsTest {
     void roundTripsDiffer() throws IOException, InterruptedException {
         try (var _ = wire(200, 100_000, 20, 0)) {
             var result = netcheck.askInQuiet();
-            failed(result, "round trips differ");
+            failed(result, "round trips vary");
             assertThat(result.output()).doesNotContain("a round trip takes");
         }
     }
@@ -144,9 +144,7 @@ class NetcheckDefectsTest {
     @Test
     void packetsOvertakeEachOther() throws IOException, InterruptedException {
         try (var _ = wire(200, 2_500, 5, 0)) {
-            assertThat(netcheck.ask().output())
-                    .contains("are overtaken by later ones")
-                    .contains("balance-rr");
+            assertThat(netcheck.ask().output()).contains("arrive out of order").contains("balance-rr");
         }
     }
 
@@ -168,7 +166,7 @@ class NetcheckDefectsTest {
         network.drop(2, "groups", "ip daddr 224.0.0.0/4");
         var result = netcheck.ask();
         assertThat(result.exitCode()).as(result.toString()).isZero();
-        assertThat(result.output()).contains("hint").contains("knet and udpu work without");
+        assertThat(result.output()).contains("hint").contains("knet and udpu do not need multicast");
     }
 
     /** Minutes are seconds here: the bridge forgets after four, and the long test takes ten. */
@@ -177,19 +175,19 @@ class NetcheckDefectsTest {
         network.snoop(4_000);
         failed(
                 netcheck.ask("--multicast", "--long", "--long-count", "100", "--long-interval", "100"),
-                "while unicast goes on: IGMP snooping without an IGMP querier");
+                "while unicast continues: IGMP snooping without an IGMP querier");
     }
 
     @Test
     void thePathIsSlow() throws IOException, InterruptedException {
         network.limit(1, "1mbit");
-        failed(netcheck.ask(), "are lost at 1000 packets a second, hardly one while there are few");
+        failed(netcheck.ask(), "at 1000 packets per second but negligible at a low rate");
     }
 
     @Test
     void anotherMachineHasTheAddress() throws IOException, InterruptedException {
         network.steal(1, 2, 3);
-        failed(netcheck.mesh().getFirst(), "another machine than n2 answers for " + network.address(2));
+        failed(netcheck.mesh().getFirst(), "a machine other than n2 answers for " + network.address(2));
     }
 
     @Test

@@ -136,7 +136,7 @@ class GrowingClusterTest {
             assertThat(machines.output(3))
                     .contains("n3 was removed from the cluster: corosync.conf of node", "run 'pvecm add HOST --force'");
             assertThat(machines.output(1) + machines.output(2))
-                    .contains("sends as node 3, which is no member in version");
+                    .contains("sends as node 3, which is not a member in configuration version");
             machines.awaitVotes(1, 2);
         }
     }

@@ -80,7 +80,7 @@ class LiveConfigurationTest {
         for (int node : NODES) {
             Await.until(
                     "n" + node + " uses version " + version,
-                    () -> cluster.log(node).contains("version " + version + " of the configuration is in use"));
+                    () -> cluster.log(node).contains("ring: configuration version " + version + " is active"));
         }
     }
 
@@ -192,7 +192,8 @@ class LiveConfigurationTest {
             for (int node : NODES) {
                 Await.until(
                         "n" + node + " waits for a restart",
-                        () -> cluster.log(node).contains("others would have no link meanwhile; restart all nodes"));
+                        () -> cluster.log(node)
+                                .contains("others would have no link during the change; restart all nodes"));
                 assertThat(Files.readString(cluster.configuration(node))).isEqualTo(partly);
             }
             assertThat(cluster.shell(2, "config:status").output())

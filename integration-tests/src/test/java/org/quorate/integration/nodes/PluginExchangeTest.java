@@ -28,7 +28,7 @@ class PluginExchangeTest {
     /** Long, so that nothing but the exchange can break the ring, also where an exchange takes its time. */
     private static final int TOKEN_MILLIS = 10_000;
 
-    private static final String TAKEN_OVER = "the transport of another bundle is in use";
+    private static final String TAKEN_OVER = "switched to the transport of another bundle";
 
     private static final String KNET = """
             totem {

@@ -102,7 +102,7 @@ class RunningNodeTest {
             node.shell("stop org.quorate.transport.udpu; bundle:stop " + ring + "; bundle:start " + ring);
             Await.until(
                     "it says so",
-                    () -> node.output().contains("there is no transport udpu,")
+                    () -> node.output().contains("no bundle provides transport udpu;")
                             && node.output().contains("[knet, udp]"));
         }
     }
