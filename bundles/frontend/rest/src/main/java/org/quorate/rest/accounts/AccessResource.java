@@ -10,7 +10,6 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -25,6 +24,9 @@ import org.quorate.access.Accounts;
 import org.quorate.access.Realm;
 import org.quorate.access.Ticket;
 import org.quorate.access.UserConfig.Kind;
+import org.quorate.rest.accounts.AccountReplies.Child;
+import org.quorate.rest.accounts.AccountReplies.ListedRealm;
+import org.quorate.rest.accounts.AccountReplies.RealmDetails;
 import org.quorate.rest.response.Refused;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
@@ -57,9 +59,9 @@ public final class AccessResource {
     /** What there is below. */
     @GET
     @Allowed(Allowed.USERS)
-    public List<Map<String, String>> index() {
+    public List<Child> index() {
         return Stream.of("users", "groups", "roles", "acl", "domains", "ticket", "password")
-                .map(name -> Map.of("subdir", name))
+                .map(Child::new)
                 .toList();
     }
 
@@ -67,7 +69,7 @@ public final class AccessResource {
     @GET
     @Path("domains")
     @Allowed(Allowed.WORLD)
-    public List<Map<String, Object>> realms() {
+    public List<ListedRealm> realms() {
         return Realm.all(domains()).values().stream().map(AccessResource::shown).toList();
     }
 
@@ -75,7 +77,7 @@ public final class AccessResource {
     @GET
     @Path("domains/{realm}")
     @Allowed(Allowed.USERS)
-    public Map<String, String> realm(
+    public RealmDetails realm(
             @PathParam("realm") @Field(value = "which", pattern = Names.PLAIN, rule = Names.PLAIN_RULE) String name,
             @Context SecurityContext context) {
         var caller = Rights.of(accounts, context).caller();
@@ -89,16 +91,11 @@ public final class AccessResource {
         var shown = new TreeMap<>(realm.properties());
         shown.keySet().removeAll(SECRETS);
         shown.computeIfPresent("tfa", (_, factor) -> factor.replaceAll(",\\s*key=[^,]*|^key=[^,]*,?", ""));
-        shown.put("type", realm.type());
-        return shown;
+        return new RealmDetails(realm.type(), shown);
     }
 
-    private static Map<String, Object> shown(Realm realm) {
-        var shown = new TreeMap<String, Object>(Map.of("realm", realm.name(), "type", realm.type()));
-        for (var property : List.of("comment", "default")) {
-            realm.value(property).ifPresent(value -> shown.put(property, value));
-        }
-        return shown;
+    private static ListedRealm shown(Realm realm) {
+        return new ListedRealm(realm.name(), realm.type(), realm.value("comment"), realm.value("default"));
     }
 
     private String domains() {

@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.access.AccessControl;
 import org.quorate.access.AccessRefusedException;
@@ -16,8 +14,6 @@ import org.quorate.rest.response.Refused;
 /** What the changes of accounts have in common. */
 final class Edits {
     static final String PLACE = "/access";
-
-    private static final Set<String> NUMBERS = Set.of("enable", "expire", "privsep");
 
     private Edits() {}
 
@@ -54,18 +50,5 @@ final class Edits {
         if (given != null) {
             fields.put(name, given instanceof Boolean truth ? truth ? "1" : "0" : given.toString());
         }
-    }
-
-    /** Fields that say something. */
-    static Map<String, Object> shown(Map<String, String> fields) {
-        var shown = new TreeMap<String, Object>();
-        fields.forEach((name, value) -> {
-            if (!value.isEmpty()) {
-                boolean isNumber = NUMBERS.contains(name) && value.matches("[0-9]{1,18}");
-                shown.put(name, isNumber ? Long.valueOf(value) : value);
-            }
-        });
-        shown.replace("keys", UserFields.ENROLLED); // old-style keys are secrets
-        return shown;
     }
 }

@@ -21,6 +21,8 @@ import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.Accounts;
 import org.quorate.access.UserConfig;
 import org.quorate.access.UserConfig.Kind;
+import org.quorate.rest.accounts.AccountReplies.GroupDetails;
+import org.quorate.rest.accounts.AccountReplies.ListedGroup;
 import org.quorate.rest.response.Refused;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
@@ -43,14 +45,12 @@ public final class GroupsResource {
     /** Lists the groups that the caller manages or audits, with their members. */
     @GET
     @Allowed(Allowed.USERS)
-    public List<Map<String, Object>> list(@Context SecurityContext context) {
+    public List<ListedGroup> list(@Context SecurityContext context) {
         var rights = Rights.of(accounts, context);
-        var groups = new ArrayList<Map<String, Object>>();
+        var groups = new ArrayList<ListedGroup>();
         accounts.present().entries(Kind.GROUP).forEach((id, fields) -> {
             if (rights.mayReadGroup(id)) {
-                var group = Edits.shown(fields);
-                group.put("groupid", id);
-                groups.add(group);
+                groups.add(ListedGroup.of(id, fields));
             }
         });
         return groups;
@@ -85,18 +85,14 @@ public final class GroupsResource {
     @GET
     @Path("{groupid}")
     @Allowed(Allowed.USERS)
-    public Map<String, Object> group(
+    public GroupDetails group(
             @PathParam("groupid") @Field(value = "which", pattern = Names.PLAIN, rule = Names.PLAIN_RULE) String group,
             @Context SecurityContext context) {
         if (!Rights.of(accounts, context).mayReadGroup(group)) {
             throw Refused.forbidden("Sys.Audit, User.Modify or Group.Allocate on " + Rights.GROUPS + "/" + group);
         }
         var fields = fields(accounts.present(), group);
-        return Map.of(
-                "members",
-                UserConfig.words(fields.getOrDefault("users", "")),
-                "comment",
-                fields.getOrDefault("comment", ""));
+        return new GroupDetails(UserConfig.words(fields.getOrDefault("users", "")), fields.getOrDefault("comment", ""));
     }
 
     /** Another comment. */

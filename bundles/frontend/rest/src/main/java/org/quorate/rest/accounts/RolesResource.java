@@ -22,6 +22,7 @@ import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.Accounts;
 import org.quorate.access.UserConfig;
 import org.quorate.access.UserConfig.Kind;
+import org.quorate.rest.accounts.AccountReplies.Role;
 import org.quorate.rest.response.Refused;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
@@ -45,15 +46,14 @@ public final class RolesResource {
     /** Those that are always there are special. */
     @GET
     @Allowed(Allowed.USERS)
-    public List<Map<String, Object>> list() {
-        var roles = new ArrayList<Map<String, Object>>();
+    public List<Role> list() {
+        var roles = new ArrayList<Role>();
         accounts.knownRoles()
-                .forEach((role, privileges) -> roles.add(
-                        Map.of("roleid", role, PRIVILEGES, String.join(",", new TreeSet<>(privileges)), "special", 1)));
+                .forEach((role, privileges) ->
+                        roles.add(new Role(role, String.join(",", new TreeSet<>(privileges)), true)));
         accounts.present()
                 .entries(Kind.ROLE)
-                .forEach((role, fields) -> roles.add(
-                        Map.of("roleid", role, PRIVILEGES, fields.getOrDefault(PRIVILEGES, ""), "special", 0)));
+                .forEach((role, fields) -> roles.add(new Role(role, fields.getOrDefault(PRIVILEGES, ""), false)));
         return roles;
     }
 
@@ -88,7 +88,7 @@ public final class RolesResource {
     @GET
     @Path("{roleid}")
     @Allowed(Allowed.USERS)
-    public Map<String, Object> role(
+    public Map<String, Boolean> role(
             @PathParam("roleid") @Field(value = "which", pattern = Names.PLAIN, rule = Names.PLAIN_RULE) String role) {
         var known = accounts.knownRoles().get(role);
         var privileges = known != null
@@ -97,8 +97,8 @@ public final class RolesResource {
                         .entries(Kind.ROLE)
                         .getOrDefault(role, Map.of())
                         .getOrDefault(PRIVILEGES, ""));
-        var shown = new TreeMap<String, Object>();
-        privileges.forEach(privilege -> shown.put(privilege, 1));
+        var shown = new TreeMap<String, Boolean>();
+        privileges.forEach(privilege -> shown.put(privilege, true));
         return shown;
     }
 

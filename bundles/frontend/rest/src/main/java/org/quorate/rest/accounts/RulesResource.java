@@ -20,6 +20,7 @@ import org.quorate.access.Caller;
 import org.quorate.access.UserConfig;
 import org.quorate.access.UserConfig.Kind;
 import org.quorate.access.UserConfig.Rule;
+import org.quorate.rest.accounts.AccountReplies.AclEntry;
 import org.quorate.rest.response.Refused;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
@@ -46,19 +47,19 @@ public final class RulesResource {
     /** One entry for each role of each. */
     @GET
     @Allowed(value = "Sys.Audit", path = Edits.PLACE)
-    public List<Map<String, Object>> list() {
+    public List<AclEntry> list() {
         return accounts.present().rules().stream().map(RulesResource::shown).toList();
     }
 
-    private static Map<String, Object> shown(Rule rule) {
+    private static AclEntry shown(Rule rule) {
         boolean group = rule.subject().startsWith(UserConfig.GROUP);
         boolean token = rule.subject().contains(UserConfig.TOKEN);
-        return Map.of(
-                "path", rule.path(),
-                "ugid", group ? rule.subject().substring(1) : rule.subject(),
-                "type", group ? "group" : token ? "token" : "user",
-                "roleid", rule.role(),
-                "propagate", rule.propagates());
+        return new AclEntry(
+                rule.path(),
+                group ? rule.subject().substring(1) : rule.subject(),
+                group ? "group" : token ? "token" : "user",
+                rule.role(),
+                rule.propagates());
     }
 
     /** Gives all these roles to all of those, or takes them away. */

@@ -20,6 +20,9 @@ import org.quorate.access.AccessRefusedException;
 import org.quorate.access.Accounts;
 import org.quorate.access.UserConfig;
 import org.quorate.access.UserConfig.Kind;
+import org.quorate.rest.accounts.AccountReplies.CreatedToken;
+import org.quorate.rest.accounts.AccountReplies.ListedToken;
+import org.quorate.rest.accounts.AccountReplies.Token;
 import org.quorate.rest.response.Refused;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
@@ -40,17 +43,15 @@ public final class TokensResource {
     /** Those of one user, without their secrets. */
     @GET
     @Allowed(Allowed.USERS)
-    public List<Map<String, Object>> list(
+    public List<ListedToken> list(
             @PathParam("userid") @Field(value = "whose", pattern = Names.USER, rule = Names.USER_RULE) String user,
             @Context SecurityContext context) {
         Rights.of(accounts, context).requireSelfOrManage(accounts.present(), user);
-        var tokens = new ArrayList<Map<String, Object>>();
+        var tokens = new ArrayList<ListedToken>();
         var start = user + UserConfig.TOKEN;
         accounts.present().entries(Kind.TOKEN).forEach((id, fields) -> {
             if (id.startsWith(start)) {
-                var token = Edits.shown(fields);
-                token.put("tokenid", id.substring(start.length()));
-                tokens.add(token);
+                tokens.add(new ListedToken(id.substring(start.length()), Token.of(fields)));
             }
         });
         return tokens;
@@ -68,19 +69,19 @@ public final class TokensResource {
     @GET
     @Path("{tokenid}")
     @Allowed(Allowed.USERS)
-    public Map<String, Object> token(
+    public Token token(
             @PathParam("userid") @Field(value = "whose", pattern = Names.USER, rule = Names.USER_RULE) String user,
             @PathParam("tokenid") @Field(value = "which", pattern = Names.TOKEN, rule = Names.TOKEN_RULE) String token,
             @Context SecurityContext context) {
         Rights.of(accounts, context).requireSelfOrManage(accounts.present(), user);
-        return Edits.shown(fields(accounts.present(), user + UserConfig.TOKEN + token));
+        return Token.of(fields(accounts.present(), user + UserConfig.TOKEN + token));
     }
 
     /** A new one. The answer has its secret, which is shown only this once. */
     @POST
     @Path("{tokenid}")
     @Allowed(Allowed.USERS)
-    public Map<String, Object> add(
+    public CreatedToken add(
             @PathParam("userid") @Field(value = "whose", pattern = Names.USER, rule = Names.USER_RULE) String user,
             @PathParam("tokenid") @Field(value = "its name", pattern = Names.TOKEN, rule = Names.TOKEN_RULE)
                     String token,
@@ -101,7 +102,7 @@ public final class TokensResource {
             return present.with(Kind.TOKEN, id, fields);
         });
         try {
-            return Map.of("full-tokenid", id, "info", Edits.shown(fields), "value", accounts.renewSecret(id));
+            return new CreatedToken(id, Token.of(fields), accounts.renewSecret(id));
         } catch (AccessRefusedException e) {
             Edits.change(accounts, present -> present.without(Kind.TOKEN, id));
             throw Refused.conflict(e.getMessage());
@@ -112,7 +113,7 @@ public final class TokensResource {
     @PUT
     @Path("{tokenid}")
     @Allowed(Allowed.USERS)
-    public Map<String, Object> change(
+    public Token change(
             @PathParam("userid") @Field(value = "whose", pattern = Names.USER, rule = Names.USER_RULE) String user,
             @PathParam("tokenid") @Field(value = "which", pattern = Names.TOKEN, rule = Names.TOKEN_RULE) String token,
             @BeanParam TokenFields given,
@@ -124,7 +125,7 @@ public final class TokensResource {
             rights.requireIssue(present, id);
             return present.with(Kind.TOKEN, id, given.over(fields(present, id)));
         });
-        return Edits.shown(fields(accounts.present(), id));
+        return Token.of(fields(accounts.present(), id));
     }
 
     /** It is good for nothing any more. */

@@ -14,6 +14,7 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -27,6 +28,11 @@ import org.quorate.access.AccessRefusedException;
 import org.quorate.access.Accounts;
 import org.quorate.access.UserConfig;
 import org.quorate.access.UserConfig.Kind;
+import org.quorate.rest.accounts.AccountReplies.ListedToken;
+import org.quorate.rest.accounts.AccountReplies.ListedUser;
+import org.quorate.rest.accounts.AccountReplies.Token;
+import org.quorate.rest.accounts.AccountReplies.User;
+import org.quorate.rest.accounts.AccountReplies.UserDetails;
 import org.quorate.rest.response.Refused;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
@@ -49,29 +55,31 @@ public final class UsersResource {
     /** Lists the users that the caller manages or audits, and the caller. */
     @GET
     @Allowed(Allowed.USERS)
-    public List<Map<String, Object>> list(
+    public List<ListedUser> list(
             @QueryParam("enabled") @Field(value = "only those who are, or are not", optional = true) @Nullable
                     Boolean enabled,
             @QueryParam("full") @Field(value = "with groups and tokens", optional = true) @Nullable Boolean full,
             @Context SecurityContext context) {
         var rights = Rights.of(accounts, context);
-        var users = new ArrayList<Map<String, Object>>();
+        var users = new ArrayList<ListedUser>();
         var file = accounts.present();
         file.entries(Kind.USER).forEach((id, fields) -> {
             boolean wanted = enabled == null || enabled != "0".equals(fields.get("enable"));
             if (wanted && (rights.is(id) || rights.mayRead(file, id))) {
-                var user = Edits.shown(fields);
-                user.put("userid", id);
-                if (Boolean.TRUE.equals(full)) {
-                    user.put("groups", String.join(",", Edits.groupsOf(file, id)));
-                    var tokens = tokensOf(file, id);
-                    tokens.forEach((name, token) -> token.put("tokenid", name));
-                    user.put("tokens", tokens.values());
-                }
-                users.add(user);
+                users.add(listed(file, id, User.of(fields), Boolean.TRUE.equals(full)));
             }
         });
         return users;
+    }
+
+    private static ListedUser listed(UserConfig file, String id, User user, boolean full) {
+        if (!full) {
+            return new ListedUser(id, user, Optional.empty(), Optional.empty());
+        }
+        var tokens = tokensOf(file, id).entrySet().stream()
+                .map(token -> new ListedToken(token.getKey(), token.getValue()))
+                .toList();
+        return new ListedUser(id, user, Optional.of(String.join(",", Edits.groupsOf(file, id))), Optional.of(tokens));
     }
 
     /** A new one. */
@@ -138,23 +146,20 @@ public final class UsersResource {
     @GET
     @Path("{userid}")
     @Allowed(Allowed.USERS)
-    public Map<String, Object> user(
+    public UserDetails user(
             @PathParam("userid") @Field(value = "which", pattern = Names.USER, rule = Names.USER_RULE) String user,
             @Context SecurityContext context) {
         var file = accounts.present();
         Rights.of(accounts, context).requireRead(file, user);
-        var shown = Edits.shown(fields(file, user));
-        shown.put("groups", Edits.groupsOf(file, user));
-        shown.put("tokens", tokensOf(file, user));
-        return shown;
+        return new UserDetails(User.of(fields(file, user)), Edits.groupsOf(file, user), tokensOf(file, user));
     }
 
     /** By their names. */
-    private static Map<String, Map<String, Object>> tokensOf(UserConfig file, String user) {
-        var tokens = new TreeMap<String, Map<String, Object>>();
+    private static Map<String, Token> tokensOf(UserConfig file, String user) {
+        var tokens = new TreeMap<String, Token>();
         file.entries(Kind.TOKEN).forEach((id, fields) -> {
             if (id.startsWith(user + UserConfig.TOKEN)) {
-                tokens.put(id.substring(user.length() + 1), Edits.shown(fields));
+                tokens.put(id.substring(user.length() + 1), Token.of(fields));
             }
         });
         return tokens;

@@ -3,6 +3,7 @@ package org.quorate.rest.request;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Path;
 import java.lang.reflect.Method;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -12,20 +13,21 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
+import org.quorate.rest.response.ReplySchema;
 import org.quorate.spi.rest.Allowed;
 
-/** The API as OpenAPI 3.1 has it, made of the same declarations that requests are checked by. Thread safe. */
+/** Builds the OpenAPI 3.1 document from the declarations that validate requests and from the return types of the routes. Thread safe. */
 @Component(service = ApiDocument.class)
 public final class ApiDocument {
     /** Operations by path and method. */
     private volatile Map<String, Map<String, Object>> paths = new ConcurrentSkipListMap<>();
 
-    /** All that there is follows. */
+    /** Clears the document before all routes are added again. */
     void begin() {
         paths = new ConcurrentSkipListMap<>();
     }
 
-    /** What the library itself answers, as OPTIONS, has no path. */
+    /** Adds a route. Ignores the methods that Jersey generates, such as OPTIONS. */
     void add(Class<?> resource, Method method, Declaration declaration) {
         if (!resource.isAnnotationPresent(Path.class)) {
             return;
@@ -35,14 +37,16 @@ public final class ApiDocument {
                 .map(annotation -> annotation.annotationType().getAnnotation(HttpMethod.class))
                 .filter(http -> http != null)
                 .forEach(http -> paths.computeIfAbsent(path, _ -> new ConcurrentSkipListMap<>())
-                        .put(http.value().toLowerCase(Locale.ROOT), operation(http.value(), path, declaration)));
+                        .put(
+                                http.value().toLowerCase(Locale.ROOT),
+                                operation(http.value(), path, declaration, method.getGenericReturnType())));
     }
 
     private static String part(@Nullable Path path) {
         return path == null ? "" : "/" + path.value().replaceAll("^/|/$", "");
     }
 
-    private static Map<String, Object> operation(String method, String path, Declaration declaration) {
+    private static Map<String, Object> operation(String method, String path, Declaration declaration, Type returnType) {
         boolean hasBody = method.equals("POST") || method.equals("PUT");
         var parameters = new ArrayList<Map<String, Object>>();
         var properties = new TreeMap<String, Object>();
@@ -76,7 +80,7 @@ public final class ApiDocument {
                 "parameters",
                 parameters,
                 "responses",
-                Map.of("200", Map.of("description", "the result is in data"))));
+                new TreeMap<>(Map.of("200", ReplySchema.success(returnType), "default", ReplySchema.ERROR))));
         if (!properties.isEmpty()) {
             var schema = Map.of("type", "object", "properties", properties, "required", required);
             operation.put("requestBody", Map.of("content", Map.of(RequestBody.FORM, Map.of("schema", schema))));
@@ -92,7 +96,7 @@ public final class ApiDocument {
         };
     }
 
-    /** All that there is now. */
+    /** Returns the current document. */
     public Map<String, Object> content() {
         return Map.of(
                 "openapi",

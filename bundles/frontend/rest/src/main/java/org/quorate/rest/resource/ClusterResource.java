@@ -9,9 +9,7 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -25,7 +23,9 @@ import org.quorate.inventory.NodeDirectory;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumExplainer;
 import org.quorate.rest.response.Exact;
+import org.quorate.rest.response.IndexEntry;
 import org.quorate.rest.response.Refused;
+import org.quorate.rest.response.Reply;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 import org.quorate.status.ClusterLog;
@@ -74,22 +74,20 @@ public final class ClusterResource {
     /** What there is below. */
     @GET
     @Allowed(Allowed.USERS)
-    public List<Map<String, String>> index() {
-        return Stream.of(
-                        "config",
-                        "events",
-                        "fence",
-                        "ha",
-                        "links",
-                        "log",
-                        "nextid",
-                        "options",
-                        "quorum",
-                        "resources",
-                        "status",
-                        "tasks")
-                .map(name -> Map.of("name", name))
-                .toList();
+    public List<IndexEntry> index() {
+        return IndexEntry.of(
+                "config",
+                "events",
+                "fence",
+                "ha",
+                "links",
+                "log",
+                "nextid",
+                "options",
+                "quorum",
+                "resources",
+                "status",
+                "tasks");
     }
 
     /** The cluster, if this node is in one, then its nodes. */
@@ -145,7 +143,7 @@ public final class ClusterResource {
     @GET
     @Path("log")
     @Allowed(Allowed.USERS)
-    public List<Map<String, Object>> log(
+    public List<LogEntry> log(
             @QueryParam("max")
                     @DefaultValue("50")
                     @Field(value = "so many at most", least = 1, most = 100_000, optional = true)
@@ -154,19 +152,25 @@ public final class ClusterResource {
         var user = caller.isUserInRole("Sys.Syslog")
                 ? Optional.<String>empty()
                 : Optional.of(caller.getUserPrincipal().getName());
-        return log.newest(max, user).stream().map(ClusterResource::entry).toList();
+        return log.newest(max, user).stream().map(LogEntry::of).toList();
     }
 
-    private static Map<String, Object> entry(LogRecord entry) {
-        return Map.of(
-                "uid", Integer.toUnsignedLong(entry.uid()),
-                "id", Integer.toUnsignedLong(entry.uid()) + ":" + entry.node(),
-                "time", Integer.toUnsignedLong(entry.timeSeconds()),
-                "pri", entry.priority(),
-                "tag", entry.tag(),
-                "pid", Integer.toUnsignedLong(entry.pid()),
-                "node", entry.node(),
-                "user", entry.user(),
-                "msg", entry.message());
+    /** An entry of the cluster log; {@code pri} is its syslog priority. */
+    public record LogEntry(
+            long uid, String id, long time, int pri, String tag, long pid, String node, String user, String msg)
+            implements Reply {
+        static LogEntry of(LogRecord entry) {
+            long uid = Integer.toUnsignedLong(entry.uid());
+            return new LogEntry(
+                    uid,
+                    uid + ":" + entry.node(),
+                    Integer.toUnsignedLong(entry.timeSeconds()),
+                    entry.priority(),
+                    entry.tag(),
+                    Integer.toUnsignedLong(entry.pid()),
+                    entry.node(),
+                    entry.user(),
+                    entry.message());
+        }
     }
 }

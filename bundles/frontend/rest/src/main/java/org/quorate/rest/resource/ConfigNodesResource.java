@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -88,7 +89,7 @@ public final class ConfigNodesResource {
      */
     @POST
     @ByJoiner(Step.ADD)
-    public Map<String, Object> add(
+    public ConfigReplies.JoinFiles add(
             @PathParam("node") @Field(value = "its name", pattern = NodeName.PATTERN, rule = NodeName.RULE) String node,
             @BeanParam Newcomer newcomer,
             @BeanParam Links links,
@@ -99,7 +100,7 @@ public final class ConfigNodesResource {
             joiner.use(Step.ADD);
             token = joiner.token();
         }
-        Map<String, Object> files;
+        ConfigReplies.JoinFiles files;
         try {
             files = invite(node, newcomer, links);
         } catch (Refused e) {
@@ -114,7 +115,7 @@ public final class ConfigNodesResource {
         return files;
     }
 
-    private Map<String, Object> invite(String node, Newcomer newcomer, Links links) throws InterruptedException {
+    private ConfigReplies.JoinFiles invite(String node, Newcomer newcomer, Links links) throws InterruptedException {
         try {
             var key = key();
             return files(nodes.invite(newcomer.entry(node, links)), key);
@@ -154,14 +155,14 @@ public final class ConfigNodesResource {
                 : new Refused(BAD, String.valueOf(e.getMessage()), errors);
     }
 
-    private static Map<String, Object> files(ClusterConfig cluster, String key) {
-        return Map.of("corosync_conf", cluster.document().text(), "corosync_authkey", key, "warnings", List.of());
+    private static ConfigReplies.JoinFiles files(ClusterConfig cluster, String key) {
+        return new ConfigReplies.JoinFiles(cluster.document().text(), key, List.of());
     }
 
     /** It has what it needs, and comes however late; the answer has that as it is now. */
     @PUT
     @ByJoiner(Step.CONFIRM)
-    public Map<String, Object> expect(
+    public ConfigReplies.JoinFiles expect(
             @PathParam("node") @Field(value = "its name", pattern = NodeName.PATTERN, rule = NodeName.RULE) String node,
             @Context SecurityContext caller)
             throws InterruptedException {
@@ -196,25 +197,30 @@ public final class ConfigNodesResource {
     @POST
     @Path("check")
     @ByJoiner(Step.CHECK)
-    public Map<String, Object> check(
+    public ConfigReplies.JoinCheck check(
             @PathParam("node") @Field(value = "its name", pattern = NodeName.PATTERN, rule = NodeName.RULE) String node,
             @BeanParam Newcomer newcomer,
             @BeanParam Links links) {
-        var found = new TreeMap<String, Object>(Map.of(
-                "name", configuration.members().local().name(),
-                "time", System.currentTimeMillis(),
-                "problems", problems(newcomer.entry(node, links))));
+        var name = configuration.members().local().name();
+        long time = System.currentTimeMillis();
+        var problems = problems(newcomer.entry(node, links));
         var check = network;
+        Optional<String> unmeasured = Optional.empty();
         if (check != null) {
             try {
                 var reception = check.receive();
-                found.put("code", reception.code());
-                found.put("places", text(reception.places()));
+                return new ConfigReplies.JoinCheck(
+                        name,
+                        time,
+                        problems,
+                        Optional.of(reception.code()),
+                        Optional.of(text(reception.places())),
+                        Optional.empty());
             } catch (CheckException e) {
-                found.put("unmeasured", String.valueOf(e.getMessage()));
+                unmeasured = Optional.of(String.valueOf(e.getMessage()));
             }
         }
-        return found;
+        return new ConfigReplies.JoinCheck(name, time, problems, Optional.empty(), Optional.empty(), unmeasured);
     }
 
     private List<String> problems(NodeEntry entry) {

@@ -2,7 +2,6 @@ package org.quorate.rest.resource;
 
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import java.util.Map;
 import java.util.Optional;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -11,9 +10,12 @@ import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.config.QuorumOptions;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumStatus;
+import org.quorate.rest.response.Inline;
+import org.quorate.rest.response.JsonName;
+import org.quorate.rest.response.Reply;
 import org.quorate.spi.rest.Allowed;
 
-/** {@code /cluster/config/qdevice}: the arbiter, in the words of {@code corosync-qdevice-tool -s}. */
+/** {@code /cluster/config/qdevice}: the QDevice, in the terms of {@code corosync-qdevice-tool -s}. */
 @Component(service = DeviceResource.class)
 @JakartarsResource
 @Path("cluster/config/qdevice")
@@ -21,43 +23,48 @@ public final class DeviceResource {
     private final Entry entry;
     private final Quorum quorum;
 
-    /** Shows that of this node's cluster. */
+    /** An empty object if no QDevice is configured. */
+    public record Status(@Inline Optional<Connection> connection) implements Reply {}
+
+    /** The connection to the QNetd server. */
+    public record Connection(
+            @JsonName("Model") String model,
+            @JsonName("QNetd host") String host,
+            @JsonName("Algorithm") String algorithm,
+            @JsonName("Tie-breaker") String tieBreaker,
+            @JsonName("State") String state)
+            implements Reply {}
+
+    /** Creates the resource. */
     @Activate
     public DeviceResource(@Reference Entry entry, @Reference Quorum quorum) {
         this.entry = entry;
         this.quorum = quorum;
     }
 
-    /** Empty if there is none. */
+    /** Returns the configuration and state of the QDevice. */
     @GET
     @Allowed("Sys.Audit")
-    public Map<String, Object> quorumDevice() {
-        return entry.cluster()
+    public Status quorumDevice() {
+        return new Status(entry.cluster()
                 .flatMap(cluster -> cluster.quorum().device())
                 .flatMap(QuorumOptions.Device::net)
-                .map(net -> described(net, hears(quorum.status())))
-                .orElse(Map.of());
+                .map(net -> described(net, isConnected(quorum.status()))));
     }
 
-    /** Whether this node does. */
-    private static boolean hears(QuorumStatus status) {
+    private static boolean isConnected(QuorumStatus status) {
         return status.device()
                 .map(device -> device.seen().get(status.localNodeId()))
                 .filter(seen -> seen.startsWith("A"))
                 .isPresent();
     }
 
-    static Map<String, Object> described(QuorumOptions.Net net, boolean connected) {
-        return Map.of(
-                "Model",
+    static Connection described(QuorumOptions.Net net, boolean connected) {
+        return new Connection(
                 "Net",
-                "QNetd host",
                 net.host() + ":" + net.port(),
-                "Algorithm",
                 net.algorithm().equals("ffsplit") ? "Fifty-Fifty split" : "LMS",
-                "Tie-breaker",
                 "Node with " + tieBreaker(net.tieBreaker()),
-                "State",
                 connected ? "Connected" : "Disconnected");
     }
 

@@ -4,8 +4,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -18,10 +17,12 @@ import org.quorate.fence.FencePath;
 import org.quorate.fence.FenceProof;
 import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.Fencing;
+import org.quorate.rest.response.IndexEntry;
 import org.quorate.rest.response.Refused;
+import org.quorate.rest.response.Reply;
 import org.quorate.spi.rest.Allowed;
 
-/** {@code /cluster/fence}: the devices that switch nodes, and what they did. Not in the original. */
+/** {@code /cluster/fence}: fence devices and fencing history. Proxmox VE has no such route. */
 @Component(service = FenceResource.class)
 @JakartarsResource
 @Path("cluster/fence")
@@ -34,7 +35,23 @@ public final class FenceResource {
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable Fencing fencing;
 
-    /** Made by the component runtime. */
+    /** A fence device of a node. The optional fields are the result of its last probe. */
+    public record Device(
+            String node,
+            int level,
+            String device,
+            String agent,
+            Optional<Long> time,
+            Optional<String> power,
+            Optional<String> problem)
+            implements Reply {}
+
+    /** The last fencing of a node; {@code by} is the node that performed it. */
+    public record Proof(
+            String node, String action, String evidence, List<String> devices, String by, String user, long time)
+            implements Reply {}
+
+    /** Creates the resource. */
     @Activate
     public FenceResource() {}
 
@@ -49,15 +66,15 @@ public final class FenceResource {
     /** What there is below. */
     @GET
     @Allowed(AUDIT)
-    public List<Map<String, String>> index() {
-        return List.of(Map.of("name", "devices"), Map.of("name", "history"));
+    public List<IndexEntry> index() {
+        return IndexEntry.of("devices", "history");
     }
 
-    /** Of each node in the order in which they are tried, with what they said last to the node that is asked. */
+    /** Lists the devices of each node in the order of use, with the last probe by this node. */
     @GET
     @Path("devices")
     @Allowed(AUDIT)
-    public List<Map<String, Object>> devices() {
+    public List<Device> devices() {
         try {
             return fencing().paths().stream().map(FenceResource::device).toList();
         } catch (FenceRefusedException e) {
@@ -65,34 +82,35 @@ public final class FenceResource {
         }
     }
 
-    private static Map<String, Object> device(FencePath path) {
-        var device = new TreeMap<String, Object>(
-                Map.of("node", path.node(), "level", path.level(), "device", path.device(), "agent", path.agent()));
-        path.look().ifPresent(look -> {
-            device.put("time", look.time().getEpochSecond());
-            device.put("power", word(look.power()));
-            device.put("problem", look.problem());
-        });
-        return device;
+    private static Device device(FencePath path) {
+        var probe = path.look();
+        return new Device(
+                path.node(),
+                path.level(),
+                path.device(),
+                path.agent(),
+                probe.map(result -> result.time().getEpochSecond()),
+                probe.map(result -> word(result.power())),
+                probe.map(FencePath.Look::problem));
     }
 
-    /** How each node was fenced last, the newest first. */
+    /** Lists the last fencing of each node, newest first. */
     @GET
     @Path("history")
     @Allowed(AUDIT)
-    public List<Map<String, Object>> history() {
+    public List<Proof> history() {
         return fencing().proofs().stream().map(FenceResource::proof).toList();
     }
 
-    private static Map<String, Object> proof(FenceProof proof) {
-        return Map.of(
-                "node", proof.node(),
-                "action", word(proof.action()),
-                "evidence", word(proof.evidence()),
-                "devices", proof.devices(),
-                "by", proof.by(),
-                "user", proof.user(),
-                "time", proof.time().getEpochSecond());
+    private static Proof proof(FenceProof proof) {
+        return new Proof(
+                proof.node(),
+                word(proof.action()),
+                word(proof.evidence()),
+                proof.devices(),
+                proof.by(),
+                proof.user(),
+                proof.time().getEpochSecond());
     }
 
     private static String word(Enum<?> value) {

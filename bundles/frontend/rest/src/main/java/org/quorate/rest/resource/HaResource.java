@@ -12,9 +12,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -25,12 +23,12 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.Caller;
-import org.quorate.ha.HaNode;
 import org.quorate.ha.HaRefusedException;
-import org.quorate.ha.HaService;
 import org.quorate.ha.HighAvailability;
 import org.quorate.quorum.Quorum;
+import org.quorate.rest.response.Inline;
 import org.quorate.rest.response.Refused;
+import org.quorate.rest.response.Reply;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 
@@ -52,7 +50,19 @@ public final class HaResource {
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable HighAvailability availability;
 
-    /** Shows also whether it can do anything. */
+    /** A path below this route. */
+    public record Child(String id) implements Reply {}
+
+    /** The configuration of a service, including the options of its runtime. */
+    public record Resource(
+            String sid,
+            String type,
+
+            @Inline({"state", "max_restart", "max_relocate", "failback", "comment"})
+            Map<String, String> values)
+            implements Reply {}
+
+    /** Creates the resource. */
     @Activate
     public HaResource(@Reference Quorum quorum) {
         this.quorum = quorum;
@@ -81,106 +91,45 @@ public final class HaResource {
     /** What there is below. */
     @GET
     @Allowed(AUDIT)
-    public List<Map<String, String>> index() {
-        return Stream.of("maintenance", "resources", "status")
-                .map(name -> Map.of("id", name))
-                .toList();
+    public List<Child> index() {
+        return Stream.of("maintenance", "resources", "status").map(Child::new).toList();
     }
 
     /** All in one list: the quorum, the master, the nodes, the services. */
     @GET
     @Path("status/current")
     @Allowed(AUDIT)
-    public List<Map<String, Object>> current() {
+    public List<HaStatusReply> current() {
         var status = availability().status();
-        boolean quorate = quorum.status().quorate();
-        var all = new ArrayList<Map<String, Object>>();
-        all.add(Map.of(
-                "id", "quorum", "type", "quorum", "status", quorate ? "OK" : "No quorum on node", "quorate", quorate));
+        var all = new ArrayList<HaStatusReply>();
+        all.add(HaStatusReply.QuorumItem.of(quorum.status().quorate()));
         if (!status.master().isEmpty()) {
-            all.add(Map.of(
-                    "id",
-                    "master",
-                    "type",
-                    "master",
-                    "node",
-                    status.master(),
-                    "status",
-                    status.master() + " (active)" + (status.problem().isEmpty() ? "" : ": " + status.problem())));
+            all.add(HaStatusReply.MasterItem.of(status.master(), status.problem()));
         }
-        status.nodes().forEach(node -> all.add(node(node)));
-        status.services().forEach(service -> all.add(service(service)));
+        status.nodes().forEach(node -> all.add(HaStatusReply.NodeItem.of(node)));
+        status.services().forEach(service -> all.add(HaStatusReply.ServiceItem.of(service)));
         return all;
-    }
-
-    private static Map<String, Object> node(HaNode node) {
-        var state = word(node.state());
-        return Map.of(
-                "id",
-                "lrm:" + node.name(),
-                "type",
-                "lrm",
-                "node",
-                node.name(),
-                "state",
-                state,
-                "fencing",
-                word(node.fencing()),
-                "status",
-                node.name() + " (" + state + ")");
-    }
-
-    private static Map<String, Object> service(HaService service) {
-        var state = word(service.state());
-        var all = new TreeMap<String, Object>(Map.of(
-                "id",
-                "service:" + service.id(),
-                "sid",
-                service.id(),
-                "type",
-                "service",
-                "node",
-                service.node(),
-                "state",
-                state,
-                "crm_state",
-                state,
-                "request_state",
-                word(service.requested()),
-                "status",
-                service.id() + " (" + (service.node().isEmpty() ? "" : service.node() + ", ") + state + ")"));
-        if (!service.problem().isEmpty()) {
-            all.put("problem", service.problem());
-        }
-        return all;
-    }
-
-    private static String word(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT);
     }
 
     /** What is configured. */
     @GET
     @Path("resources")
     @Allowed(AUDIT)
-    public List<Map<String, String>> resources() {
+    public List<Resource> resources() {
         return availability().configuration().entrySet().stream()
                 .map(service -> resource(service.getKey(), service.getValue()))
                 .toList();
     }
 
-    private static Map<String, String> resource(String service, Map<String, String> values) {
-        var resource = new TreeMap<>(values);
-        resource.put("sid", service);
-        resource.put("type", service.substring(0, service.indexOf(':')));
-        return resource;
+    private static Resource resource(String service, Map<String, String> values) {
+        return new Resource(service, service.substring(0, service.indexOf(':')), values);
     }
 
     /** One of them. */
     @GET
     @Path("resources/{sid}")
     @Allowed(AUDIT)
-    public Map<String, String> resource(
+    public Resource resource(
             @PathParam("sid") @Field(value = "which service", pattern = SERVICE, rule = SERVICE_RULE) String service) {
         var values = availability().configuration().get(service);
         if (values == null) {

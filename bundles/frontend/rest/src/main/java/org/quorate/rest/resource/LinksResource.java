@@ -2,18 +2,22 @@ package org.quorate.rest.resource;
 
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
+import org.quorate.rest.response.Inline;
+import org.quorate.rest.response.Reply;
 import org.quorate.ring.ClusterLinks;
 import org.quorate.ring.LinkMatrix.Cell;
 import org.quorate.spi.rest.Allowed;
 
-/** {@code /cluster/links}: what each node tells of its links to the others. Not in the original. */
+/** {@code /cluster/links}: the state of the links between all nodes. Proxmox VE has no such route. */
 @Component(service = LinksResource.class)
 @JakartarsResource
 @Path("cluster/links")
@@ -22,49 +26,55 @@ public final class LinksResource {
 
     private final ClusterLinks links;
 
-    /** Shows these. */
+    /** A row for each node, and the inconsistencies between the rows. */
+    public record Matrix(List<String> findings, List<Row> nodes) implements Reply {}
+
+    /** The links of one node; {@code telling} states whether the node reports them. */
+    public record Row(String node, String telling, List<Link> links) implements Reply {}
+
+    /** A link to another node, with measurements if the transport takes any. */
+    public record Link(
+            String node,
+            int link,
+            boolean connected,
+            @Inline Optional<Quality> quality) implements Reply {}
+
+    /** The measurements of a link. Times are in microseconds, and {@code loss} ranges from 0 to 1. */
+    public record Quality(boolean used, int mtu, double roundtrip, double jitter, double loss) implements Reply {}
+
+    /** Creates the resource. */
     @Activate
     public LinksResource(@Reference ClusterLinks links) {
         this.links = links;
     }
 
-    /** Rows of nodes, and in {@code findings} what does not fit together. */
+    /** Returns the link matrix. */
     @GET
     @Allowed("Sys.Audit")
-    public Map<String, Object> links() {
+    public Matrix links() {
         var matrix = links.matrix();
         var names = new TreeMap<Integer, String>();
         matrix.rows().forEach(row -> names.put(row.nodeId(), row.name()));
-        return Map.of(
-                "findings",
-                matrix.findings(),
-                "nodes",
-                matrix.rows().stream()
-                        .map(row -> Map.of(
-                                "node",
-                                row.name(),
-                                "telling",
-                                row.telling().name().toLowerCase(Locale.ROOT),
-                                "links",
-                                row.cells().stream()
-                                        .map(cell -> link(cell, names))
-                                        .toList()))
-                        .toList());
+        var rows = matrix.rows().stream()
+                .map(row -> new Row(
+                        row.name(),
+                        row.telling().name().toLowerCase(Locale.ROOT),
+                        row.cells().stream().map(cell -> link(cell, names)).toList()))
+                .toList();
+        return new Matrix(matrix.findings(), rows);
     }
 
-    /** Times are in microseconds; they are there if the transport measures. */
-    private static Map<String, Object> link(Cell cell, Map<Integer, String> names) {
-        var link = new TreeMap<String, Object>(Map.of(
-                "node", names.getOrDefault(cell.nodeId(), Integer.toUnsignedString(cell.nodeId())),
-                "link", cell.link(),
-                "connected", cell.connected()));
-        if (cell.measured()) {
-            link.put("used", cell.used());
-            link.put("mtu", cell.mtuBytes());
-            link.put("roundtrip", cell.roundTripNanos() / NANOS_A_MICRO);
-            link.put("jitter", cell.jitterNanos() / NANOS_A_MICRO);
-            link.put("loss", cell.lossShare());
-        }
-        return link;
+    private static Link link(Cell cell, Map<Integer, String> names) {
+        var quality = new Quality(
+                cell.used(),
+                cell.mtuBytes(),
+                cell.roundTripNanos() / NANOS_A_MICRO,
+                cell.jitterNanos() / NANOS_A_MICRO,
+                cell.lossShare());
+        return new Link(
+                names.getOrDefault(cell.nodeId(), Integer.toUnsignedString(cell.nodeId())),
+                cell.link(),
+                cell.connected(),
+                cell.measured() ? Optional.of(quality) : Optional.empty());
     }
 }

@@ -7,11 +7,11 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
+import org.quorate.rest.response.Reply;
 
-/** What this machine says of itself, with the names that Proxmox VE gives it. */
-final class Machine {
+/** Measures this machine. Fields have the names that Proxmox VE uses. */
+public final class Machine {
     private static final Path LOAD = Path.of("/proc/loadavg");
     private static final Path UPTIME = Path.of("/proc/uptime");
     private static final Path PROCESSOR = Path.of("/proc/cpuinfo");
@@ -19,27 +19,37 @@ final class Machine {
 
     private final OperatingSystemMXBean system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
 
-    Map<String, Object> status() throws IOException {
+    /** The state of a machine; {@code uptime} is in seconds, and {@code cpu} ranges from 0 to 1. */
+    public record Status(
+            long uptime,
+            List<String> loadavg,
+            double cpu,
+            CpuInfo cpuinfo,
+            Space memory,
+            Space swap,
+            Space rootfs,
+            String kversion,
+            String pveversion)
+            implements Reply {}
+
+    /** The number and model of the processors. */
+    public record CpuInfo(int cpus, String model) implements Reply {}
+
+    /** Capacity and usage in bytes. Clients read the free space under three names. */
+    public record Space(long total, long free, long avail, long available, long used) implements Reply {}
+
+    Status status() throws IOException {
         var root = new File("/");
-        return Map.of(
-                "uptime",
+        return new Status(
                 (long) Double.parseDouble(words(UPTIME).getFirst()),
-                "loadavg",
                 words(LOAD).subList(0, 3),
-                "cpu",
-                Math.max(0, system.getCpuLoad()), // negative before it was measured
-                "cpuinfo",
-                Map.of("cpus", system.getAvailableProcessors(), "model", model()),
-                "memory",
+                Math.max(0, system.getCpuLoad()), // negative until the first measurement
+                new CpuInfo(system.getAvailableProcessors(), model()),
                 space(system.getTotalMemorySize(), system.getFreeMemorySize()),
-                "swap",
                 space(system.getTotalSwapSpaceSize(), system.getFreeSwapSpaceSize()),
-                "rootfs",
                 space(root.getTotalSpace(), root.getFreeSpace()),
-                "kversion",
                 system.getName() + " " + system.getVersion(),
-                "pveversion",
-                "quorate/" + VersionResource.ofThisSoftware().get("version"));
+                "quorate/" + VersionResource.ofThisSoftware().version());
     }
 
     private static List<String> words(Path file) throws IOException {
@@ -51,7 +61,7 @@ final class Machine {
         return found.find() ? found.group(1) : System.getProperty("os.arch");
     }
 
-    private static Map<String, Long> space(long total, long free) {
-        return Map.of("total", total, "free", free, "avail", free, "available", free, "used", total - free);
+    private static Space space(long total, long free) {
+        return new Space(total, free, free, free, total - free);
     }
 }

@@ -7,14 +7,14 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
+import org.quorate.rest.response.IndexEntry;
+import org.quorate.rest.response.Reply;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 
-/** {@code /nodes/NODE}: one machine, which answers itself whichever node is asked. */
+/** {@code /nodes/NODE}: one node. Requests are forwarded to that node. */
 @Component(service = NodeResource.class)
 @JakartarsResource
 @Path("nodes/{node}")
@@ -24,44 +24,42 @@ public final class NodeResource {
 
     private final Machine machine = new Machine();
 
-    /** What there is below this path. */
+    /** The clock of a node, in seconds since 1970; {@code localtime} includes the offset of the time zone. */
+    public record Time(String timezone, long time, long localtime) implements Reply {}
+
+    /** Lists the paths below this one. */
     @GET
     @Allowed(Allowed.USERS)
-    public List<Map<String, String>> index(@PathParam("node") @Field("its name") String node) {
-        return Stream.of("status", "tasks", "time", "version")
-                .map(name -> Map.of("name", name))
-                .toList();
+    public List<IndexEntry> index(@PathParam("node") @Field("its name") String node) {
+        return IndexEntry.of("status", "tasks", "time", "version");
     }
 
-    /** Its load and its memory. */
+    /** Returns the load, memory and disk usage. */
     @GET
     @Path("status")
     @Allowed(value = AUDIT, path = PLACE)
-    public Map<String, Object> status(@PathParam("node") @Field("its name") String node) throws IOException {
+    public Machine.Status status(@PathParam("node") @Field("its name") String node) throws IOException {
         return machine.status();
     }
 
-    /** Its clock. */
+    /** Returns the time and the time zone. */
     @GET
     @Path("time")
     @Allowed(value = AUDIT, path = PLACE)
-    public Map<String, Object> time(@PathParam("node") @Field("its name") String node) {
+    public Time time(@PathParam("node") @Field("its name") String node) {
         var now = Instant.now();
         var zone = ZoneId.systemDefault();
-        return Map.of(
-                "timezone",
+        return new Time(
                 zone.getId(),
-                "time",
                 now.getEpochSecond(),
-                "localtime",
                 now.getEpochSecond() + zone.getRules().getOffset(now).getTotalSeconds());
     }
 
-    /** That of its software. */
+    /** Returns the version of Quorate on the node. */
     @GET
     @Path("version")
     @Allowed(Allowed.USERS)
-    public Map<String, Object> version(@PathParam("node") @Field("its name") String node) {
+    public VersionResource.Version version(@PathParam("node") @Field("its name") String node) {
         return VersionResource.ofThisSoftware();
     }
 }

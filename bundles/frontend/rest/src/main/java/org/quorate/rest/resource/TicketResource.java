@@ -7,7 +7,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -20,11 +20,13 @@ import org.quorate.access.AuditLog;
 import org.quorate.access.Ticket;
 import org.quorate.access.UserConfig;
 import org.quorate.config.KnownNodes;
+import org.quorate.rest.response.JsonName;
 import org.quorate.rest.response.Refused;
+import org.quorate.rest.response.Reply;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 
-/** {@code /access/ticket}: the way in with a password. */
+/** {@code /access/ticket}: login with a password. */
 @Component(service = TicketResource.class)
 @JakartarsResource
 @Path("access/ticket")
@@ -37,7 +39,16 @@ public final class TicketResource {
     private final KnownNodes nodes;
     private final Accounts accounts;
 
-    /** Asks the first, tells the second, and names the cluster of the third. */
+    /** A successful login. {@code cap} is always empty; {@code clustername} is omitted on a standalone node. */
+    public record Login(
+            String username,
+            String ticket,
+            @JsonName("CSRFPreventionToken") String csrfToken,
+            Map<String, Object> cap,
+            Optional<String> clustername)
+            implements Reply {}
+
+    /** Creates the resource. */
     @Activate
     public TicketResource(
             @Reference AccessControl access,
@@ -50,17 +61,17 @@ public final class TicketResource {
         this.nodes = nodes;
     }
 
-    /** Tells nothing; programs look whether it answers. */
+    /** Returns nothing; clients use it to check that the API is up. */
     @GET
     @Allowed(Allowed.WORLD)
-    public void isThere() {
-        // the answer is that there is one
+    public void ping() {
+        // the status code is the result
     }
 
-    /** A new ticket. */
+    /** Creates a ticket. */
     @POST
     @Allowed(Allowed.WORLD)
-    public Map<String, Object> login(
+    public Login login(
             @FormParam("username") @Field("user, with or without its realm") String username,
             @FormParam("password") @Field(value = "password, or a ticket that is still good", longest = 4096)
                     String password,
@@ -71,16 +82,10 @@ public final class TicketResource {
         var from = request.getRemoteAddr();
         try {
             var ticket = access.login(user, password, from);
-            if (!password.startsWith(Ticket.START)) { // else who is in already stays
+            if (!password.startsWith(Ticket.START)) { // a renewal is not a new login
                 audit.accepted(PROGRAM, user, from);
             }
-            var answer = new TreeMap<String, Object>(Map.of(
-                    "username", ticket.user(),
-                    "ticket", ticket.text(),
-                    "CSRFPreventionToken", ticket.csrfToken(),
-                    "cap", Map.of()));
-            nodes.clusterName().ifPresent(name -> answer.put("clustername", name));
-            return answer;
+            return new Login(ticket.user(), ticket.text(), ticket.csrfToken(), Map.of(), nodes.clusterName());
         } catch (AccessRefusedException e) {
             var why = String.valueOf(e.getMessage());
             audit.refused(PROGRAM, user, from, why);

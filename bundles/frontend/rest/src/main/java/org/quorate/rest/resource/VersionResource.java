@@ -2,10 +2,10 @@ package org.quorate.rest.resource;
 
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import java.util.Map;
 import org.osgi.framework.FrameworkUtil;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
+import org.quorate.rest.response.Reply;
 import org.quorate.spi.rest.Allowed;
 
 /** {@code /version}. */
@@ -13,18 +13,19 @@ import org.quorate.spi.rest.Allowed;
 @JakartarsResource
 @Path("version")
 public final class VersionResource {
-    /** That of this software. */
+    /** The version of Quorate; {@code release} omits the patch level. */
+    public record Version(String version, String release, String repoid) implements Reply {}
+
+    /** Returns the version of Quorate. */
     @GET
     @Allowed(Allowed.USERS)
-    public Map<String, Object> version() {
+    public Version version() {
         return ofThisSoftware();
     }
 
-    static Map<String, Object> ofThisSoftware() {
+    static Version ofThisSoftware() {
         var version = FrameworkUtil.getBundle(VersionResource.class).getVersion();
-        return Map.of(
-                "version", version.getMajor() + "." + version.getMinor() + "." + version.getMicro(),
-                "release", version.getMajor() + "." + version.getMinor(),
-                "repoid", "quorate");
+        var release = version.getMajor() + "." + version.getMinor();
+        return new Version(release + "." + version.getMicro(), release, "quorate");
     }
 }

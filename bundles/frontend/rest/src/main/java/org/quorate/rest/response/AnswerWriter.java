@@ -65,6 +65,7 @@ public final class AnswerWriter implements MessageBodyWriter<Record> {
             case JsonValue ready -> ready;
             case Exact(var document) -> json(document, true);
             case Reply reply -> json(ReplyFields.of(reply), exact);
+            case Numeric numeric -> json(numeric.value(), exact);
             case Optional<?> optional -> json(optional.orElse(null), exact);
             case Map<?, ?> map -> {
                 var object = JSON.createObjectBuilder();

@@ -1,0 +1,75 @@
+package org.quorate.rest.resource;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.quorate.config.NodeEntry;
+import org.quorate.rest.response.Inline;
+import org.quorate.rest.response.JsonName;
+import org.quorate.rest.response.Reply;
+
+/** The replies of the routes below {@code /cluster/config}. */
+public final class ConfigReplies {
+    private ConfigReplies() {}
+
+    /** An entry of the nodelist, with a {@code ringN_addr} for each link. Numbers are strings, as in Proxmox VE. */
+    public record Node(
+            String node,
+            String name,
+            String nodeid,
+            @JsonName("quorum_votes") String votes,
+            @Inline("ring0_addr") Map<String, String> addresses)
+            implements Reply {
+        static Node of(NodeEntry node) {
+            var addresses = new TreeMap<String, String>();
+            node.ringAddresses().forEach((link, address) -> addresses.put("ring" + link + "_addr", address));
+            return new Node(
+                    node.name(),
+                    node.name(),
+                    Integer.toUnsignedString(node.nodeId()),
+                    Integer.toString(node.votes()),
+                    addresses);
+        }
+    }
+
+    /** A member through which another node can join. */
+    public record JoinTarget(
+            @Inline Node node,
+            @JsonName("pve_addr") String address,
+            @JsonName("pve_fp") Optional<String> fingerprint) implements Reply {}
+
+    /** The information that a node needs to request a join. */
+    public record JoinInformation(
+            List<JoinTarget> nodelist,
+            @JsonName("preferred_node") String preferredNode,
+            Map<String, Object> totem,
+            @JsonName("config_digest") String configDigest)
+            implements Reply {}
+
+    /** The files of a joining node. The key has one character per byte, and is empty in an unencrypted cluster. */
+    public record JoinFiles(
+            @JsonName("corosync_conf") String configuration,
+            @JsonName("corosync_authkey") String key,
+            List<String> warnings)
+            implements Reply {}
+
+    /**
+     * The result of checking a join.
+     *
+     * @param name the name of the responding node
+     * @param time its clock, in milliseconds since 1970
+     * @param problems the reasons why the join would be refused
+     * @param code identifies the network check that the node is ready for
+     * @param places the address and port of that check, by link number
+     * @param unmeasured the reason why the network cannot be checked
+     */
+    public record JoinCheck(
+            String name,
+            long time,
+            List<String> problems,
+            Optional<String> code,
+            Optional<Map<String, String>> places,
+            Optional<String> unmeasured)
+            implements Reply {}
+}

@@ -1,0 +1,143 @@
+package org.quorate.rest.response;
+
+import jakarta.json.JsonObject;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.StreamingOutput;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Derives the JSON Schema of a response from the return type of a resource method, as {@link AnswerWriter} writes it. */
+public final class ReplySchema {
+    private static final Map<String, Object> STRING = Map.of("type", "string");
+    private static final Map<String, Object> INTEGER = Map.of("type", "integer");
+    private static final Map<String, Object> NUMBER = Map.of("type", "number");
+    private static final Map<String, Object> FLAG = Map.of("type", "integer", "minimum", 0, "maximum", 1);
+    private static final Map<String, Object> NULL = Map.of("type", "null");
+    private static final Map<String, Object> OPEN = Map.of("type", "object", "additionalProperties", Map.of());
+
+    private static final Map<Type, Map<String, Object>> SIMPLE = Map.ofEntries(
+            Map.entry(String.class, STRING),
+            Map.entry(int.class, INTEGER),
+            Map.entry(Integer.class, INTEGER),
+            Map.entry(long.class, INTEGER),
+            Map.entry(Long.class, INTEGER),
+            Map.entry(double.class, NUMBER),
+            Map.entry(Double.class, NUMBER),
+            Map.entry(boolean.class, FLAG),
+            Map.entry(Boolean.class, FLAG),
+            Map.entry(void.class, NULL),
+            Map.entry(Numeric.class, Map.of("type", List.of("integer", "string"))),
+            Map.entry(JsonObject.class, OPEN),
+            Map.entry(Exact.class, OPEN));
+
+    /** The OpenAPI response object of every refused or failed request. */
+    public static final Map<String, Object> ERROR = response(
+            "The request failed; errors lists the invalid parameters.",
+            MediaType.APPLICATION_JSON,
+            Map.of(
+                    "type",
+                    "object",
+                    "required",
+                    List.of("data"),
+                    "properties",
+                    Map.of(
+                            "data",
+                            NULL,
+                            "message",
+                            STRING,
+                            "errors",
+                            Map.of("type", "object", "additionalProperties", STRING))));
+
+    private ReplySchema() {}
+
+    /** Returns the OpenAPI response object of a successful request. */
+    public static Map<String, Object> success(Type returnType) {
+        if (returnType.equals(StreamingOutput.class)) {
+            return response("A stream in the route's own format.", MediaType.WILDCARD, STRING);
+        }
+        if (returnType.equals(Bare.class)) {
+            return response("The document, without an envelope.", MediaType.APPLICATION_JSON, OPEN);
+        }
+        return response(
+                "The request succeeded; data holds the result.",
+                MediaType.APPLICATION_JSON,
+                Map.of("type", "object", "required", List.of("data"), "properties", Map.of("data", of(returnType))));
+    }
+
+    private static Map<String, Object> response(String description, String mediaType, Map<String, Object> schema) {
+        return Map.of("description", description, "content", Map.of(mediaType, Map.of("schema", schema)));
+    }
+
+    /** Returns the empty schema, which allows any value, for a type that does not determine its JSON form. */
+    static Map<String, Object> of(Type type) {
+        if (type instanceof ParameterizedType generic && generic.getRawType() instanceof Class<?> raw) {
+            var arguments = generic.getActualTypeArguments();
+            if (raw == Optional.class) {
+                return Map.of("anyOf", List.of(of(arguments[0]), NULL));
+            }
+            if (raw == Map.class || raw == SortedMap.class) {
+                return Map.of("type", "object", "additionalProperties", of(arguments[1]));
+            }
+            if (raw == List.class || raw == Set.class || raw == Collection.class) {
+                return Map.of("type", "array", "items", of(arguments[0]));
+            }
+        }
+        if (type instanceof Class<?> reply && Reply.class.isAssignableFrom(reply)) {
+            return reply.isSealed()
+                    ? Map.of(
+                            "anyOf",
+                            Stream.of(reply.getPermittedSubclasses())
+                                    .map(ReplySchema::of)
+                                    .toList())
+                    : new ObjectSchema().add(reply, true).build();
+        }
+        return SIMPLE.getOrDefault(type, Map.of());
+    }
+
+    /** Collects the properties of a record and of the records and maps that it inlines. */
+    private static final class ObjectSchema {
+        private final Map<String, Object> schema = new TreeMap<>(Map.of("type", "object"));
+        private final Map<String, Object> properties = new TreeMap<>();
+        private final Set<String> required = new TreeSet<>();
+
+        ObjectSchema add(Class<?> reply, boolean alwaysPresent) {
+            for (var component : reply.getRecordComponents()) {
+                boolean optional = component.getType() == Optional.class;
+                var type = optional ? argument(component.getGenericType(), 0) : component.getGenericType();
+                var inline = component.getAnnotation(Inline.class);
+                if (inline == null) {
+                    properties.put(ReplyFields.name(component), of(type));
+                    if (alwaysPresent && !optional) {
+                        required.add(ReplyFields.name(component));
+                    }
+                } else if (type instanceof Class<?> nested) {
+                    add(nested, alwaysPresent && !optional);
+                } else {
+                    var values = of(argument(type, 1));
+                    schema.put("additionalProperties", values);
+                    Stream.of(inline.value()).forEach(name -> properties.putIfAbsent(name, values));
+                }
+            }
+            return this;
+        }
+
+        private static Type argument(Type generic, int index) {
+            return ((ParameterizedType) generic).getActualTypeArguments()[index];
+        }
+
+        Map<String, Object> build() {
+            schema.put("properties", properties);
+            schema.put("required", required);
+            return schema;
+        }
+    }
+}
