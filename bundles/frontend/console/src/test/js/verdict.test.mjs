@@ -6,10 +6,10 @@ const service = (request_state, state, problem) => ({ type: 'service', request_s
 
 test('the first sentence says how many more failures the cluster stands', () => {
   const quorate = { quorate: true, reason: '', tolerated: 1, fatal: [] };
-  assert.deepEqual(ofQuorum(quorate), { kind: 'good', text: 'Quorate, and stays so if one more node fails, whichever it is.' });
-  assert.match(ofQuorum({ ...quorate, tolerated: 2 }).text, /any 2 more nodes fail\./);
+  assert.deepEqual(ofQuorum(quorate), { kind: 'good', text: 'Quorate. The cluster tolerates the failure of any one node.' });
+  assert.match(ofQuorum({ ...quorate, tolerated: 2 }).text, /failure of any 2 nodes\./);
   assert.deepEqual(ofQuorum({ ...quorate, tolerated: 0, fatal: ['n1', 'n2'] }),
-    { kind: 'warn', text: 'Quorate, but no longer if n1 or n2 fails.' });
+    { kind: 'warn', text: 'Quorate, but quorum is lost if n1 or n2 fails.' });
   assert.deepEqual(ofQuorum({ ...quorate, quorate: false, reason: '1 of 3 is present' }),
     { kind: 'bad', text: 'Not quorate: 1 of 3 is present.' });
 });
@@ -24,8 +24,8 @@ test('a node that cannot store changes is not shown as healthy', () => {
 
 test('nodes that are missing are named', () => {
   const node = (name, online) => ({ type: 'node', name, online });
-  assert.equal(ofNodes([{ type: 'cluster' }, node('n1', 1), node('n2', 1)]).text, 'All 2 nodes are there.');
-  assert.equal(ofNodes([node('n1', 1), node('n2', 0)]).text, '1 of 2 nodes is there; n2 is missing.');
+  assert.equal(ofNodes([{ type: 'cluster' }, node('n1', 1), node('n2', 1)]).text, 'All 2 nodes are online.');
+  assert.equal(ofNodes([node('n1', 1), node('n2', 0)]).text, '1 of 2 nodes is online; n2 is offline.');
 });
 
 test('a service is as wanted if it is in the state that was asked for, without a problem', () => {
@@ -41,7 +41,7 @@ test('services of a node that nothing can fence would stay there', () => {
   const status = fencing => [{ type: 'lrm', state: 'online', node: 'n1', fencing }, { type: 'lrm', state: 'online', node: 'n2', fencing: 'none' },
     { ...service('started', 'started'), node: 'n1' }];
   assert.equal(ofServices(status('watchdog')).kind, 'good');
-  assert.deepEqual(ofServices(status('none')), { kind: 'warn', text: '1 service, as wanted, but nothing can fence n1.' });
+  assert.deepEqual(ofServices(status('none')), { kind: 'warn', text: '1 service in the requested state, but n1 cannot be fenced.' });
 });
 
 test('a device that nobody has asked yet has no problem', () => {

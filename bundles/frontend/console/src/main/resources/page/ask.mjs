@@ -15,7 +15,7 @@ export function ask({ question, fields = [], command, label, run }) {
     element('form', { submit, change: tell },
       element('h2', { id: 'question' }, question),
       ...fields,
-      element('p', { class: 'quiet' }, 'In the shell: ', shell),
+      element('p', { class: 'quiet' }, 'Shell command: ', shell),
       problem,
       element('p', { class: 'buttons' }, button, element('button', { type: 'button', click: () => dialog.close() }, 'Cancel'))));
 

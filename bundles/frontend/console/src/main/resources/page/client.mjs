@@ -98,7 +98,7 @@ export class Client {
       response = await this.#fetch(API + path, { method, headers, body, signal: AbortSignal.timeout(PATIENCE_MS[method]) });
       answer = await response.json();
     } catch (problem) {
-      throw new Unreachable('the node does not answer', { cause: problem });
+      throw new Unreachable('the node is not responding', { cause: problem });
     }
     if (!response.ok) {
       throw new Refused(response.status, answer);

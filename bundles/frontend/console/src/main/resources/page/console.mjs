@@ -11,7 +11,7 @@ const GAP_MS = 1000;
 const RENEW_MS = 30 * 60 * 1000;
 
 const place = document.getElementById('view');
-const client = new Client(window.fetch.bind(window), document, () => inside && leave('Your log-in is no longer valid.'));
+const client = new Client(window.fetch.bind(window), document, () => inside && leave('Your session has expired. Log in again.'));
 
 let inside = false;
 let parts = [];
@@ -50,7 +50,7 @@ function show() {
   parts = view.parts(client);
   place.className = name;
   place.replaceChildren(element('h1', {}, view.title), ...parts.map(part => part.element),
-    element('footer', {}, 'The same in the shell: ', ...view.commands.map(command => element('code', {}, command))));
+    element('footer', {}, 'Shell commands: ', ...view.commands.map(command => element('code', {}, command))));
   place.focus();
   read();
 }

@@ -21,15 +21,15 @@ export function showPlace(status) {
   const cluster = status.find(entry => entry.type === 'cluster');
   const local = status.find(entry => entry.local);
   at('cluster').textContent = cluster?.name ?? 'No cluster';
-  at('node').textContent = local ? `as ${local.name} sees it` : '';
+  at('node').textContent = local ? `viewed from ${local.name}` : '';
   document.title = `${cluster?.name ?? local?.name ?? ''} – Quorate`;
   showBanner(cluster && !cluster.quorate
-    ? 'No quorum here: the cluster refuses changes until enough nodes are back.' : '');
+    ? 'This node has no quorum. Changes are refused until enough nodes are online.' : '');
 }
 
 /** What was read before stays on the page. */
 export function showSilence(since) {
-  showBanner(`This node does not answer. What you see is from ${time(since / 1000)}.`);
+  showBanner(`This node is not responding. The data shown is from ${time(since / 1000)}.`);
 }
 
 export function showBanner(text) {

@@ -13,12 +13,12 @@ export function ofQuorum({ quorate, reason, tolerated, fatal, blocked = [] }) {
       : { kind: 'bad', text: 'Quorate, but too few members can store changes.' };
   }
   if (tolerated > 0) {
-    const more = tolerated === 1 ? 'one more node fails, whichever it is' : `any ${tolerated} more nodes fail`;
-    return { kind: 'good', text: `Quorate, and stays so if ${more}.` };
+    const more = tolerated === 1 ? 'any one node' : `any ${tolerated} nodes`;
+    return { kind: 'good', text: `Quorate. The cluster tolerates the failure of ${more}.` };
   }
   return fatal.length > 0
-    ? { kind: 'warn', text: `Quorate, but no longer if ${list(fatal, 'or')} fails.` }
-    : { kind: 'warn', text: 'Quorate, but not certain to stay so if one more node fails.' };
+    ? { kind: 'warn', text: `Quorate, but quorum is lost if ${list(fatal, 'or')} fails.` }
+    : { kind: 'warn', text: 'Quorate, but quorum may be lost if another node fails.' };
 }
 
 function are(number) {
@@ -35,9 +35,9 @@ export function ofNodes(status) {
     return { kind: 'bad', text: `The cluster file system has a problem on ${list(impaired)}.` };
   }
   if (missing.length === 0) {
-    return { kind: 'good', text: nodes.length === 1 ? 'The only node is there.' : `All ${nodes.length} nodes are there.` };
+    return { kind: 'good', text: nodes.length === 1 ? 'The only node is online.' : `All ${nodes.length} nodes are online.` };
   }
-  return { kind: 'bad', text: `${there} of ${count(nodes.length, 'node')} ${are(there)} there; ${list(missing)} ${are(missing.length)} missing.` };
+  return { kind: 'bad', text: `${there} of ${count(nodes.length, 'node')} ${are(there)} online; ${list(missing)} ${are(missing.length)} offline.` };
 }
 
 const WANTED = { started: 'started', stopped: 'stopped', disabled: 'stopped' };
@@ -58,15 +58,15 @@ export function ofServices(status) {
   const services = status.filter(entry => entry.type === 'service');
   const others = services.filter(service => !isAsWanted(service));
   if (services.length === 0) {
-    return { kind: 'good', text: 'There are no services.' };
+    return { kind: 'good', text: 'No services are configured.' };
   }
   if (others.length > 0) {
-    return { kind: 'bad', text: `${others.length} of ${count(services.length, 'service')} not as wanted:` };
+    return { kind: 'bad', text: `${others.length} of ${count(services.length, 'service')} not in the requested state:` };
   }
   const alone = status.filter(entry => isAlone(entry, status)).map(({ node }) => node);
   return alone.length === 0
-    ? { kind: 'good', text: `${count(services.length, 'service')}, as wanted.` }
-    : { kind: 'warn', text: `${count(services.length, 'service')}, as wanted, but nothing can fence ${list(alone)}.` };
+    ? { kind: 'good', text: `${count(services.length, 'service')} in the requested state.` }
+    : { kind: 'warn', text: `${count(services.length, 'service')} in the requested state, but ${list(alone)} cannot be fenced.` };
 }
 
 /** Whether a device of `/cluster/fence/devices` could be asked; `undefined` if nobody has asked it yet. */
@@ -78,9 +78,9 @@ export function answers(device) {
 export function ofDevices(devices) {
   const silent = devices.filter(device => answers(device) === false);
   if (devices.length === 0) {
-    return { kind: 'good', text: 'There are none.' };
+    return { kind: 'good', text: 'No fence devices are configured.' };
   }
   return silent.length === 0
-    ? { kind: 'good', text: 'None has a problem.' }
-    : { kind: 'bad', text: `${silent.length} of ${devices.length} with a problem:` };
+    ? { kind: 'good', text: 'No device reports a problem.' }
+    : { kind: 'bad', text: `${silent.length} of ${devices.length} failed the last probe:` };
 }

@@ -7,7 +7,7 @@ import { answers } from '../verdict.mjs';
 
 function device(entry) {
   const state = { true: () => mark(entry.power === 'on' ? 'good' : 'warn', `node is ${entry.power}`), false: () => mark('bad', entry.problem) }[answers(entry)];
-  return [entry.node, String(entry.level), entry.device, entry.agent, state ? state() : 'not asked yet', time(entry.time)];
+  return [entry.node, String(entry.level), entry.device, entry.agent, state ? state() : 'not probed yet', time(entry.time)];
 }
 
 function fenced({ node, action, evidence, devices, by, user, time: when }) {
@@ -19,15 +19,15 @@ export const fencing = {
   commands: ['fence:status', 'fence:check', 'fence:history'],
   parts: client => [
     new Part({
-      heading: 'Devices, in the order in which they are tried',
+      heading: 'Fence devices, in order of use',
       read: () => client.get('cluster/fence/devices'),
-      show: all => [table('Fence devices', ['Node', 'Level', 'Device', 'Agent', 'Said last', 'At'], all.map(device),
-        'There are none. ha/fence.cfg of the tree names them.')],
+      show: all => [table('Fence devices', ['Node', 'Level', 'Device', 'Agent', 'Last result', 'Probed'], all.map(device),
+        'No fence devices are configured. Define them in ha/fence.cfg.')],
     }),
     new Part({
-      heading: 'How each node was fenced last',
+      heading: 'Last fencing of each node',
       read: () => client.get('cluster/fence/history'),
-      show: all => [table('Fenced nodes', ['Node', 'At', 'Action', 'Proof', 'Devices', 'By'], all.map(fenced), 'None was.')],
+      show: all => [table('Fenced nodes', ['Node', 'Time', 'Action', 'Evidence', 'Devices', 'Requested by'], all.map(fenced), 'No node has been fenced.')],
     }),
   ],
 };

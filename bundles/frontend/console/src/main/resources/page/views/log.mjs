@@ -20,7 +20,7 @@ function message({ pri, msg }) {
 /** As a table. */
 export function entries(all) {
   const rows = all.map(entry => [time(entry.time), entry.node, entry.user, entry.tag, message(entry)]);
-  return [table('Log', ['At', 'Node', 'User', 'From', 'Message'], rows, 'Nothing.')];
+  return [table('Log', ['Time', 'Node', 'User', 'Source', 'Message'], rows, 'No log entries.')];
 }
 
 /** Whether each word is somewhere in the entry. */
@@ -40,7 +40,7 @@ export const log = {
   parts: client => {
     const words = element('input', { type: 'search', input: () => part.show() });
     const part = new Part({
-      controls: [element('label', {}, element('span', {}, 'Only with these words'), words)],
+      controls: [element('label', {}, element('span', {}, 'Filter'), words)],
       read: () => client.get(`cluster/log?max=${MOST}`),
       show: all => entries(all.filter(entry => has(entry, words.value))),
     });

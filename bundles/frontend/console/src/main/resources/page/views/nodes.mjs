@@ -15,16 +15,16 @@ function row({ name, online, ip, cpu, maxcpu, mem, maxmem, uptime }) {
     maxcpu ? `${percent(cpu)} of ${maxcpu}` : percent(cpu), `${bytes(mem)} of ${bytes(maxmem)}`, duration(uptime)];
 }
 
-const HEADS = ['Node', 'State', 'Address', 'Processors', 'Memory', 'Up for'];
+const HEADS = ['Node', 'State', 'Address', 'CPU', 'Memory', 'Uptime'];
 
 /** `0 ✓ 0.12 ms`: the number of the link, then how it is. */
 function link({ link: number, connected, roundtrip, loss }) {
-  const lost = loss > 0 ? `, ${percent(loss, 1)} lost` : '';
-  const text = connected ? `${roundtrip === undefined ? 'connected' : roundTrip(roundtrip)}${lost}` : 'broken';
+  const lost = loss > 0 ? `, ${percent(loss, 1)} loss` : '';
+  const text = connected ? `${roundtrip === undefined ? 'connected' : roundTrip(roundtrip)}${lost}` : 'down';
   return element('div', {}, `${number} `, mark(connected ? (lost ? 'warn' : 'good') : 'bad', text));
 }
 
-const SILENT = { silent: 'tells nothing', absent: 'not in the ring' };
+const SILENT = { silent: 'not reporting', absent: 'not in the ring' };
 
 function links(from, to) {
   if (from === to) {
@@ -40,8 +40,8 @@ function links(from, to) {
 
 function matrix({ nodes: rows, findings }) {
   return [
-    table('Links from each node to each', ['From', ...rows.map(to => `to ${to.node}`)],
-      rows.map(from => [from.node, ...rows.map(to => links(from, to))]), 'No node tells of its links.'),
+    table('Links between nodes', ['From', ...rows.map(to => `to ${to.node}`)],
+      rows.map(from => [from.node, ...rows.map(to => links(from, to))]), 'No node reports its links.'),
     ...findings.map(finding => element('p', {}, mark('warn', finding))),
   ];
 }
@@ -50,7 +50,7 @@ export const nodes = {
   title: 'Nodes',
   commands: ['pvecm nodes', 'ring:matrix', 'ring:links'],
   parts: client => [
-    new Part({ read: () => read(client), show: all => [table('Nodes', HEADS, all.map(row), 'There are none.')] }),
-    new Part({ heading: 'Links: number, round trip and loss', read: () => client.get('cluster/links'), show: matrix }),
+    new Part({ read: () => read(client), show: all => [table('Nodes', HEADS, all.map(row), 'No nodes.')] }),
+    new Part({ heading: 'Links: number, round-trip time and packet loss', read: () => client.get('cluster/links'), show: matrix }),
   ],
 };

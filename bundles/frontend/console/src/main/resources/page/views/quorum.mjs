@@ -14,8 +14,8 @@ function explanation(answer) {
   return [
     element('p', {}, mark(kind, text)),
     ...(answer.quorate ? [element('p', {}, `${answer.reason}.`)] : []),
-    ...listed(answer.quorate ? 'Not possible now' : 'Not possible without quorum', answer.blocked),
-    ...listed('What would help', answer.remedies),
+    ...listed(answer.quorate ? 'Currently blocked' : 'Blocked without quorum', answer.blocked),
+    ...listed('Remedies', answer.remedies),
   ];
 }
 
@@ -23,8 +23,8 @@ function votes({ sources, since }) {
   const rows = sources.map(({ name, votes: number, counted, last_proof: proof }) => [
     name, String(number), counted ? mark('good', 'counted') : mark('bad', 'not counted'),
     proof ? `${time(proof.time)}, ${proof.by}` : 'never seen']);
-  return [table('Votes', ['Node', 'Votes', 'State', 'Last proof'], rows, 'Nobody has a vote.'),
-    ...(since ? [element('p', { class: 'quiet' }, `So since ${time(since)}.`)] : [])];
+  return [table('Votes', ['Node', 'Votes', 'State', 'Last seen'], rows, 'No node has a vote.'),
+    ...(since ? [element('p', { class: 'quiet' }, `Unchanged since ${time(since)}.`)] : [])];
 }
 
 function box(name, gone, changed) {
@@ -40,12 +40,12 @@ function whatIf(client) {
   const answer = new Part({
     news: true,
     read: async () => gone.size > 0 && client.get(`cluster/quorum/explain?without=${encodeURIComponent([...gone].join(','))}`),
-    show: supposed => supposed ? explanation(supposed) : [element('p', { class: 'quiet' }, 'Tick nodes to see what their failure would do.')],
+    show: supposed => supposed ? explanation(supposed) : [element('p', { class: 'quiet' }, 'Select nodes to see the effect of their failure.')],
   });
   const choice = new Part({
     heading: 'What if these nodes failed now?',
     read: () => client.get('cluster/status'),
-    show: status => [element('fieldset', {}, element('legend', {}, 'Nodes that fail'),
+    show: status => [element('fieldset', {}, element('legend', {}, 'Failed nodes'),
       ...status.filter(entry => entry.type === 'node').map(({ name }) => box(name, gone, () => answer.read())))],
   });
   return [choice, answer];

@@ -12,8 +12,8 @@ function move(client, { sid, node }, targets) {
   const target = element('select', {}, ...targets.map(name => element('option', {}, name)));
   ask({
     question: `Move ${sid} from ${node}?`,
-    fields: [element('p', {}, 'It is stopped there first, and then started on the other node.'),
-      element('label', {}, element('span', {}, 'To'), target)],
+    fields: [element('p', {}, 'The service is stopped, then started on the target node.'),
+      element('label', {}, element('span', {}, 'Target node'), target)],
     command: () => `ha:relocate ${sid} ${target.value}`,
     label: 'Move',
     run: () => client.post(`cluster/ha/resources/${encodeURIComponent(sid)}/relocate`, { node: target.value }),
@@ -23,10 +23,10 @@ function move(client, { sid, node }, targets) {
 function maintain(client, { node, state }) {
   const ends = state === 'maintenance';
   ask({
-    question: ends ? `End the maintenance of ${node}?` : `Begin maintenance of ${node}?`,
-    fields: [element('p', {}, ends ? 'It may have services again.' : 'All its services move to other nodes.')],
+    question: ends ? `End maintenance of ${node}?` : `Start maintenance of ${node}?`,
+    fields: [element('p', {}, ends ? 'The node can run services again.' : 'All services on this node move to other nodes.')],
     command: () => `ha:maintenance ${ends ? 'disable' : 'enable'} ${node}`,
-    label: ends ? 'End' : 'Begin',
+    label: ends ? 'End' : 'Start',
     run: () => client.post('cluster/ha/maintenance', { node, enable: ends ? 0 : 1 }),
   });
 }
@@ -46,7 +46,7 @@ function running(client, status) {
     service.node || UNKNOWN,
     service.request_state,
     mover(client, service, of(status, 'lrm'))]);
-  return table('Services', ['Service', 'State', 'Node', 'Wanted', 'Action'], rows, 'There are none. ha/resources.cfg of the tree names them.');
+  return table('Services', ['Service', 'State', 'Node', 'Requested state', 'Action'], rows, 'No services are configured. Define them in ha/resources.cfg.');
 }
 
 const KINDS = { online: 'good', maintenance: 'warn' };
@@ -55,10 +55,10 @@ function nodes(client, status) {
   const rows = of(status, 'lrm').map(node => [node.node,
     [mark(KINDS[node.state] ?? 'bad', node.state), ...(isAlone(node, status) ? [mark('warn', 'cannot be fenced')] : [])],
     element('button', { type: 'button', id: `maintain-${node.node}`, click: () => maintain(client, node),
-      'aria-label': `${node.state === 'maintenance' ? 'End' : 'Begin'} maintenance of ${node.node}` },
+      'aria-label': `${node.state === 'maintenance' ? 'End' : 'Start'} maintenance of ${node.node}` },
     node.state === 'maintenance' ? 'End maintenance…' : 'Maintenance…')]);
   const master = of(status, 'master').map(entry => element('p', { class: 'quiet' }, `Master: ${entry.status}`));
-  return [table('Nodes', ['Node', 'State', 'Action'], rows, 'No node takes part.'), ...master];
+  return [table('Nodes', ['Node', 'State', 'Action'], rows, 'No node runs the HA service.'), ...master];
 }
 
 export const services = {

@@ -43,6 +43,6 @@ export const summary = {
     new Part({ heading: 'Nodes', read: () => client.get('cluster/status'), show: nodes }),
     new Part({ heading: 'Services', read: () => client.get('cluster/ha/status/current'), show: services }),
     new Part({ heading: 'Fence devices', read: () => client.get('cluster/fence/devices'), show: devices }),
-    new Part({ heading: 'Newest in the log', read: () => client.get(`cluster/log?max=${ENOUGH}`), show: newest }),
+    new Part({ heading: 'Recent log entries', read: () => client.get(`cluster/log?max=${ENOUGH}`), show: newest }),
   ],
 };

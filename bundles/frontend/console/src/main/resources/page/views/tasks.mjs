@@ -5,7 +5,7 @@ import { Part } from '../part.mjs';
 import { time } from '../text.mjs';
 
 function row({ starttime, endtime, node, user, type, id, status }) {
-  const state = endtime ? mark(status === 'OK' ? 'good' : 'bad', status) : 'runs';
+  const state = endtime ? mark(status === 'OK' ? 'good' : 'bad', status) : 'running';
   return [time(starttime), endtime ? time(endtime) : '', node, user, id ? `${type} ${id}` : type, state];
 }
 
@@ -15,8 +15,8 @@ export const tasks = {
   parts: client => [
     new Part({
       read: () => client.get('cluster/tasks'),
-      show: all => [table('Tasks', ['Begun', 'Ended', 'Node', 'User', 'Task', 'Outcome'],
-        all.toSorted((one, other) => other.starttime - one.starttime).map(row), 'There were none.')],
+      show: all => [table('Tasks', ['Started', 'Ended', 'Node', 'User', 'Task', 'Status'],
+        all.toSorted((one, other) => other.starttime - one.starttime).map(row), 'No tasks.')],
     }),
   ],
 };

@@ -41,12 +41,12 @@ record Answer(int status, Map<String, String> headers, byte[] body) {
      */
     static Answer to(String method, String path, Map<String, byte[]> files) {
         if (!method.equals("GET") && !method.equals("HEAD")) {
-            return text(NOT_ALLOWED, "only " + METHODS).with("Allow", METHODS);
+            return text(NOT_ALLOWED, "allowed methods: " + METHODS).with("Allow", METHODS);
         }
         var name = path.equals("/") ? START : path;
         return Optional.ofNullable(files.get(name))
                 .map(file -> new Answer(GOOD, ALWAYS, file).with("Content-Type", type(name)))
-                .orElseGet(() -> text(MISSING, "there is no such file"));
+                .orElseGet(() -> text(MISSING, "file not found"));
     }
 
     private static Answer text(int status, String text) {

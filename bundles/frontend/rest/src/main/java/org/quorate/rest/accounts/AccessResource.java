@@ -78,7 +78,8 @@ public final class AccessResource {
     @Path("domains/{realm}")
     @Allowed(Allowed.USERS)
     public RealmDetails realm(
-            @PathParam("realm") @Field(value = "which", pattern = Names.PLAIN, rule = Names.PLAIN_RULE) String name,
+            @PathParam("realm") @Field(value = "realm name", pattern = Names.PLAIN, rule = Names.PLAIN_RULE)
+                    String name,
             @Context SecurityContext context) {
         var caller = Rights.of(accounts, context).caller();
         if (!caller.may("Sys.Audit", "/access/realm") && !caller.may("Realm.Allocate", "/access/realm")) {
@@ -111,8 +112,10 @@ public final class AccessResource {
     @Path("password")
     @Allowed(Allowed.USERS)
     public void password(
-            @FormParam("userid") @Field(value = "whose", pattern = Names.USER, rule = Names.USER_RULE) String user,
-            @FormParam("password") @Field(value = "the new one", longest = 128) String password,
+            @FormParam("userid")
+                    @Field(value = "user ID, such as joe@pve", pattern = Names.USER, rule = Names.USER_RULE)
+                    String user,
+            @FormParam("password") @Field(value = "new password", longest = 128) String password,
             @FormParam(CONFIRMATION)
                     @Field(value = "the caller's own password; root@pam can omit it", longest = 4096, optional = true)
                     @Nullable

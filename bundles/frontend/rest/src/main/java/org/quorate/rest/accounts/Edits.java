@@ -32,7 +32,7 @@ final class Edits {
         if (length < AccessControl.SHORTEST_PASSWORD || length > AccessControl.LONGEST_PASSWORD) {
             throw Refused.wrong(
                     "password",
-                    "has " + length + " bytes, must have " + AccessControl.SHORTEST_PASSWORD + " to "
+                    "has " + length + " bytes; the length must be " + AccessControl.SHORTEST_PASSWORD + " to "
                             + AccessControl.LONGEST_PASSWORD);
         }
     }

@@ -60,14 +60,14 @@ public final class GroupsResource {
     @POST
     @Allowed(value = ALLOCATE, path = Rights.GROUPS)
     public void add(
-            @FormParam("groupid") @Field(value = "its name", pattern = Names.PLAIN, rule = Names.PLAIN_RULE)
+            @FormParam("groupid") @Field(value = "group name", pattern = Names.PLAIN, rule = Names.PLAIN_RULE)
                     String group,
-            @FormParam("comment") @Field(value = "a comment", longest = 2048, optional = true) @Nullable String comment,
+            @FormParam("comment") @Field(value = "comment", longest = 2048, optional = true) @Nullable String comment,
             @Context SecurityContext context)
             throws InterruptedException {
         Rights.of(accounts, context).change(present -> {
             if (present.entries(Kind.GROUP).containsKey(group)) {
-                throw Refused.wrong("groupid", "is there already");
+                throw Refused.wrong("groupid", "already exists");
             }
             return present.with(Kind.GROUP, group, comment == null ? Map.of() : Map.of("comment", comment));
         });
@@ -86,7 +86,8 @@ public final class GroupsResource {
     @Path("{groupid}")
     @Allowed(Allowed.USERS)
     public GroupDetails group(
-            @PathParam("groupid") @Field(value = "which", pattern = Names.PLAIN, rule = Names.PLAIN_RULE) String group,
+            @PathParam("groupid") @Field(value = "group name", pattern = Names.PLAIN, rule = Names.PLAIN_RULE)
+                    String group,
             @Context SecurityContext context) {
         if (!Rights.of(accounts, context).mayReadGroup(group)) {
             throw Refused.forbidden("Sys.Audit, User.Modify or Group.Allocate on " + Rights.GROUPS + "/" + group);
@@ -100,8 +101,9 @@ public final class GroupsResource {
     @Path("{groupid}")
     @Allowed(value = ALLOCATE, path = Rights.GROUPS)
     public void change(
-            @PathParam("groupid") @Field(value = "which", pattern = Names.PLAIN, rule = Names.PLAIN_RULE) String group,
-            @FormParam("comment") @Field(value = "a comment", longest = 2048, optional = true) @Nullable String comment,
+            @PathParam("groupid") @Field(value = "group name", pattern = Names.PLAIN, rule = Names.PLAIN_RULE)
+                    String group,
+            @FormParam("comment") @Field(value = "comment", longest = 2048, optional = true) @Nullable String comment,
             @Context SecurityContext context)
             throws InterruptedException {
         Rights.of(accounts, context).change(present -> {
@@ -116,7 +118,8 @@ public final class GroupsResource {
     @Path("{groupid}")
     @Allowed(value = ALLOCATE, path = Rights.GROUPS)
     public void remove(
-            @PathParam("groupid") @Field(value = "which", pattern = Names.PLAIN, rule = Names.PLAIN_RULE) String group,
+            @PathParam("groupid") @Field(value = "group name", pattern = Names.PLAIN, rule = Names.PLAIN_RULE)
+                    String group,
             @Context SecurityContext context)
             throws InterruptedException {
         Rights.of(accounts, context).change(present -> {

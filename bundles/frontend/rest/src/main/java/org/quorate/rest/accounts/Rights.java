@@ -109,7 +109,9 @@ record Rights(Accounts accounts, Caller caller) {
         if (isToken() && UserConfig.userOf(caller.getName()).equals(user)) {
             var own = file.entries(UserConfig.Kind.TOKEN).get(caller.getName());
             if (is(token) || own == null || !"0".equals(own.get("privsep"))) {
-                refuse("a token cannot change itself, nor with privsep other tokens of its user; log in as " + user);
+                refuse(
+                        "a token cannot change itself, and a token with privsep cannot change other tokens of its user; log in as "
+                                + user);
             }
         }
         requireSelfOrManage(file, user);

@@ -33,7 +33,7 @@ import org.quorate.spi.rest.Field;
 @Path("access/roles")
 public final class RolesResource {
     private static final String PRIVILEGES = "privs";
-    private static final String WHAT = "its privileges, with commas between";
+    private static final String WHAT = "comma-separated privileges";
 
     private final Accounts accounts;
 
@@ -61,7 +61,8 @@ public final class RolesResource {
     @POST
     @Allowed(value = "Sys.Modify", path = Edits.PLACE)
     public void add(
-            @FormParam("roleid") @Field(value = "its name", pattern = Names.PLAIN, rule = Names.PLAIN_RULE) String role,
+            @FormParam("roleid") @Field(value = "role name", pattern = Names.PLAIN, rule = Names.PLAIN_RULE)
+                    String role,
             @FormParam(PRIVILEGES)
                     @Field(value = WHAT, pattern = Names.LIST, rule = Names.LIST_RULE, longest = 2048, optional = true)
                     @Nullable
@@ -71,7 +72,7 @@ public final class RolesResource {
         Rights.of(accounts, context).change(present -> {
             if (accounts.knownRoles().containsKey(role)
                     || present.entries(Kind.ROLE).containsKey(role)) {
-                throw Refused.wrong("roleid", "is there already");
+                throw Refused.wrong("roleid", "already exists");
             }
             return present.with(Kind.ROLE, role, Map.of(PRIVILEGES, privileges == null ? "" : privileges));
         });
@@ -89,7 +90,8 @@ public final class RolesResource {
     @Path("{roleid}")
     @Allowed(Allowed.USERS)
     public Map<String, Boolean> role(
-            @PathParam("roleid") @Field(value = "which", pattern = Names.PLAIN, rule = Names.PLAIN_RULE) String role) {
+            @PathParam("roleid") @Field(value = "role name", pattern = Names.PLAIN, rule = Names.PLAIN_RULE)
+                    String role) {
         var known = accounts.knownRoles().get(role);
         var privileges = known != null
                 ? known
@@ -107,10 +109,13 @@ public final class RolesResource {
     @Path("{roleid}")
     @Allowed(value = "Sys.Modify", path = Edits.PLACE)
     public void change(
-            @PathParam("roleid") @Field(value = "which", pattern = Names.PLAIN, rule = Names.PLAIN_RULE) String role,
+            @PathParam("roleid") @Field(value = "role name", pattern = Names.PLAIN, rule = Names.PLAIN_RULE)
+                    String role,
             @FormParam(PRIVILEGES) @Field(value = WHAT, pattern = Names.LIST, rule = Names.LIST_RULE, longest = 2048)
                     String privileges,
-            @FormParam("append") @Field(value = "whether it keeps the others", optional = true) @Nullable
+            @FormParam("append")
+                    @Field(value = "add to the existing privileges instead of replacing them", optional = true)
+                    @Nullable
                     Boolean append,
             @Context SecurityContext context)
             throws InterruptedException {
@@ -129,7 +134,8 @@ public final class RolesResource {
     @Path("{roleid}")
     @Allowed(value = "Sys.Modify", path = Edits.PLACE)
     public void remove(
-            @PathParam("roleid") @Field(value = "which", pattern = Names.PLAIN, rule = Names.PLAIN_RULE) String role,
+            @PathParam("roleid") @Field(value = "role name", pattern = Names.PLAIN, rule = Names.PLAIN_RULE)
+                    String role,
             @Context SecurityContext context)
             throws InterruptedException {
         Rights.of(accounts, context).change(present -> mustHave(present, role).without(Kind.ROLE, role));

@@ -66,24 +66,39 @@ public final class RulesResource {
     @PUT
     @Allowed(Allowed.USERS)
     public void change(
-            @FormParam("path") @Field(value = "where", pattern = Names.PATH, rule = Names.PATH_RULE) String path,
-            @FormParam("roles") @Field(value = "which roles", pattern = Names.LIST, rule = Names.LIST_RULE)
+            @FormParam("path") @Field(value = "ACL path", pattern = Names.PATH, rule = Names.PATH_RULE) String path,
+            @FormParam("roles") @Field(value = "comma-separated roles", pattern = Names.LIST, rule = Names.LIST_RULE)
                     String roles,
             @FormParam("users")
-                    @Field(value = "which users", pattern = Names.LIST, rule = Names.LIST_RULE, optional = true)
+                    @Field(
+                            value = "comma-separated users",
+                            pattern = Names.LIST,
+                            rule = Names.LIST_RULE,
+                            optional = true)
                     @Nullable
                     String users,
             @FormParam("groups")
-                    @Field(value = "which groups", pattern = Names.LIST, rule = Names.LIST_RULE, optional = true)
+                    @Field(
+                            value = "comma-separated groups",
+                            pattern = Names.LIST,
+                            rule = Names.LIST_RULE,
+                            optional = true)
                     @Nullable
                     String groups,
             @FormParam("tokens")
-                    @Field(value = "which tokens", pattern = Names.LIST, rule = Names.LIST_RULE, optional = true)
+                    @Field(
+                            value = "comma-separated API tokens",
+                            pattern = Names.LIST,
+                            rule = Names.LIST_RULE,
+                            optional = true)
                     @Nullable
                     String tokens,
-            @FormParam("propagate") @Field(value = "whether also below; yes unless given", optional = true) @Nullable
+            @FormParam("propagate")
+                    @Field(value = "also apply to the paths below; default: 1", optional = true)
+                    @Nullable
                     Boolean propagates,
-            @FormParam("delete") @Field(value = "whether to take them away", optional = true) @Nullable Boolean delete,
+            @FormParam("delete") @Field(value = "remove the entries instead of adding them", optional = true) @Nullable
+                    Boolean delete,
             @Context SecurityContext context)
             throws InterruptedException {
         var rights = Rights.of(accounts, context);
@@ -145,7 +160,7 @@ public final class RulesResource {
             List<String> names, String parameter, @Nullable String list, String before, Set<String> known) {
         for (var name : UserConfig.words(list == null ? "" : list)) {
             if (!known.contains(name)) {
-                throw Refused.wrong(parameter, "there is no " + name);
+                throw Refused.wrong(parameter, name + " does not exist");
             }
             names.add(before + name);
         }

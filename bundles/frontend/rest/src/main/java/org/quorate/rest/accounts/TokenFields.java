@@ -9,15 +9,15 @@ import org.quorate.spi.rest.Field;
 /** What is known of a token. */
 public final class TokenFields {
     @FormParam("expire")
-    @Field(value = "until when, in seconds since 1970; 0: for ever", most = Long.MAX_VALUE, optional = true)
+    @Field(value = "expiry time in seconds since 1970; 0 means never", most = Long.MAX_VALUE, optional = true)
     private @Nullable Long expire;
 
     @FormParam("privsep")
-    @Field(value = "whether it has only rules of its own", optional = true)
+    @Field(value = "limit the token to its own ACL entries", optional = true)
     private @Nullable Boolean separate;
 
     @FormParam("comment")
-    @Field(value = "a comment", longest = 2048, optional = true)
+    @Field(value = "comment", longest = 2048, optional = true)
     private @Nullable String comment;
 
     /** Those of before, with what is given in their place. */

@@ -44,7 +44,9 @@ public final class TokensResource {
     @GET
     @Allowed(Allowed.USERS)
     public List<ListedToken> list(
-            @PathParam("userid") @Field(value = "whose", pattern = Names.USER, rule = Names.USER_RULE) String user,
+            @PathParam("userid")
+                    @Field(value = "user ID, such as joe@pve", pattern = Names.USER, rule = Names.USER_RULE)
+                    String user,
             @Context SecurityContext context) {
         Rights.of(accounts, context).requireSelfOrManage(accounts.present(), user);
         var tokens = new ArrayList<ListedToken>();
@@ -70,8 +72,11 @@ public final class TokensResource {
     @Path("{tokenid}")
     @Allowed(Allowed.USERS)
     public Token token(
-            @PathParam("userid") @Field(value = "whose", pattern = Names.USER, rule = Names.USER_RULE) String user,
-            @PathParam("tokenid") @Field(value = "which", pattern = Names.TOKEN, rule = Names.TOKEN_RULE) String token,
+            @PathParam("userid")
+                    @Field(value = "user ID, such as joe@pve", pattern = Names.USER, rule = Names.USER_RULE)
+                    String user,
+            @PathParam("tokenid") @Field(value = "token name", pattern = Names.TOKEN, rule = Names.TOKEN_RULE)
+                    String token,
             @Context SecurityContext context) {
         Rights.of(accounts, context).requireSelfOrManage(accounts.present(), user);
         return Token.of(fields(accounts.present(), user + UserConfig.TOKEN + token));
@@ -82,8 +87,10 @@ public final class TokensResource {
     @Path("{tokenid}")
     @Allowed(Allowed.USERS)
     public CreatedToken add(
-            @PathParam("userid") @Field(value = "whose", pattern = Names.USER, rule = Names.USER_RULE) String user,
-            @PathParam("tokenid") @Field(value = "its name", pattern = Names.TOKEN, rule = Names.TOKEN_RULE)
+            @PathParam("userid")
+                    @Field(value = "user ID, such as joe@pve", pattern = Names.USER, rule = Names.USER_RULE)
+                    String user,
+            @PathParam("tokenid") @Field(value = "token name", pattern = Names.TOKEN, rule = Names.TOKEN_RULE)
                     String token,
             @BeanParam TokenFields given,
             @Context SecurityContext context)
@@ -97,7 +104,7 @@ public final class TokensResource {
                 throw Refused.wrong("userid", "there is no user " + user);
             }
             if (present.entries(Kind.TOKEN).containsKey(id)) {
-                throw Refused.wrong("tokenid", "is there already");
+                throw Refused.wrong("tokenid", "already exists");
             }
             return present.with(Kind.TOKEN, id, fields);
         });
@@ -114,8 +121,11 @@ public final class TokensResource {
     @Path("{tokenid}")
     @Allowed(Allowed.USERS)
     public Token change(
-            @PathParam("userid") @Field(value = "whose", pattern = Names.USER, rule = Names.USER_RULE) String user,
-            @PathParam("tokenid") @Field(value = "which", pattern = Names.TOKEN, rule = Names.TOKEN_RULE) String token,
+            @PathParam("userid")
+                    @Field(value = "user ID, such as joe@pve", pattern = Names.USER, rule = Names.USER_RULE)
+                    String user,
+            @PathParam("tokenid") @Field(value = "token name", pattern = Names.TOKEN, rule = Names.TOKEN_RULE)
+                    String token,
             @BeanParam TokenFields given,
             @Context SecurityContext context)
             throws InterruptedException {
@@ -133,8 +143,11 @@ public final class TokensResource {
     @Path("{tokenid}")
     @Allowed(Allowed.USERS)
     public void remove(
-            @PathParam("userid") @Field(value = "whose", pattern = Names.USER, rule = Names.USER_RULE) String user,
-            @PathParam("tokenid") @Field(value = "which", pattern = Names.TOKEN, rule = Names.TOKEN_RULE) String token,
+            @PathParam("userid")
+                    @Field(value = "user ID, such as joe@pve", pattern = Names.USER, rule = Names.USER_RULE)
+                    String user,
+            @PathParam("tokenid") @Field(value = "token name", pattern = Names.TOKEN, rule = Names.TOKEN_RULE)
+                    String token,
             @Context SecurityContext context)
             throws InterruptedException {
         var rights = Rights.of(accounts, context);

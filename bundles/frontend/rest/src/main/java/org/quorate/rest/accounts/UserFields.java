@@ -12,11 +12,11 @@ public final class UserFields {
     static final String ENROLLED = "x";
 
     @FormParam("enable")
-    @Field(value = "whether it may log in", optional = true)
+    @Field(value = "allow the user to log in", optional = true)
     private @Nullable Boolean enable;
 
     @FormParam("expire")
-    @Field(value = "until when, in seconds since 1970; 0: for ever", most = Long.MAX_VALUE, optional = true)
+    @Field(value = "expiry time in seconds since 1970; 0 means never", most = Long.MAX_VALUE, optional = true)
     private @Nullable Long expire;
 
     @FormParam("firstname")
@@ -28,11 +28,11 @@ public final class UserFields {
     private @Nullable String lastName;
 
     @FormParam("email")
-    @Field(value = "address for mail", pattern = "([^@\\s]+@[^@\\s]+)?", rule = "an address", optional = true)
+    @Field(value = "email address", pattern = "([^@\\s]+@[^@\\s]+)?", rule = "an address", optional = true)
     private @Nullable String email;
 
     @FormParam("comment")
-    @Field(value = "a comment", longest = 2048, optional = true)
+    @Field(value = "comment", longest = 2048, optional = true)
     private @Nullable String comment;
 
     @FormParam("keys")

@@ -56,9 +56,11 @@ public final class UsersResource {
     @GET
     @Allowed(Allowed.USERS)
     public List<ListedUser> list(
-            @QueryParam("enabled") @Field(value = "only those who are, or are not", optional = true) @Nullable
+            @QueryParam("enabled")
+                    @Field(value = "list only enabled (1) or disabled (0) users", optional = true)
+                    @Nullable
                     Boolean enabled,
-            @QueryParam("full") @Field(value = "with groups and tokens", optional = true) @Nullable Boolean full,
+            @QueryParam("full") @Field(value = "include groups and tokens", optional = true) @Nullable Boolean full,
             @Context SecurityContext context) {
         var rights = Rights.of(accounts, context);
         var users = new ArrayList<ListedUser>();
@@ -86,11 +88,17 @@ public final class UsersResource {
     @POST
     @Allowed(Allowed.USERS)
     public void add(
-            @FormParam("userid") @Field(value = "its name", pattern = Names.USER, rule = Names.USER_RULE) String user,
-            @FormParam("password") @Field(value = "its password", longest = 128, optional = true) @Nullable
+            @FormParam("userid")
+                    @Field(value = "user ID, such as joe@pve", pattern = Names.USER, rule = Names.USER_RULE)
+                    String user,
+            @FormParam("password") @Field(value = "initial password", longest = 128, optional = true) @Nullable
                     String password,
             @FormParam("groups")
-                    @Field(value = "its groups", pattern = Names.LIST, rule = Names.LIST_RULE, optional = true)
+                    @Field(
+                            value = "comma-separated groups",
+                            pattern = Names.LIST,
+                            rule = Names.LIST_RULE,
+                            optional = true)
                     @Nullable
                     String groups,
             @BeanParam UserFields fields,
@@ -105,7 +113,7 @@ public final class UsersResource {
         }
         rights.change(present -> {
             if (present.entries(Kind.USER).containsKey(user)) {
-                throw Refused.wrong("userid", "is there already");
+                throw Refused.wrong("userid", "already exists");
             }
             var added = present.with(Kind.USER, user, fields.over(Map.of("enable", "1", "expire", "0")));
             return groups == null ? added : inGroups(added, user, groups, false);
@@ -147,7 +155,9 @@ public final class UsersResource {
     @Path("{userid}")
     @Allowed(Allowed.USERS)
     public UserDetails user(
-            @PathParam("userid") @Field(value = "which", pattern = Names.USER, rule = Names.USER_RULE) String user,
+            @PathParam("userid")
+                    @Field(value = "user ID, such as joe@pve", pattern = Names.USER, rule = Names.USER_RULE)
+                    String user,
             @Context SecurityContext context) {
         var file = accounts.present();
         Rights.of(accounts, context).requireRead(file, user);
@@ -170,12 +180,20 @@ public final class UsersResource {
     @Path("{userid}")
     @Allowed(Allowed.USERS)
     public void change(
-            @PathParam("userid") @Field(value = "which", pattern = Names.USER, rule = Names.USER_RULE) String user,
+            @PathParam("userid")
+                    @Field(value = "user ID, such as joe@pve", pattern = Names.USER, rule = Names.USER_RULE)
+                    String user,
             @FormParam("groups")
-                    @Field(value = "its groups", pattern = Names.LIST, rule = Names.LIST_RULE, optional = true)
+                    @Field(
+                            value = "comma-separated groups",
+                            pattern = Names.LIST,
+                            rule = Names.LIST_RULE,
+                            optional = true)
                     @Nullable
                     String groups,
-            @FormParam("append") @Field(value = "whether it stays in the others", optional = true) @Nullable
+            @FormParam("append")
+                    @Field(value = "add to the existing groups instead of replacing them", optional = true)
+                    @Nullable
                     Boolean append,
             @BeanParam UserFields fields,
             @Context SecurityContext context)
@@ -202,7 +220,8 @@ public final class UsersResource {
 
     private static void protectFactors(Rights rights, String before, String after) {
         if (!before.equals(after) && (rights.isToken() || !rights.caller().isRootEquivalent())) {
-            throw Refused.forbidden("changing 'keys' needs Permissions.Modify on /, and is closed to tokens");
+            throw Refused.forbidden(
+                    "changing 'keys' requires Permissions.Modify on / and is not allowed with an API token");
         }
     }
 
@@ -211,7 +230,9 @@ public final class UsersResource {
     @Path("{userid}")
     @Allowed(Allowed.USERS)
     public void remove(
-            @PathParam("userid") @Field(value = "which", pattern = Names.USER, rule = Names.USER_RULE) String user,
+            @PathParam("userid")
+                    @Field(value = "user ID, such as joe@pve", pattern = Names.USER, rule = Names.USER_RULE)
+                    String user,
             @Context SecurityContext context)
             throws InterruptedException {
         var rights = Rights.of(accounts, context);

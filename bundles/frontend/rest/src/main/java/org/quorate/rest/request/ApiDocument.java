@@ -76,7 +76,8 @@ public final class ApiDocument {
         });
         var operation = new TreeMap<String, Object>(Map.of(
                 "description",
-                "Allowed to: " + declaration.allowed().map(ApiDocument::who).orElse("root@pam"),
+                "Required permission: "
+                        + declaration.allowed().map(ApiDocument::who).orElse("root@pam"),
                 "parameters",
                 parameters,
                 "responses",
@@ -90,8 +91,8 @@ public final class ApiDocument {
 
     private static String who(Allowed rule) {
         return switch (rule.value()) {
-            case Allowed.WORLD -> "everybody";
-            case Allowed.USERS -> "whoever is logged in";
+            case Allowed.WORLD -> "anyone, without authentication";
+            case Allowed.USERS -> "any authenticated user";
             default -> rule.value() + " on " + rule.path();
         };
     }

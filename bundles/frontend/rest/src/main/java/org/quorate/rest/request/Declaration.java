@@ -45,7 +45,7 @@ record Declaration(Map<String, Rule> parameters, Optional<Allowed> allowed, Opti
         name(element).ifPresent(name -> {
             var field = element.getAnnotation(Field.class);
             if (field == null) {
-                throw new IllegalArgumentException("parameter " + name + " has no @Field that says what it may be");
+                throw new IllegalArgumentException("parameter " + name + " has no @Field annotation");
             }
             parameters.put(name, new Rule(field, type));
         });
@@ -80,12 +80,13 @@ record Declaration(Map<String, Rule> parameters, Optional<Allowed> allowed, Opti
         var errors = new TreeMap<String, String>();
         for (var name : given.keySet()) {
             if (!parameters.containsKey(name)) {
-                errors.put(name, "is no parameter of this call");
+                errors.put(name, "is not a parameter of this call");
             }
         }
         parameters.forEach((name, rule) -> {
             var values = given.getOrDefault(name, List.of());
-            var error = values.size() > 1 ? Optional.of("is given " + values.size() + " times") : rule.error(values);
+            var error =
+                    values.size() > 1 ? Optional.of("is specified " + values.size() + " times") : rule.error(values);
             error.ifPresent(text -> errors.put(name, text));
         });
         return errors;

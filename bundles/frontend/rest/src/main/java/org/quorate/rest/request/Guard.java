@@ -82,7 +82,7 @@ final class Guard implements ContainerRequestFilter {
                         .isPresent();
         if (!may) {
             var needed = declaration.allowed().map(rule -> rule.value() + " on " + place(rule, path));
-            throw new Refused(FORBIDDEN, "Permission check failed (" + needed.orElse("only root@pam may") + ")");
+            throw new Refused(FORBIDDEN, "Permission check failed (" + needed.orElse("only root@pam is allowed") + ")");
         }
     }
 

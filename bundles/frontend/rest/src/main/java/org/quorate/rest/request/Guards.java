@@ -30,8 +30,8 @@ public final class Guards implements DynamicFeature, Feature {
         @AttributeDefinition(
                 name = "Log reads",
                 description =
-                        "Whether the cluster log has also requests that change nothing one by one. Else many of one user"
-                                + " are told as a number. All nodes keep the log, and it is short: reads push out the rest.")
+                        "Log every read-only request in the cluster log. By default, repeated reads by one user"
+                                + " are summarized as a count. The log is short and shared by all nodes, so reads displace other entries.")
         boolean log_reads() default false;
     }
 
@@ -46,7 +46,9 @@ public final class Guards implements DynamicFeature, Feature {
 
         @Override
         public void filter(ContainerRequestContext request) {
-            throw new Refused(FAILED, "this call does not say what it needs; the log of this node has more");
+            throw new Refused(
+                    FAILED,
+                    "this route is disabled because its parameter declarations are invalid; see the log of this node");
         }
     }
 
@@ -80,7 +82,7 @@ public final class Guards implements DynamicFeature, Feature {
             context.register(audit);
             document.add(resource.getResourceClass(), method, declaration);
         } catch (IllegalArgumentException e) {
-            LOG.log(System.Logger.Level.ERROR, "{0} is closed: {1}", method, e.getMessage());
+            LOG.log(System.Logger.Level.ERROR, "route {0} is disabled: {1}", method, e.getMessage());
             context.register(new Closed());
         }
     }

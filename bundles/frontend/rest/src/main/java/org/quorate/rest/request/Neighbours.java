@@ -95,7 +95,7 @@ public final class Neighbours {
     private Response ask(ContainerRequestContext request, ResolvedNode node, byte[] form) {
         var place = status.value(node.nodeId(), PLACE)
                 .map(value -> new String(value, UTF_8))
-                .orElseThrow(() -> new Refused(UNREACHABLE, node.name() + " has no REST API, or does not run"));
+                .orElseThrow(() -> new Refused(UNREACHABLE, node.name() + " is offline or has no REST API"));
         var fingerprint = certificates
                 .fingerprint(node.name())
                 .orElseThrow(() -> new Refused(UNREACHABLE, node.name() + " has no certificate"));
@@ -124,10 +124,10 @@ public final class Neighbours {
                     .entity(new Received(answer.body()))
                     .build();
         } catch (IOException e) {
-            throw new Refused(UNREACHABLE, node.name() + " does not answer at " + place);
+            throw new Refused(UNREACHABLE, node.name() + " is not responding at " + place);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Refused(UNREACHABLE, "this node stops");
+            throw new Refused(UNREACHABLE, "this node is shutting down");
         }
     }
 
@@ -148,7 +148,7 @@ public final class Neighbours {
                     .build();
             return new Neighbour(fingerprint, client);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no TLS", e);
+            throw new IllegalStateException("this Java runtime does not support TLS", e);
         }
     }
 }

@@ -72,7 +72,7 @@ final class RequestBody {
         try {
             return URLDecoder.decode(text, UTF_8);
         } catch (IllegalArgumentException e) {
-            throw new Refused(BAD, "the form has a % that two hexadecimal digits do not follow");
+            throw new Refused(BAD, "the form contains a % that is not followed by two hexadecimal digits");
         }
     }
 
@@ -87,7 +87,7 @@ final class RequestBody {
             reader.readObject().forEach((name, value) -> parameters.put(name, texts(value)));
             return parameters;
         } catch (JsonException | IllegalStateException e) {
-            throw new Refused(BAD, "the body is no JSON object: " + e.getMessage());
+            throw new Refused(BAD, "the body is not a JSON object: " + e.getMessage());
         } catch (NumberFormatException _) {
             throw new Refused(BAD, "the JSON body has a number whose exponent is out of range");
         }

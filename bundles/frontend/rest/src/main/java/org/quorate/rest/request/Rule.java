@@ -14,7 +14,7 @@ record Rule(Field field, Class<?> type) {
     /** What is wrong, to follow the name of the parameter. */
     Optional<String> error(List<String> values) {
         if (values.isEmpty()) {
-            return field.optional() ? Optional.empty() : Optional.of("is missing, and cannot be left out");
+            return field.optional() ? Optional.empty() : Optional.of("is required");
         }
         var value = values.getFirst();
         if (NUMBERS.contains(type)) {

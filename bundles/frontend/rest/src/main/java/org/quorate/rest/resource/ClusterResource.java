@@ -118,7 +118,7 @@ public final class ClusterResource {
     public Exact explain(
             @QueryParam("without")
                     @DefaultValue("")
-                    @Field(value = "names of nodes that are supposed to fail now, with commas between", optional = true)
+                    @Field(value = "comma-separated names of nodes to treat as failed", optional = true)
                     String without) {
         var present = explainer;
         if (present == null) {
@@ -146,7 +146,7 @@ public final class ClusterResource {
     public List<LogEntry> log(
             @QueryParam("max")
                     @DefaultValue("50")
-                    @Field(value = "so many at most", least = 1, most = 100_000, optional = true)
+                    @Field(value = "maximum number of entries", least = 1, most = 100_000, optional = true)
                     int max,
             @Context SecurityContext caller) {
         var user = caller.isUserInRole("Sys.Syslog")

@@ -90,7 +90,8 @@ public final class ConfigNodesResource {
     @POST
     @ByJoiner(Step.ADD)
     public ConfigReplies.JoinFiles add(
-            @PathParam("node") @Field(value = "its name", pattern = NodeName.PATTERN, rule = NodeName.RULE) String node,
+            @PathParam("node") @Field(value = "node name", pattern = NodeName.PATTERN, rule = NodeName.RULE)
+                    String node,
             @BeanParam Newcomer newcomer,
             @BeanParam Links links,
             @Context SecurityContext caller)
@@ -110,7 +111,11 @@ public final class ConfigNodesResource {
         try {
             tokens.supersede(token, node);
         } catch (AccessRefusedException e) {
-            LOG.log(Level.WARNING, "earlier join tokens of {0} stay open until they expire: {1}", node, e.getMessage());
+            LOG.log(
+                    Level.WARNING,
+                    "earlier join tokens of {0} remain valid until they expire: {1}",
+                    node,
+                    e.getMessage());
         }
         return files;
     }
@@ -133,7 +138,7 @@ public final class ConfigNodesResource {
                 tokens.release(token, node);
             }
         } catch (AccessRefusedException e) {
-            LOG.log(Level.WARNING, "the join token of {0} stays used: {1}; create a new one", node, e.getMessage());
+            LOG.log(Level.WARNING, "cannot release the join token of {0}: {1}; create a new one", node, e.getMessage());
         }
     }
 
@@ -163,7 +168,8 @@ public final class ConfigNodesResource {
     @PUT
     @ByJoiner(Step.CONFIRM)
     public ConfigReplies.JoinFiles expect(
-            @PathParam("node") @Field(value = "its name", pattern = NodeName.PATTERN, rule = NodeName.RULE) String node,
+            @PathParam("node") @Field(value = "node name", pattern = NodeName.PATTERN, rule = NodeName.RULE)
+                    String node,
             @Context SecurityContext caller)
             throws InterruptedException {
         if (caller.getUserPrincipal() instanceof Joiner joiner) {
@@ -198,7 +204,8 @@ public final class ConfigNodesResource {
     @Path("check")
     @ByJoiner(Step.CHECK)
     public ConfigReplies.JoinCheck check(
-            @PathParam("node") @Field(value = "its name", pattern = NodeName.PATTERN, rule = NodeName.RULE) String node,
+            @PathParam("node") @Field(value = "node name", pattern = NodeName.PATTERN, rule = NodeName.RULE)
+                    String node,
             @BeanParam Newcomer newcomer,
             @BeanParam Links links) {
         var name = configuration.members().local().name();
@@ -251,7 +258,8 @@ public final class ConfigNodesResource {
     @DELETE
     @ByJoiner(Step.CANCEL)
     public void remove(
-            @PathParam("node") @Field(value = "its name", pattern = NodeName.PATTERN, rule = NodeName.RULE) String node,
+            @PathParam("node") @Field(value = "node name", pattern = NodeName.PATTERN, rule = NodeName.RULE)
+                    String node,
             @Context SecurityContext caller)
             throws InterruptedException {
         try {

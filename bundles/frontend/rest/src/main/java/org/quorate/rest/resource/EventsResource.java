@@ -72,7 +72,8 @@ public final class EventsResource {
     @Allowed(AUDIT)
     public StreamingOutput events(@Context SecurityContext context) {
         if (changes.clients() >= MOST_CLIENTS) {
-            throw new Refused(TOO_MANY, MOST_CLIENTS + " clients listen already");
+            throw new Refused(
+                    TOO_MANY, MOST_CLIENTS + " clients are already connected to the event stream; try again later");
         }
         var caller = (Caller) context.getUserPrincipal();
         return out -> send(out, caller);

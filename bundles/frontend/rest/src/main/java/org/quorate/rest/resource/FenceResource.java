@@ -58,7 +58,7 @@ public final class FenceResource {
     private Fencing fencing() {
         var present = fencing;
         if (present == null) {
-            throw Refused.conflict("there is no fencing in this node");
+            throw Refused.conflict("the fencing service is not running on this node");
         }
         return present;
     }

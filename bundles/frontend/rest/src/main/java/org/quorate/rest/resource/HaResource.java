@@ -75,7 +75,7 @@ public final class HaResource {
     private HighAvailability availability() {
         var present = availability;
         if (present == null) {
-            throw Refused.conflict("there is no high availability in this node");
+            throw Refused.conflict("the HA service is not running on this node");
         }
         return present;
     }
@@ -130,7 +130,7 @@ public final class HaResource {
     @Path("resources/{sid}")
     @Allowed(AUDIT)
     public Resource resource(
-            @PathParam("sid") @Field(value = "which service", pattern = SERVICE, rule = SERVICE_RULE) String service) {
+            @PathParam("sid") @Field(value = "service ID", pattern = SERVICE, rule = SERVICE_RULE) String service) {
         var values = availability().configuration().get(service);
         if (values == null) {
             throw Refused.wrong("sid", "there is no service " + service);
@@ -143,7 +143,7 @@ public final class HaResource {
     @Path("resources")
     @Allowed(CONSOLE)
     public void add(
-            @FormParam("sid") @Field(value = "its id", pattern = SERVICE, rule = SERVICE_RULE) String service,
+            @FormParam("sid") @Field(value = "service ID", pattern = SERVICE, rule = SERVICE_RULE) String service,
             @BeanParam HaValues values,
             @Context SecurityContext context)
             throws InterruptedException {
@@ -156,13 +156,10 @@ public final class HaResource {
     @Path("resources/{sid}")
     @Allowed(CONSOLE)
     public void change(
-            @PathParam("sid") @Field(value = "which service", pattern = SERVICE, rule = SERVICE_RULE) String service,
+            @PathParam("sid") @Field(value = "service ID", pattern = SERVICE, rule = SERVICE_RULE) String service,
             @BeanParam HaValues values,
             @FormParam("delete")
-                    @Field(
-                            value = "keys to take out, with commas between",
-                            pattern = "[A-Za-z0-9_, -]*",
-                            optional = true)
+                    @Field(value = "comma-separated keys to delete", pattern = "[A-Za-z0-9_, -]*", optional = true)
                     @Nullable
                     String deleted,
             @Context SecurityContext context)
@@ -180,7 +177,7 @@ public final class HaResource {
     @Path("resources/{sid}")
     @Allowed(CONSOLE)
     public void remove(
-            @PathParam("sid") @Field(value = "which service", pattern = SERVICE, rule = SERVICE_RULE) String service)
+            @PathParam("sid") @Field(value = "service ID", pattern = SERVICE, rule = SERVICE_RULE) String service)
             throws InterruptedException {
         order(present -> present.remove(service));
     }
@@ -190,8 +187,9 @@ public final class HaResource {
     @Path("resources/{sid}/relocate")
     @Allowed(CONSOLE)
     public void relocate(
-            @PathParam("sid") @Field(value = "which service", pattern = SERVICE, rule = SERVICE_RULE) String service,
-            @FormParam("node") @Field(value = "where to", pattern = NodeName.PATTERN, rule = NodeName.RULE) String node)
+            @PathParam("sid") @Field(value = "service ID", pattern = SERVICE, rule = SERVICE_RULE) String service,
+            @FormParam("node") @Field(value = "target node", pattern = NodeName.PATTERN, rule = NodeName.RULE)
+                    String node)
             throws InterruptedException {
         order(present -> present.relocate(service, node));
     }
@@ -201,9 +199,9 @@ public final class HaResource {
     @Path("maintenance")
     @Allowed(CONSOLE)
     public void maintenance(
-            @FormParam("node") @Field(value = "which node", pattern = NodeName.PATTERN, rule = NodeName.RULE)
+            @FormParam("node") @Field(value = "node name", pattern = NodeName.PATTERN, rule = NodeName.RULE)
                     String node,
-            @FormParam("enable") @Field("whether it begins") boolean begins)
+            @FormParam("enable") @Field("1 starts maintenance, 0 ends it") boolean begins)
             throws InterruptedException {
         order(present -> present.maintenance(node, begins));
     }

@@ -16,32 +16,32 @@ public final class HaValues {
 
     @FormParam("state")
     @Field(
-            value = "what is wanted",
+            value = "requested state",
             pattern = "started|stopped|enabled|disabled|ignored",
             rule = "'started', 'stopped', 'disabled' or 'ignored'",
             optional = true)
     private @Nullable String state;
 
     @FormParam("max_restart")
-    @Field(value = "attempts to start it on a node, beside the first", most = 10, optional = true)
+    @Field(value = "maximum number of restarts on the same node", most = 10, optional = true)
     private @Nullable Integer maxRestart;
 
     @FormParam("max_relocate")
-    @Field(value = "nodes on which it is tried, beside the first", most = 10, optional = true)
+    @Field(value = "maximum number of relocations after a failed start", most = 10, optional = true)
     private @Nullable Integer maxRelocate;
 
     @FormParam("failback")
-    @Field(value = "whether it moves to a node with a higher priority", most = 1, optional = true)
+    @Field(value = "move the service to a node with a higher priority", most = 1, optional = true)
     private @Nullable Integer failback;
 
     @FormParam("comment")
-    @Field(value = "a comment", longest = 4096, optional = true)
+    @Field(value = "comment", longest = 4096, optional = true)
     private @Nullable String comment;
 
     /** Not in the original, whose guests have theirs elsewhere. */
     @FormParam("options")
     @Field(
-            value = "what its runtime needs, as agent=heartbeat:apache; each on a line; needs Permissions.Modify on /",
+            value = "runtime options, one per line, such as agent=heartbeat:apache; requires Permissions.Modify on /",
             pattern = "([A-Za-z][A-Za-z0-9_-]*=[^\\n]*(\\n|$))*",
             rule = "KEY=VALUE on each line",
             longest = 65536,

@@ -30,7 +30,7 @@ public final class NodeResource {
     /** Lists the paths below this one. */
     @GET
     @Allowed(Allowed.USERS)
-    public List<IndexEntry> index(@PathParam("node") @Field("its name") String node) {
+    public List<IndexEntry> index(@PathParam("node") @Field("node name") String node) {
         return IndexEntry.of("status", "tasks", "time", "version");
     }
 
@@ -38,7 +38,7 @@ public final class NodeResource {
     @GET
     @Path("status")
     @Allowed(value = AUDIT, path = PLACE)
-    public Machine.Status status(@PathParam("node") @Field("its name") String node) throws IOException {
+    public Machine.Status status(@PathParam("node") @Field("node name") String node) throws IOException {
         return machine.status();
     }
 
@@ -46,7 +46,7 @@ public final class NodeResource {
     @GET
     @Path("time")
     @Allowed(value = AUDIT, path = PLACE)
-    public Time time(@PathParam("node") @Field("its name") String node) {
+    public Time time(@PathParam("node") @Field("node name") String node) {
         var now = Instant.now();
         var zone = ZoneId.systemDefault();
         return new Time(
@@ -59,7 +59,7 @@ public final class NodeResource {
     @GET
     @Path("version")
     @Allowed(Allowed.USERS)
-    public VersionResource.Version version(@PathParam("node") @Field("its name") String node) {
+    public VersionResource.Version version(@PathParam("node") @Field("node name") String node) {
         return VersionResource.ofThisSoftware();
     }
 }

@@ -71,7 +71,7 @@ public final class OptionsResource {
     public void change(
             @BeanParam DatacenterOptions given,
             @FormParam("delete")
-                    @Field(value = "options to leave out from now on", pattern = "[a-z0-9_, -]*", optional = true)
+                    @Field(value = "comma-separated options to delete", pattern = "[a-z0-9_, -]*", optional = true)
                     @Nullable
                     String deleted)
             throws InterruptedException {
@@ -108,7 +108,7 @@ public final class OptionsResource {
     @Allowed(Allowed.USERS)
     public String nextId(
             @QueryParam("vmid")
-                    @Field(value = "is that one free?", least = 100, most = 999_999_999, optional = true)
+                    @Field(value = "VMID to check for availability", least = 100, most = 999_999_999, optional = true)
                     @Nullable
                     Long wanted) {
         var taken = inventory.guestIds();
@@ -125,7 +125,7 @@ public final class OptionsResource {
                 return Long.toString(id);
             }
         }
-        throw Refused.conflict("there is no free number below " + end + "; see next-id in datacenter.cfg");
+        throw Refused.conflict("there is no free VMID below " + end + "; see next-id in datacenter.cfg");
     }
 
     private static long bound(Pattern pattern, String range, long otherwise) {

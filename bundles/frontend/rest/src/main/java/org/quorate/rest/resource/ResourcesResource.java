@@ -39,7 +39,7 @@ public final class ResourcesResource {
     public List<ResourceReply> resources(
             @QueryParam("type")
                     @Field(
-                            value = "only these",
+                            value = "resource type to list",
                             pattern = "vm|storage|node|sdn",
                             rule = "vm, storage, node or sdn",
                             optional = true)

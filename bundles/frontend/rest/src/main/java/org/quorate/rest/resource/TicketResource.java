@@ -72,9 +72,8 @@ public final class TicketResource {
     @POST
     @Allowed(Allowed.WORLD)
     public Login login(
-            @FormParam("username") @Field("user, with or without its realm") String username,
-            @FormParam("password") @Field(value = "password, or a ticket that is still good", longest = 4096)
-                    String password,
+            @FormParam("username") @Field("user name, with or without the realm") String username,
+            @FormParam("password") @Field(value = "password, or a valid ticket", longest = 4096) String password,
             @FormParam("realm") @Field(value = "realm of the user", optional = true) @Nullable String realm,
             @Context HttpServletRequest request)
             throws InterruptedException {

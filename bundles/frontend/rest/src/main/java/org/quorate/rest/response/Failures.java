@@ -22,7 +22,7 @@ public final class Failures implements ExceptionMapper<Throwable> {
         }
         LOG.log(System.Logger.Level.ERROR, "a request failed", failure);
         return Response.status(FAILED)
-                .entity(new Answer(null, "internal error; the log of this node has more", Map.of()))
+                .entity(new Answer(null, "internal error; see the log of this node", Map.of()))
                 .build();
     }
 }

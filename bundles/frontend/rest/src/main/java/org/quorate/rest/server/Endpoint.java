@@ -48,7 +48,7 @@ public final class Endpoint implements Invitations {
         static Place of(String url) {
             var parts = URL.matcher(url + "/");
             if (!parts.matches()) {
-                throw new IllegalArgumentException("no address: " + url);
+                throw new IllegalArgumentException("not an HTTPS address: " + url);
             }
             return new Place(parts.group(1), parts.group(2) == null ? USUAL_PORT : Integer.parseInt(parts.group(2)));
         }
@@ -96,7 +96,7 @@ public final class Endpoint implements Invitations {
     @Override
     public Invitation invite(Duration validity) throws AccessRefusedException, InterruptedException {
         if (nodes.clusterName().isEmpty()) {
-            throw new AccessRefusedException("this node is in no cluster yet; make one with 'pvecm create NAME'");
+            throw new AccessRefusedException("this node is not in a cluster yet; create one with 'pvecm create NAME'");
         }
         var local = nodes.members().local();
         var fingerprint = certificates

@@ -120,7 +120,7 @@ public final class HttpsSettings {
             shown = certificates.fingerprint(node);
         } catch (CertificatesException | GeneralSecurityException | IOException e) {
             if (!told) {
-                LOG.log(System.Logger.Level.WARNING, "no HTTPS yet: {0}; it is tried again", e.getMessage());
+                LOG.log(System.Logger.Level.WARNING, "HTTPS is not available yet: {0}; retrying", e.getMessage());
                 told = true;
             }
         } catch (InterruptedException e) {

@@ -41,10 +41,11 @@ public final class NodeTasksResource {
     @GET
     @Allowed(Allowed.USERS)
     public List<TaskReplies.Summary> tasks(
-            @PathParam("node") @Field("its name") String node,
-            @QueryParam("start") @DefaultValue("0") @Field(value = "so many are passed over", optional = true)
+            @PathParam("node") @Field("node name") String node,
+            @QueryParam("start") @DefaultValue("0") @Field(value = "number of tasks to skip", optional = true)
                     int start,
-            @QueryParam("limit") @DefaultValue("50") @Field(value = "so many at most", optional = true) int limit,
+            @QueryParam("limit") @DefaultValue("50") @Field(value = "maximum number of entries", optional = true)
+                    int limit,
             @Context SecurityContext caller) {
         return tasks.list((Caller) caller.getUserPrincipal()).stream()
                 .skip(start)
@@ -58,8 +59,8 @@ public final class NodeTasksResource {
     @Path("{upid}/status")
     @Allowed(Allowed.USERS)
     public TaskReplies.Status status(
-            @PathParam("node") @Field("its name") String node,
-            @PathParam("upid") @Field(value = "name of the task", pattern = Upid.PATTERN, rule = RULE) String upid,
+            @PathParam("node") @Field("node name") String node,
+            @PathParam("upid") @Field(value = "task ID (UPID)", pattern = Upid.PATTERN, rule = RULE) String upid,
             @Context SecurityContext caller) {
         return TaskReplies.Status.of(task(upid, caller));
     }
@@ -69,11 +70,12 @@ public final class NodeTasksResource {
     @Path("{upid}/log")
     @Allowed(Allowed.USERS)
     public List<TaskReplies.LogLine> log(
-            @PathParam("node") @Field("its name") String node,
-            @PathParam("upid") @Field(value = "name of the task", pattern = Upid.PATTERN, rule = RULE) String upid,
-            @QueryParam("start") @DefaultValue("0") @Field(value = "so many lines are passed over", optional = true)
+            @PathParam("node") @Field("node name") String node,
+            @PathParam("upid") @Field(value = "task ID (UPID)", pattern = Upid.PATTERN, rule = RULE) String upid,
+            @QueryParam("start") @DefaultValue("0") @Field(value = "number of lines to skip", optional = true)
                     int start,
-            @QueryParam("limit") @DefaultValue("50") @Field(value = "so many lines at most", optional = true) int limit,
+            @QueryParam("limit") @DefaultValue("50") @Field(value = "maximum number of lines", optional = true)
+                    int limit,
             @Context SecurityContext caller)
             throws IOException {
         var lines = tasks.log(task(upid, caller));

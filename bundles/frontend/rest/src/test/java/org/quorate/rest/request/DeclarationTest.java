@@ -47,8 +47,8 @@ class DeclarationTest {
                         Map.entry("node", "must be small letters and digits"),
                         Map.entry("votes", "must be a number from 0 to 10"),
                         Map.entry("force", "must be 0 or 1"),
-                        Map.entry("vote", "is no parameter of this call"),
-                        Map.entry("comment", "is missing, and cannot be left out"));
+                        Map.entry("vote", "is not a parameter of this call"),
+                        Map.entry("comment", "is required"));
     }
 
     @Test
@@ -63,7 +63,7 @@ class DeclarationTest {
         assertThat(declaration.errors(Map.of("comment", List.of("a\nb"))))
                 .containsEntry("comment", "must be one line of text");
         assertThat(declaration.errors(Map.of("comment", List.of("a", "b"))))
-                .containsEntry("comment", "is given 2 times");
+                .containsEntry("comment", "is specified 2 times");
     }
 
     @Test
