@@ -24,12 +24,12 @@ final class Guard implements ContainerRequestFilter {
 
     private final Declaration declaration;
     private final Callers callers;
-    private final Neighbours neighbours;
+    private final NodeProxy proxy;
 
-    Guard(Declaration declaration, Callers callers, Neighbours neighbours) {
+    Guard(Declaration declaration, Callers callers, NodeProxy proxy) {
         this.declaration = declaration;
         this.callers = callers;
-        this.neighbours = neighbours;
+        this.proxy = proxy;
     }
 
     @Override
@@ -48,7 +48,7 @@ final class Guard implements ContainerRequestFilter {
         refuse(declaration.errors(given));
         byte[] form = hasBody ? RequestBody.form(given) : new byte[0];
         if (isAboutNode(request, path)) {
-            neighbours.answer(request, path.getFirst(NODE), form).ifPresent(answer -> {
+            proxy.forward(request, path.getFirst(NODE), form).ifPresent(answer -> {
                 Audit.leaveToOther(request);
                 request.abortWith(answer);
             });

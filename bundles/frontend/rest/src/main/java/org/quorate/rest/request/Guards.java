@@ -36,7 +36,7 @@ public final class Guards implements DynamicFeature, Feature {
     }
 
     private final Callers callers;
-    private final Neighbours neighbours;
+    private final NodeProxy proxy;
     private final ApiDocument document;
     private final Audit audit;
 
@@ -56,12 +56,12 @@ public final class Guards implements DynamicFeature, Feature {
     @Activate
     public Guards(
             @Reference Callers callers,
-            @Reference Neighbours neighbours,
+            @Reference NodeProxy proxy,
             @Reference ApiDocument document,
             @Reference AuditLog auditLog,
             Config config) {
         this.callers = callers;
-        this.neighbours = neighbours;
+        this.proxy = proxy;
         this.document = document;
         this.audit = new Audit(auditLog, config.log_reads());
     }
@@ -78,7 +78,7 @@ public final class Guards implements DynamicFeature, Feature {
         var method = resource.getResourceMethod();
         try {
             var declaration = Declaration.of(method);
-            context.register(new Guard(declaration, callers, neighbours));
+            context.register(new Guard(declaration, callers, proxy));
             context.register(audit);
             document.add(resource.getResourceClass(), method, declaration);
         } catch (IllegalArgumentException e) {

@@ -9,7 +9,7 @@ import org.quorate.spi.rest.Field;
 /** What one parameter may be. */
 record Rule(Field field, Class<?> type) {
     private static final Set<Class<?>> NUMBERS = Set.of(int.class, Integer.class, long.class, Long.class);
-    private static final Set<Class<?>> TRUTHS = Set.of(boolean.class, Boolean.class);
+    private static final Set<Class<?>> BOOLEANS = Set.of(boolean.class, Boolean.class);
 
     /** What is wrong, to follow the name of the parameter. */
     Optional<String> error(List<String> values) {
@@ -22,8 +22,8 @@ record Rule(Field field, Class<?> type) {
                     ? Optional.empty()
                     : Optional.of("must be a number from " + field.least() + " to " + field.most());
         }
-        if (TRUTHS.contains(type)) {
-            return Truths.isTruth(value) ? Optional.empty() : Optional.of("must be 0 or 1");
+        if (BOOLEANS.contains(type)) {
+            return BooleanConverter.isBoolean(value) ? Optional.empty() : Optional.of("must be 0 or 1");
         }
         if (value.length() > field.longest()) {
             return Optional.of("has " + value.length() + " characters, at most " + field.longest() + " are allowed");
@@ -48,7 +48,7 @@ record Rule(Field field, Class<?> type) {
         if (NUMBERS.contains(type)) {
             return Map.of("type", "integer", "minimum", field.least(), "maximum", field.most());
         }
-        if (TRUTHS.contains(type)) {
+        if (BOOLEANS.contains(type)) {
             return Map.of("type", "integer", "minimum", 0, "maximum", 1);
         }
         return Map.of("type", "string", "pattern", "^(" + field.pattern() + ")$", "maxLength", field.longest());

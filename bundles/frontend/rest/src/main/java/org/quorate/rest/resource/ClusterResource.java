@@ -22,10 +22,10 @@ import org.quorate.inventory.ClusterNode;
 import org.quorate.inventory.NodeDirectory;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumExplainer;
-import org.quorate.rest.response.Exact;
 import org.quorate.rest.response.IndexEntry;
 import org.quorate.rest.response.Refused;
 import org.quorate.rest.response.Reply;
+import org.quorate.rest.response.StandardJson;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 import org.quorate.status.ClusterLog;
@@ -115,7 +115,7 @@ public final class ClusterResource {
     @GET
     @Path("quorum/explain")
     @Allowed(AUDIT)
-    public Exact explain(
+    public StandardJson explain(
             @QueryParam("without")
                     @DefaultValue("")
                     @Field(value = "comma-separated names of nodes to treat as failed", optional = true)
@@ -130,7 +130,7 @@ public final class ClusterResource {
                 gone.add(nodeId(name.strip()));
             }
         }
-        return new Exact(present.explain(gone).document());
+        return new StandardJson(present.explain(gone).document());
     }
 
     private int nodeId(String name) {

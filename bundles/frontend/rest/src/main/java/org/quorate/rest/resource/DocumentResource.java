@@ -7,7 +7,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.rest.request.ApiDocument;
-import org.quorate.rest.response.Bare;
+import org.quorate.rest.response.UnwrappedBody;
 import org.quorate.spi.rest.Allowed;
 
 /** {@code /openapi}: what there is. */
@@ -26,7 +26,7 @@ public final class DocumentResource {
     /** For programs that make clients or tests of it. */
     @GET
     @Allowed(Allowed.WORLD)
-    public Bare document() {
-        return new Bare(document.content());
+    public UnwrappedBody document() {
+        return new UnwrappedBody(document.content());
     }
 }

@@ -47,14 +47,15 @@ public final class EventsResource {
 
     private static final byte[] NOTHING_NEW = ":\n\n".getBytes(UTF_8);
 
-    private final Changes changes;
+    private final EventQueues changes;
     private final ClusterTree tree;
     private final AccessControl access;
     private volatile boolean ended;
 
     /** Tells what is heard, with the paths of the tree. */
     @Activate
-    public EventsResource(@Reference Changes changes, @Reference ClusterTree tree, @Reference AccessControl access) {
+    public EventsResource(
+            @Reference EventQueues changes, @Reference ClusterTree tree, @Reference AccessControl access) {
         this.access = access;
         this.changes = changes;
         this.tree = tree;
@@ -102,7 +103,7 @@ public final class EventsResource {
         }
     }
 
-    private byte[] text(Changes.Change change, Caller caller) {
+    private byte[] text(EventQueues.Change change, Caller caller) {
         return change.data()
                 .apply(tree)
                 .map(data -> visible(data, caller))
@@ -113,6 +114,6 @@ public final class EventsResource {
     /** Hides the names below {@code priv} and {@code nodes/NODE/priv} from callers that cannot list these directories. */
     private static JsonObject visible(JsonObject data, Caller caller) {
         var inPrivate = PRIVATE.matcher(data.getString("path", ""));
-        return inPrivate.lookingAt() && !caller.isRootEquivalent() ? Changes.file(inPrivate.group(1)) : data;
+        return inPrivate.lookingAt() && !caller.isRootEquivalent() ? EventQueues.file(inPrivate.group(1)) : data;
     }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsExtension;
 
-/** Puts what a method returned, also nothing, into {@code data}. */
+/** Wraps the result of a resource method, including a null result, in {@code data}. */
 @Component(service = ContainerResponseFilter.class)
 @JakartarsExtension
 public final class Envelope implements ContainerResponseFilter {
@@ -21,7 +21,7 @@ public final class Envelope implements ContainerResponseFilter {
     public void filter(ContainerRequestContext request, ContainerResponseContext response) {
         response.getHeaders().putSingle(HttpHeaders.CACHE_CONTROL, "no-store");
         if (response.getEntity() instanceof StreamingOutput) {
-            return; // it has a form of its own
+            return; // a stream has its own format
         }
         if (!isComplete(response.getEntity())) {
             if (response.getStatus() == Response.Status.NO_CONTENT.getStatusCode()) {
@@ -30,7 +30,7 @@ public final class Envelope implements ContainerResponseFilter {
             boolean good = response.getStatusInfo().getFamily() == Response.Status.Family.SUCCESSFUL;
             var message = good ? "" : response.getStatusInfo().getReasonPhrase();
             response.setEntity(
-                    new Answer(good ? response.getEntity() : null, message, Map.of()),
+                    new ResponseBody(good ? response.getEntity() : null, message, Map.of()),
                     new Annotation[0],
                     MediaType.APPLICATION_JSON_TYPE);
         }
@@ -38,6 +38,6 @@ public final class Envelope implements ContainerResponseFilter {
     }
 
     private static boolean isComplete(@Nullable Object entity) {
-        return entity instanceof Answer || entity instanceof Bare || entity instanceof Received;
+        return entity instanceof ResponseBody || entity instanceof UnwrappedBody || entity instanceof ForwardedBody;
     }
 }

@@ -32,7 +32,7 @@ public final class Refused extends WebApplicationException {
     }
 
     /** Shortens the message and the errors to their limits. */
-    private static Answer answer(String message, Map<String, String> errors) {
+    private static ResponseBody answer(String message, Map<String, String> errors) {
         var shown = new LinkedHashMap<String, String>();
         errors.entrySet().stream()
                 .limit(MAX_ERRORS)
@@ -40,7 +40,7 @@ public final class Refused extends WebApplicationException {
                         Excerpt.of(error.getKey(), MAX_NAME_CHARS), Excerpt.of(error.getValue(), MAX_ERROR_CHARS)));
         int omitted = errors.size() - shown.size();
         var rest = omitted == 0 ? "" : " " + omitted + " more errors are not shown.";
-        return new Answer(null, Excerpt.of(message, MAX_MESSAGE_CHARS) + rest, shown);
+        return new ResponseBody(null, Excerpt.of(message, MAX_MESSAGE_CHARS) + rest, shown);
     }
 
     /** Tells what is wrong with each parameter, as Proxmox VE does. */

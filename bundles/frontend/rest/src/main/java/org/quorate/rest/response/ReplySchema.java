@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Derives the JSON Schema of a response from the return type of a resource method, as {@link AnswerWriter} writes it. */
+/** Derives the JSON Schema of a response from the return type of a resource method, as {@link JsonBodyWriter} writes it. */
 public final class ReplySchema {
     private static final Map<String, Object> STRING = Map.of("type", "string");
     private static final Map<String, Object> INTEGER = Map.of("type", "integer");
@@ -37,7 +37,7 @@ public final class ReplySchema {
             Map.entry(void.class, NULL),
             Map.entry(Numeric.class, Map.of("type", List.of("integer", "string"))),
             Map.entry(JsonObject.class, OPEN),
-            Map.entry(Exact.class, OPEN));
+            Map.entry(StandardJson.class, OPEN));
 
     /** The OpenAPI response object of every refused or failed request. */
     public static final Map<String, Object> ERROR = response(
@@ -64,7 +64,7 @@ public final class ReplySchema {
         if (returnType.equals(StreamingOutput.class)) {
             return response("A stream in the route's own format.", MediaType.WILDCARD, STRING);
         }
-        if (returnType.equals(Bare.class)) {
+        if (returnType.equals(UnwrappedBody.class)) {
             return response("The document, without an envelope.", MediaType.APPLICATION_JSON, OPEN);
         }
         return response(

@@ -1,4 +1,4 @@
-/** What goes back: data or errors, as JSON. */
+/** Response bodies, their JSON encoding and their schemas. */
 @NullMarked
 package org.quorate.rest.response;
 

@@ -21,10 +21,10 @@ import org.quorate.access.Invitations;
 import org.quorate.access.JoinTokens;
 import org.quorate.access.NodeCertificates;
 import org.quorate.config.KnownNodes;
-import org.quorate.rest.request.Neighbours;
+import org.quorate.rest.request.NodeProxy;
 import org.quorate.status.ClusterStatus;
 
-/** Where the API is, for people and for machines that are to join. There while it listens, and not before it answers ({@link Opening}). */
+/** Where the API is, for people and for machines that are to join. There while it listens, and not before it answers ({@link EndpointActivator}). */
 @Component(
         service = {Endpoint.class, Invitations.class},
         enabled = false,
@@ -73,12 +73,12 @@ public final class Endpoint implements Invitations {
         this.certificates = certificates;
         this.nodes = nodes;
         this.status = status;
-        status.put(Neighbours.PLACE, place().getBytes(StandardCharsets.UTF_8));
+        status.put(NodeProxy.ADDRESS_KEY, place().getBytes(StandardCharsets.UTF_8));
     }
 
     @Deactivate
     void close() {
-        status.put(Neighbours.PLACE, new byte[0]);
+        status.put(NodeProxy.ADDRESS_KEY, new byte[0]);
     }
 
     /** The property has one address or several. */

@@ -17,20 +17,20 @@ import org.osgi.service.jakartars.whiteboard.JakartarsWhiteboardConstants;
 import org.osgi.service.servlet.runtime.HttpServiceRuntime;
 
 /**
- * Lets the {@link Endpoint} be known as soon as the API answers. The server listens a moment before it has the resources, and says 404
- * to everything until then.
+ * Enables the {@link Endpoint} once the API serves requests. The server starts listening before the resources are registered, and returns 404
+ * until then.
  */
 @Component(immediate = true)
-public final class Opening {
+public final class EndpointActivator {
     private static final String ENDPOINT = Endpoint.class.getName();
 
     private final ComponentContext context;
     private @Nullable JakartarsServiceRuntime resources;
     private @Nullable HttpServiceRuntime server;
 
-    /** Looks for the resources of this bundle. */
+    /** Creates the activator. */
     @Activate
-    public Opening(ComponentContext context) {
+    public EndpointActivator(ComponentContext context) {
         this.context = context;
     }
 
@@ -39,21 +39,21 @@ public final class Opening {
         context.disableComponent(ENDPOINT);
     }
 
-    /** Which resources there are; again whenever others are. */
+    /** Receives the whiteboard runtime, again whenever its resources change. */
     @Reference(updated = "resources")
     synchronized void resources(JakartarsServiceRuntime runtime) {
         resources = runtime;
-        look();
+        enableIfReady();
     }
 
-    /** Which paths lead to them; again whenever others do. */
+    /** Receives the HTTP runtime, again whenever its servlets change. */
     @Reference(updated = "server")
     synchronized void server(HttpServiceRuntime runtime) {
         server = runtime;
-        look();
+        enableIfReady();
     }
 
-    private void look() {
+    private void enableIfReady() {
         if (resources != null && server != null && hasAll(resources) && isReached(server)) {
             context.enableComponent(ENDPOINT);
         }
@@ -65,7 +65,7 @@ public final class Opening {
                 .collect(toSet());
         return Stream.of(context.getBundleContext().getBundle().getRegisteredServices())
                 .filter(service -> service.getProperty(JakartarsWhiteboardConstants.JAKARTA_RS_RESOURCE) != null)
-                .map(Opening::id)
+                .map(EndpointActivator::id)
                 .allMatch(served::contains);
     }
 
@@ -73,10 +73,11 @@ public final class Opening {
         return (Long) service.getProperty(Constants.SERVICE_ID);
     }
 
-    /** Other servlets may take all paths that nobody else has. */
+    /** Returns whether API paths reach the API rather than a catch-all servlet. */
     private static boolean isReached(HttpServiceRuntime runtime) {
-        long taker = runtime.calculateRequestInfoDTO("/" + HttpsSettings.PATH + "/version").servletContextId;
+        long contextId = runtime.calculateRequestInfoDTO("/" + HttpsSettings.PATH + "/version").servletContextId;
         return Stream.of(runtime.getRuntimeDTO().servletContextDTOs)
-                .anyMatch(there -> there.serviceId == taker && there.contextPath.endsWith(HttpsSettings.PATH));
+                .anyMatch(servlets ->
+                        servlets.serviceId == contextId && servlets.contextPath.endsWith(HttpsSettings.PATH));
     }
 }

@@ -16,12 +16,12 @@ import org.quorate.tree.ClusterTree;
 import org.quorate.tree.Prompt;
 import org.quorate.tree.TreeListener;
 
-/** Hears what changes, and keeps it for each client until that has read it. Needs no other service, as others tell it while they start. */
+/** Queues quorum and file changes for each event client. References no service, because other services notify it while they start. */
 @Component(
-        service = {Changes.class, QuorumListener.class, TreeListener.class},
+        service = {EventQueues.class, QuorumListener.class, TreeListener.class},
         property = Prompt.PROPERTY + ":Boolean=true")
-public final class Changes implements QuorumListener, TreeListener {
-    private static final int MOST_WAITING = 1000;
+public final class EventQueues implements QuorumListener, TreeListener {
+    private static final int QUEUE_CAPACITY = 1000;
 
     /** Anything may have changed. */
     static final Change ALL = new Change("all", _ -> Optional.of(JsonValue.EMPTY_JSON_OBJECT));
@@ -29,15 +29,15 @@ public final class Changes implements QuorumListener, TreeListener {
     private final Set<BlockingQueue<Change>> clients = ConcurrentHashMap.newKeySet();
 
     /**
-     * One of them.
+     * An event.
      *
-     * @param data found out when it is read; empty if it is over already
+     * @param data computed when the event is read; empty if the file no longer exists
      */
     record Change(String name, Function<ClusterTree, Optional<JsonObject>> data) {}
 
-    /** What a new client is to read from now on; first all. Who is too slow for a thousand changes is told that, too. */
+    /** Creates the queue of a new client, starting with {@link #ALL}. A queue that overflows is reset to that event. */
     BlockingQueue<Change> listen() {
-        var waiting = new ArrayBlockingQueue<Change>(MOST_WAITING);
+        var waiting = new ArrayBlockingQueue<Change>(QUEUE_CAPACITY);
         waiting.add(ALL);
         clients.add(waiting);
         return waiting;
@@ -51,7 +51,7 @@ public final class Changes implements QuorumListener, TreeListener {
         return clients.size();
     }
 
-    private void tell(Change change) {
+    private void publish(Change change) {
         for (var client : clients) {
             if (!client.offer(change)) {
                 client.clear();
@@ -62,7 +62,7 @@ public final class Changes implements QuorumListener, TreeListener {
 
     @Override
     public void quorumChanged(QuorumStatus status) {
-        tell(new Change(
+        publish(new Change(
                 "quorum",
                 _ -> Optional.of(Json.createObjectBuilder()
                         .add("quorate", status.quorate() ? 1 : 0)
@@ -73,19 +73,19 @@ public final class Changes implements QuorumListener, TreeListener {
 
     @Override
     public void changed(long inode) {
-        tell(new Change("file", tree -> tree.path(inode).map(Changes::file)));
+        publish(new Change("file", tree -> tree.path(inode).map(EventQueues::file)));
     }
 
     @Override
     public void nameChanged(long parentInode, String name) {
-        tell(new Change(
+        publish(new Change(
                 "file",
                 tree -> tree.path(parentInode).map(parent -> file(parent.isEmpty() ? name : parent + "/" + name))));
     }
 
     @Override
     public void allChanged() {
-        tell(ALL);
+        publish(ALL);
     }
 
     static JsonObject file(String path) {

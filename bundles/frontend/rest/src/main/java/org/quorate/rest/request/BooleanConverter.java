@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsExtension;
 
-/** Booleans as Proxmox VE takes them; Java knows {@code true} only. */
+/** Parses boolean parameters as Proxmox VE does. The default converter accepts only {@code true}. */
 @Component(service = ParamConverterProvider.class)
 @JakartarsExtension
-public final class Truths implements ParamConverterProvider {
+public final class BooleanConverter implements ParamConverterProvider {
     private static final Set<String> YES = Set.of("1", "true", "yes", "on");
     private static final Set<String> NO = Set.of("0", "false", "no", "off");
 
@@ -28,12 +28,12 @@ public final class Truths implements ParamConverterProvider {
         }
     };
 
-    static boolean isTruth(String value) {
+    static boolean isBoolean(String value) {
         return YES.contains(value) || NO.contains(value);
     }
 
     @Override
-    @SuppressWarnings("unchecked") // T is Boolean there
+    @SuppressWarnings("unchecked") // T is Boolean in that branch
     public <T> @Nullable ParamConverter<T> getConverter(Class<T> type, Type genericType, Annotation[] annotations) {
         return type == Boolean.class || type == boolean.class ? (ParamConverter<T>) CONVERTER : null;
     }

@@ -7,11 +7,11 @@ import java.util.Map;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsExtension;
 
-/** What a method throws: what it says if it is meant for people, else only that it failed. The log has the rest. */
+/** Maps exceptions to responses. An unexpected exception is logged, and the client receives status 500 without details. */
 @Component(service = ExceptionMapper.class)
 @JakartarsExtension
-public final class Failures implements ExceptionMapper<Throwable> {
-    private static final System.Logger LOG = System.getLogger(Failures.class.getName());
+public final class FailureMapper implements ExceptionMapper<Throwable> {
+    private static final System.Logger LOG = System.getLogger(FailureMapper.class.getName());
 
     private static final int FAILED = 500;
 
@@ -22,7 +22,7 @@ public final class Failures implements ExceptionMapper<Throwable> {
         }
         LOG.log(System.Logger.Level.ERROR, "a request failed", failure);
         return Response.status(FAILED)
-                .entity(new Answer(null, "internal error; see the log of this node", Map.of()))
+                .entity(new ResponseBody(null, "internal error; see the log of this node", Map.of()))
                 .build();
     }
 }

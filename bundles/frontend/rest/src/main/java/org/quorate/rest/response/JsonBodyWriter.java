@@ -16,16 +16,16 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsExtension;
 
-/** Writes answers as JSON. */
+/** Writes response bodies as JSON. */
 @Component(service = MessageBodyWriter.class)
 @JakartarsExtension
-public final class AnswerWriter implements MessageBodyWriter<Record> {
-    /** The methods of {@code Json} look for it anew each time, in the files of the bundles. */
+public final class JsonBodyWriter implements MessageBodyWriter<Record> {
+    /** Cached because the static methods of {@code Json} search the bundles for a provider on every call. */
     private static final JsonProvider JSON = JsonProvider.provider();
 
     @Override
     public boolean isWriteable(Class<?> type, Type genericType, Annotation[] annotations, MediaType mediaType) {
-        return type == Answer.class || type == Bare.class || type == Received.class;
+        return type == ResponseBody.class || type == UnwrappedBody.class || type == ForwardedBody.class;
     }
 
     @Override
@@ -38,50 +38,53 @@ public final class AnswerWriter implements MessageBodyWriter<Record> {
             MultivaluedMap<String, Object> headers,
             OutputStream out)
             throws IOException {
-        if (entity instanceof Received received) {
-            out.write(received.json());
+        if (entity instanceof ForwardedBody forwarded) {
+            out.write(forwarded.json());
             return;
         }
         try (var writer = JSON.createWriter(out)) {
-            writer.write(entity instanceof Answer answer ? body(answer) : json(((Bare) entity).document(), true));
+            writer.write(
+                    entity instanceof ResponseBody response
+                            ? body(response)
+                            : json(((UnwrappedBody) entity).document(), true));
         }
     }
 
-    private static JsonValue body(Answer answer) {
-        var body = JSON.createObjectBuilder().add("data", json(answer.data(), false));
-        if (!answer.message().isEmpty()) {
-            body.add("message", answer.message());
+    private static JsonValue body(ResponseBody response) {
+        var body = JSON.createObjectBuilder().add("data", json(response.data(), false));
+        if (!response.message().isEmpty()) {
+            body.add("message", response.message());
         }
-        if (!answer.errors().isEmpty()) {
-            body.add("errors", json(answer.errors(), false));
+        if (!response.errors().isEmpty()) {
+            body.add("errors", json(response.errors(), false));
         }
         return body.build();
     }
 
-    /** Truth values are numbers, as Perl has them, unless they are to be exact. */
-    private static JsonValue json(@Nullable Object value, boolean exact) {
+    /** Converts a value. Booleans become 0 or 1, as in Proxmox VE, unless {@code standard} is set. */
+    private static JsonValue json(@Nullable Object value, boolean standard) {
         return switch (value) {
             case null -> JsonValue.NULL;
             case JsonValue ready -> ready;
-            case Exact(var document) -> json(document, true);
-            case Reply reply -> json(ReplyFields.of(reply), exact);
-            case Numeric numeric -> json(numeric.value(), exact);
-            case Optional<?> optional -> json(optional.orElse(null), exact);
+            case StandardJson(var document) -> json(document, true);
+            case Reply reply -> json(ReplyFields.of(reply), standard);
+            case Numeric numeric -> json(numeric.value(), standard);
+            case Optional<?> optional -> json(optional.orElse(null), standard);
             case Map<?, ?> map -> {
                 var object = JSON.createObjectBuilder();
-                map.forEach((key, member) -> object.add(String.valueOf(key), json(member, exact)));
+                map.forEach((key, member) -> object.add(String.valueOf(key), json(member, standard)));
                 yield object.build();
             }
             case Collection<?> list -> {
                 var array = JSON.createArrayBuilder();
-                list.forEach(member -> array.add(json(member, exact)));
+                list.forEach(member -> array.add(json(member, standard)));
                 yield array.build();
             }
             case Integer number -> JSON.createValue(number);
             case Long number -> JSON.createValue(number);
             case Double number -> JSON.createValue(number);
-            case Boolean truth when exact -> truth ? JsonValue.TRUE : JsonValue.FALSE;
-            case Boolean truth -> JSON.createValue(truth ? 1 : 0);
+            case Boolean flag when standard -> flag ? JsonValue.TRUE : JsonValue.FALSE;
+            case Boolean flag -> JSON.createValue(flag ? 1 : 0);
             default -> JSON.createValue(value.toString());
         };
     }

@@ -26,41 +26,41 @@ import org.quorate.access.NodeCertificates;
 import org.quorate.access.PinnedServer;
 import org.quorate.config.ClusterMembers.ResolvedNode;
 import org.quorate.config.KnownNodes;
-import org.quorate.rest.response.Received;
+import org.quorate.rest.response.ForwardedBody;
 import org.quorate.rest.response.Refused;
 import org.quorate.status.ClusterStatus;
 
 /**
- * Passes requests on to the node that they are about. Each node publishes where it listens, and is known by its certificate. The other node
- * finds out itself who calls, by the same ticket or token.
+ * Forwards a request to the node that it addresses. Each node publishes its address and is identified by its certificate. The target node
+ * authenticates the caller again with the same ticket or token.
  */
-@Component(service = Neighbours.class)
-public final class Neighbours {
-    /** Among the values of a node: {@code HOST:PORT} of its API. */
-    public static final String PLACE = "rest";
+@Component(service = NodeProxy.class)
+public final class NodeProxy {
+    /** The status key under which a node publishes the {@code HOST:PORT} of its API. */
+    public static final String ADDRESS_KEY = "rest";
 
-    /** Says that a request was passed on already. */
-    private static final String PASSED_ON = "Quorate-Passed-On";
+    /** Marks a forwarded request, which must not be forwarded again. */
+    private static final String FORWARDED = "Quorate-Passed-On";
 
-    private static final List<String> KEPT =
+    private static final List<String> COPIED_HEADERS =
             List.of(HttpHeaders.AUTHORIZATION, HttpHeaders.COOKIE, "CSRFPreventionToken");
 
-    private static final Duration CONNECT = Duration.ofSeconds(5);
-    private static final Duration ANSWER = Duration.ofSeconds(90);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(90);
 
-    /** What Proxmox VE answers if it cannot reach the node. */
+    /** The status that Proxmox VE returns if it cannot reach the node. */
     private static final int UNREACHABLE = 595;
 
     private final KnownNodes nodes;
     private final ClusterStatus status;
     private final NodeCertificates certificates;
-    private final Map<String, Neighbour> known = new ConcurrentHashMap<>();
+    private final Map<String, Peer> known = new ConcurrentHashMap<>();
 
-    private record Neighbour(String fingerprint, HttpClient client) {}
+    private record Peer(String fingerprint, HttpClient client) {}
 
-    /** Those of this cluster. */
+    /** Creates the proxy. */
     @Activate
-    public Neighbours(
+    public NodeProxy(
             @Reference KnownNodes nodes, @Reference ClusterStatus status, @Reference NodeCertificates certificates) {
         this.nodes = nodes;
         this.status = status;
@@ -69,15 +69,15 @@ public final class Neighbours {
 
     @Deactivate
     void close() {
-        known.values().forEach(neighbour -> neighbour.client().shutdownNow());
+        known.values().forEach(peer -> peer.client().shutdownNow());
     }
 
     /**
-     * What the node answers; empty if it is this one.
+     * Returns the response of the named node; empty if that is this node.
      *
      * @param form the parameters of a request that has a body
      */
-    Optional<Response> answer(ContainerRequestContext request, String name, byte[] form) {
+    Optional<Response> forward(ContainerRequestContext request, String name, byte[] form) {
         var members = nodes.members();
         if (members.local().name().equals(name)) {
             return Optional.empty();
@@ -86,14 +86,14 @@ public final class Neighbours {
                 .filter(member -> member.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> Refused.wrong("node", "there is no node " + name));
-        if (request.getHeaderString(PASSED_ON) != null) {
+        if (request.getHeaderString(FORWARDED) != null) {
             throw new Refused(UNREACHABLE, "this node is " + members.local().name() + ", not " + name);
         }
-        return Optional.of(ask(request, node, form));
+        return Optional.of(send(request, node, form));
     }
 
-    private Response ask(ContainerRequestContext request, ResolvedNode node, byte[] form) {
-        var place = status.value(node.nodeId(), PLACE)
+    private Response send(ContainerRequestContext request, ResolvedNode node, byte[] form) {
+        var address = status.value(node.nodeId(), ADDRESS_KEY)
                 .map(value -> new String(value, UTF_8))
                 .orElseThrow(() -> new Refused(UNREACHABLE, node.name() + " is offline or has no REST API"));
         var fingerprint = certificates
@@ -101,38 +101,38 @@ public final class Neighbours {
                 .orElseThrow(() -> new Refused(UNREACHABLE, node.name() + " has no certificate"));
         var uri = request.getUriInfo().getRequestUri();
         var query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();
-        var passed = HttpRequest.newBuilder(URI.create("https://" + place + uri.getRawPath() + query))
-                .timeout(ANSWER)
-                .header(PASSED_ON, "1")
+        var forwarded = HttpRequest.newBuilder(URI.create("https://" + address + uri.getRawPath() + query))
+                .timeout(RESPONSE_TIMEOUT)
+                .header(FORWARDED, "1")
                 .method(
                         request.getMethod(),
                         form.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(form));
         if (form.length > 0) {
-            passed.header(HttpHeaders.CONTENT_TYPE, RequestBody.FORM);
+            forwarded.header(HttpHeaders.CONTENT_TYPE, RequestBody.FORM);
         }
-        for (var name : KEPT) {
+        for (var name : COPIED_HEADERS) {
             var value = request.getHeaderString(name);
             if (value != null) {
-                passed.header(name, value);
+                forwarded.header(name, value);
             }
         }
         try {
-            var answer = known.compute(node.name(), (_, before) -> current(before, fingerprint))
+            var response = known.compute(node.name(), (_, before) -> current(before, fingerprint))
                     .client()
-                    .send(passed.build(), BodyHandlers.ofByteArray());
-            return Response.status(answer.statusCode())
-                    .entity(new Received(answer.body()))
+                    .send(forwarded.build(), BodyHandlers.ofByteArray());
+            return Response.status(response.statusCode())
+                    .entity(new ForwardedBody(response.body()))
                     .build();
         } catch (IOException e) {
-            throw new Refused(UNREACHABLE, node.name() + " is not responding at " + place);
+            throw new Refused(UNREACHABLE, node.name() + " is not responding at " + address);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new Refused(UNREACHABLE, "this node is shutting down");
         }
     }
 
-    /** A node that got another certificate is another server. */
-    private static Neighbour current(@Nullable Neighbour before, String fingerprint) {
+    /** Replaces the client if the certificate of the node has changed. */
+    private static Peer current(@Nullable Peer before, String fingerprint) {
         if (before != null && before.fingerprint().equals(fingerprint)) {
             return before;
         }
@@ -143,10 +143,10 @@ public final class Neighbours {
             var context = new PinnedServer(Optional.of(fingerprint)).context();
             var client = HttpClient.newBuilder()
                     .version(HttpClient.Version.HTTP_1_1)
-                    .connectTimeout(CONNECT)
+                    .connectTimeout(CONNECT_TIMEOUT)
                     .sslContext(context)
                     .build();
-            return new Neighbour(fingerprint, client);
+            return new Peer(fingerprint, client);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java runtime does not support TLS", e);
         }

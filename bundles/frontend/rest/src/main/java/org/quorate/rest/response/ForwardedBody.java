@@ -1,0 +1,4 @@
+package org.quorate.rest.response;
+
+/** The response body from another node, which is sent unchanged. */
+public record ForwardedBody(byte[] json) {}
