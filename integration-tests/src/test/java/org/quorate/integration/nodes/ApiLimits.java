@@ -36,7 +36,7 @@ final class ApiLimits {
         refused(400, "more than 32 levels", api.call("POST", path, "{\"a\":" + "[".repeat(5000)));
         refused(400, "more than 100 characters", api.call("POST", path, "{\"a\":" + "9".repeat(5000) + "}"));
         refused(400, "exponent", api.call("POST", path, "{\"a\":1e99999999999}"));
-        refused(400, "no JSON object", api.call("POST", path, "{} {}"));
+        refused(400, "not a JSON object", api.call("POST", path, "{} {}"));
         refused(400, "more than 1000 fields", api.call("POST", path, "{\"a\":[" + "1,".repeat(1000) + "1]}"));
         refused(400, "more than 1000 fields", api.call("POST", path, fields(1001)));
         refused(400, "more than 1000 fields", api.call("POST", path + "?" + fields(1001), ""));

@@ -358,7 +358,7 @@ class RestApiTest {
         expect(200, "null", api.call("POST", "access/groups", "groupid=ops&comment=on%20call"));
         expect(200, "null", api.call("POST", "access/users", "userid=joe@pve&password=secret5&groups=ops"));
         expect(400, "there is no group none", api.call("PUT", "access/users/joe@pve", "groups=none"));
-        expect(400, "is there already", api.call("POST", "access/users", "userid=joe@pve"));
+        expect(400, "already exists", api.call("POST", "access/users", "userid=joe@pve"));
         expect(200, "null", api.call("PUT", "access/acl", "path=/&groups=ops&roles=PVEAuditor,PVEUserAdmin"));
         expect(200, "\"ugid\":\"ops\"", api.call("GET", "access/acl", ""));
         expect(200, "\"realm\":\"pve\"", api.call("GET", "access/domains", ""));
@@ -419,7 +419,7 @@ class RestApiTest {
         expect(400, "Parameter verification failed.", wrong);
         assertThat(wrong.body()).contains("\"node\":", "\"votes\":", "\"link0\":", "\"linkk\":");
         expect(404, "message", api.call("GET", "nothing", ""));
-        expect(400, "no JSON object", api.call("POST", "cluster/config/nodes/n2", "{"));
+        expect(400, "not a JSON object", api.call("POST", "cluster/config/nodes/n2", "{"));
         expect(400, "there are n1", api.call("DELETE", "cluster/config/nodes/n9", ""));
         var known = api.headers;
         api.headers = Arrays.copyOf(known, 2);
