@@ -2,14 +2,12 @@ package org.quorate.bench;
 
 import org.apache.felix.service.command.Converter;
 import org.jspecify.annotations.Nullable;
-import org.osgi.service.component.annotations.Component;
 
-/** Renders the results; Gogo asks it for everything that it prints. */
-@Component
-public final class BenchConverter implements Converter {
+/** Formats a {@link BenchResult} as one line when Gogo prints it. */
+final class BenchConverter implements Converter {
     @Override
     public @Nullable Object convert(Class<?> desiredType, Object in) {
-        return null; // Gogo's own conversions do
+        return null; // Use the default conversions.
     }
 
     @Override
