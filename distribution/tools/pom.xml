@@ -21,6 +21,10 @@
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.simulator</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.eclipse.parsson</groupId>
+      <artifactId>jakarta.json</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

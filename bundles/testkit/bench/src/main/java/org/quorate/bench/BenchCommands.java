@@ -46,40 +46,40 @@ public final class BenchCommands {
     private volatile @Nullable ClusterTree tree;
 
     /** As fast as flow control allows. */
-    @Descriptor("Sends to a group as fast as it can, or only listens, and counts what is delivered here")
+    @Descriptor("Measures message throughput; run it on every participating node")
     public BenchResult throughput(
-            @Descriptor("seconds of load that are not counted; code is compiled meanwhile")
+            @Descriptor("warm-up time in seconds")
                     @Parameter(
                             names = {"-w", "--warm"},
                             absentValue = "1")
                     int warmSeconds,
-            @Descriptor("name of the group, the same on all nodes, another for each run") String group,
-            @Descriptor("how many nodes take part") int members,
-            @Descriptor("bytes of a message") int sizeBytes,
-            @Descriptor("seconds that are counted") int seconds,
+            @Descriptor("group name; identical on all nodes and unique to this run") String group,
+            @Descriptor("number of participating nodes") int members,
+            @Descriptor("message size in bytes") int sizeBytes,
+            @Descriptor("measurement time in seconds") int seconds,
             @Descriptor("true to send, false to listen") boolean send)
             throws BenchException, InterruptedException {
         positive("MEMBERS", members);
         positive("SECONDS", seconds);
         try (var meeting = new Meeting(groups(), group, members, () -> {})) {
-            var known = required(ring, "ring");
+            var known = required(ring, "ring service");
             return new ThroughputRun(meeting, sizeBytes, send, () -> tokens(known))
                     .run(Duration.ofSeconds(warmSeconds), Duration.ofSeconds(seconds));
         }
     }
 
     /** One message outstanding. */
-    @Descriptor("Sends one message after the other and takes the time to its delivery here")
+    @Descriptor("Measures the latency from send to self-delivery, with one message outstanding")
     public BenchResult latency(
-            @Descriptor("seconds that are not counted; code is compiled meanwhile")
+            @Descriptor("warm-up time in seconds")
                     @Parameter(
                             names = {"-w", "--warm"},
                             absentValue = "1")
                     int warmSeconds,
-            @Descriptor("name of the group, the same on all nodes, another for each run") String group,
-            @Descriptor("how many nodes take part, those that listen included") int members,
-            @Descriptor("bytes of a message") int sizeBytes,
-            @Descriptor("how many messages") int count,
+            @Descriptor("group name; identical on all nodes and unique to this run") String group,
+            @Descriptor("number of participating nodes, including listeners") int members,
+            @Descriptor("message size in bytes") int sizeBytes,
+            @Descriptor("number of messages") int count,
             @Descriptor("microseconds between a delivery and the next message") int pauseMicros)
             throws BenchException, InterruptedException {
         positive("MEMBERS", members);
@@ -93,11 +93,11 @@ public final class BenchCommands {
     }
 
     /** The other members of {@code latency}. */
-    @Descriptor("Takes part in a run without sending, until those who send are done")
+    @Descriptor("Joins a run as a receiver until all senders have finished")
     public BenchResult listen(
-            @Descriptor("name of the group") String group,
-            @Descriptor("how many nodes take part") int members,
-            @Descriptor("seconds after which the run counts as failed") int seconds)
+            @Descriptor("group name") String group,
+            @Descriptor("number of participating nodes") int members,
+            @Descriptor("timeout in seconds") int seconds)
             throws BenchException, InterruptedException {
         positive("MEMBERS", members);
         try (var meeting = new Meeting(groups(), group, members, () -> {})) {
@@ -108,13 +108,13 @@ public final class BenchCommands {
     }
 
     /** Looks once a millisecond. */
-    @Descriptor("Waits until the ring has that many members")
+    @Descriptor("Waits until the ring has the given number of members")
     public BenchResult await(
-            @Descriptor("how many") int members, @Descriptor("seconds after which it has failed") int seconds)
+            @Descriptor("number of members") int members, @Descriptor("timeout in seconds") int seconds)
             throws BenchException, InterruptedException {
         long beganNanos = System.nanoTime();
         while (true) {
-            RingStatus status = required(ring, "ring").status();
+            RingStatus status = required(ring, "ring service").status();
             long waitedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
             if (status.members().size() == members) {
                 return new BenchResult.Ring(status.ring().toString(), status.members(), waitedMillis);
@@ -128,22 +128,22 @@ public final class BenchCommands {
     }
 
     /** Without mount and network: what the service itself can do. */
-    @Descriptor("Changes files of the tree with many clients inside this node, and removes them again")
+    @Descriptor("Measures cluster file system writes by concurrent clients in this node, then deletes the files")
     public BenchResult tree(
-            @Descriptor("seconds that are not counted; code is compiled meanwhile")
+            @Descriptor("warm-up time in seconds")
                     @Parameter(
                             names = {"-w", "--warm"},
                             absentValue = "1")
                     int warmSeconds,
-            @Descriptor("how many at once, each waiting for its file") int clients,
-            @Descriptor("bytes of a file") int sizeBytes,
-            @Descriptor("seconds that are counted") int seconds,
-            @Descriptor("true for a new file each time, false to write the same again") boolean create)
+            @Descriptor("number of concurrent clients, each with one write outstanding") int clients,
+            @Descriptor("file size in bytes") int sizeBytes,
+            @Descriptor("measurement time in seconds") int seconds,
+            @Descriptor("true to create new files, false to overwrite one file per client") boolean create)
             throws BenchException, InterruptedException {
         positive("CLIENTS", clients);
         positive("SECONDS", seconds);
         try (var pauses = new GcPauses()) {
-            long[] nanos = new TreeRun(required(tree, "tree"), sizeBytes, create)
+            long[] nanos = new TreeRun(required(tree, "cluster file system"), sizeBytes, create)
                     .run(clients, Duration.ofSeconds(warmSeconds), Duration.ofSeconds(seconds));
             return new BenchResult.Tree(clients, sizeBytes, create, seconds, Quantiles.of(nanos), pauses.millis());
         }
@@ -159,8 +159,8 @@ public final class BenchCommands {
 
     private static <T> T required(@Nullable T service, String what) throws BenchException {
         if (service == null) {
-            throw new BenchException("there is no " + what
-                    + " in this node at the moment; see bundle:list and the log for what is missing");
+            throw new BenchException("the " + what
+                    + " is not available on this node; check bundle:list and the log");
         }
         return service;
     }

@@ -75,7 +75,7 @@ final class Meeting implements GroupListener, AutoCloseable {
     void awaitComplete() throws BenchException, InterruptedException {
         if (!complete.await(TO_GATHER.toMillis(), TimeUnit.MILLISECONDS)) {
             throw new BenchException("group " + group.name() + " has " + present.size() + " of " + wanted
-                    + " members after " + TO_GATHER.toSeconds() + " s; give the command on each node");
+                    + " members after " + TO_GATHER.toSeconds() + " s; run the command on each node");
         }
     }
 
@@ -97,8 +97,8 @@ final class Meeting implements GroupListener, AutoCloseable {
     void end(Duration bound) throws BenchException, InterruptedException {
         if (!send(ByteBuffer.wrap(new byte[] {LAST_WORD}), TO_SAY)
                 || !over.await(bound.toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new BenchException("group " + group.name() + ": not all have ended within " + bound.toSeconds()
-                    + " s; does the ring run? see ring:status");
+            throw new BenchException("group " + group.name() + ": not all members finished within " + bound.toSeconds()
+                    + " s; check ring:status");
         }
         stillIn();
     }

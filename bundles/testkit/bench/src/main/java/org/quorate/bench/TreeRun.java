@@ -51,7 +51,7 @@ final class TreeRun {
             }
             return nanos.stream().flatMapToLong(Arrays::stream).toArray();
         } catch (ExecutionException e) {
-            throw new BenchException("a change failed: " + e.getCause());
+            throw new BenchException("a file operation failed: " + e.getCause());
         } finally {
             clear();
         }
@@ -96,7 +96,7 @@ final class TreeRun {
         try {
             change.get();
         } catch (ExecutionException e) {
-            throw new BenchException("a change failed: " + e.getCause() + "; see tree:status");
+            throw new BenchException("a file operation failed: " + e.getCause() + "; see tree:status");
         }
     }
 }

@@ -25,11 +25,11 @@ record BenchFolder(Path path, boolean temporary) {
             Path path = options.folder().get();
             if (Files.exists(new DemoNode(path, 1).home())) {
                 throw StartException.environment(
-                        path + " has nodes already; give another --dir, or remove it if no node runs in it");
+                        path + " already contains nodes; choose another --dir, or remove it if its nodes are stopped");
             }
             return new BenchFolder(Files.createDirectories(path), false);
         } catch (IOException e) {
-            throw StartException.environment("no folder for the nodes: " + Reason.of(e) + "; choose one with --dir");
+            throw StartException.environment("cannot create the work directory: " + Reason.of(e) + "; choose one with --dir");
         }
     }
 

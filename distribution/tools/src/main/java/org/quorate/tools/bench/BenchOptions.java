@@ -47,7 +47,7 @@ record BenchOptions(
         List<Integer> losses) {
     static final int USUAL_NODES = 3;
 
-    /** As the demo's: a node that was killed is noticed within two to three seconds. */
+    /** As the demo's: a node failure is detected within two to three seconds. */
     static final int USUAL_TOKEN_MILLIS = 1000;
 
     /** A new ring is waited for only a minute. */

@@ -61,9 +61,9 @@ public final class BenchProgram {
         Map<String, String> facts = run.facts();
         facts.put(
                 "method",
-                "windows of " + options.seconds() + " s after " + RingPart.WARM_SECONDS + " s of warm-up, "
-                        + 2 * RingPart.FIRST_WARM_SECONDS + " s before the first; times of starts to "
-                        + QuorateNodes.POLL_MILLIS + " ms, of the new ring to 1 ms"
+                "measurement windows of " + options.seconds() + " s after " + RingPart.WARM_SECONDS + " s of warm-up, "
+                        + 2 * RingPart.FIRST_WARM_SECONDS + " s before the first; start times have a resolution of "
+                        + QuorateNodes.POLL_MILLIS + " ms, ring changes of 1 ms"
                         + (options.repeat() > 1 ? "; medians of " + options.repeat() + " repetitions" : ""));
         if (lines.stream().anyMatch(line -> line.peer().isPresent() && line.origin() == Line.Origin.RECORDED)) {
             facts.put("recorded", recorded.source());

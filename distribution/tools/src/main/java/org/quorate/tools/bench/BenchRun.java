@@ -83,7 +83,7 @@ final class BenchRun {
         facts.put("nodes", options.nodes() + ", " + network.text());
         facts.put("transport", options.wire().text());
         tools.ifPresent(found -> facts.put(
-                "peer", "corosync " + found.version() + " " + options.wire().transport() + ", taking turns with ours"));
+                "peer", "corosync " + found.version() + " " + options.wire().transport() + ", measured alternately with Quorate"));
         Optional<ClusterKey> key =
                 options.wire().encrypted() ? Optional.of(ClusterKey.make(folder.path())) : Optional.empty();
         FileLoad files = tools.flatMap(CorosyncTools::files)
@@ -205,13 +205,13 @@ final class BenchRun {
             floor.get().down();
         }
         if (keepFolder || !folder.temporary()) {
-            progress.println("The homes of the nodes, with their logs, are in " + folder.path());
+            progress.println("The home directories and logs of the nodes are in " + folder.path());
             return;
         }
         try {
             folder.delete();
         } catch (IOException e) {
-            progress.println(folder.path() + " is not removed: " + e.getMessage());
+            progress.println("cannot remove " + folder.path() + ": " + e.getMessage());
         }
     }
 }

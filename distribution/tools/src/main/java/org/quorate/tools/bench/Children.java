@@ -29,7 +29,7 @@ final class Children {
     /** Starts a process that runs on. */
     synchronized Process start(ProcessBuilder builder) throws StartException {
         if (closed) {
-            throw StartException.environment("the run is being ended");
+            throw StartException.environment("the benchmark is stopping");
         }
         try {
             Process process = builder.start();
@@ -38,7 +38,7 @@ final class Children {
             return process;
         } catch (IOException e) {
             throw StartException.environment(
-                    builder.command().getFirst() + " cannot be started: " + Reason.of(e) + "; is it installed?");
+                    builder.command().getFirst() + " cannot be started: " + Reason.of(e) + "; check that it is installed");
         }
     }
 

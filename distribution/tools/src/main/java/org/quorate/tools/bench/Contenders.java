@@ -41,7 +41,7 @@ final class Contenders {
             try {
                 measurement.on(other);
             } catch (StartException e) {
-                leftOut = Optional.of(other.name() + " was left out in the middle: " + e.getMessage());
+                leftOut = Optional.of(other.name() + " failed and is excluded from the remaining measurements: " + e.getMessage());
                 progress.println(leftOut.get());
                 peer = null;
                 other.stop();

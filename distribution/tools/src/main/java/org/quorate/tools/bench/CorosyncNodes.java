@@ -156,8 +156,8 @@ final class CorosyncNodes implements Contender {
         long beganNanos = System.nanoTime();
         while (!quorate(run(node, "corosync-quorumtool", "-s").text(), members)) {
             if (!process.isAlive()) {
-                throw StartException.environment("corosync of node " + node + " ended with exit code "
-                        + process.exitValue() + "; corosync -f says why");
+                throw StartException.environment("corosync of node " + node + " exited with code "
+                        + process.exitValue() + "; run corosync -f to see the cause");
             }
             if (System.nanoTime() - beganNanos > START_BOUND.toNanos()) {
                 throw StartException.environment("corosync of node " + node + " was not quorate with " + members
@@ -286,7 +286,7 @@ final class CorosyncNodes implements Contender {
 
     private static KeyValues checked(int node, Children.Answer answer) throws StartException {
         if (answer.exitCode() != 0) {
-            throw StartException.environment("cpg_bench of node " + node + " ended with exit code " + answer.exitCode()
+            throw StartException.environment("cpg_bench of node " + node + " exited with code " + answer.exitCode()
                     + ": " + answer.text().strip());
         }
         return KeyValues.parse(answer.text());
@@ -335,7 +335,7 @@ final class CorosyncNodes implements Contender {
             }
             last = ": " + line;
         }
-        throw new IOException("it ended before " + word + last);
+        throw new IOException("the process exited before it printed " + word + last);
     }
 
     @Override

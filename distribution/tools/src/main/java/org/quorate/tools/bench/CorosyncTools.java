@@ -46,11 +46,11 @@ record CorosyncTools(Path program, Optional<FilePrograms> files, String version)
         for (String file :
                 Stream.concat(Stream.of("cluster.sh"), sources.stream()).toList()) {
             if (!Files.isReadable(scripts.resolve(file))) {
-                problems.add("--peer-scripts: there is no " + scripts.resolve(file));
+                problems.add("peer script not found: " + scripts.resolve(file));
             }
         }
         if (!isRoot()) {
-            problems.add("--peer-scripts: network namespaces take root; try with sudo");
+            problems.add("the peer runs in network namespaces, which require root; use sudo");
         }
         need(problems, "corosync", "corosync", children);
         need(problems, "cc", "gcc", children);
@@ -76,7 +76,7 @@ record CorosyncTools(Path program, Optional<FilePrograms> files, String version)
         Path source = folder.resolve(TREE);
         try (var in = CorosyncTools.class.getResourceAsStream(TREE)) {
             if (in == null) {
-                throw new IllegalStateException(TREE + " is missing in the program");
+                throw new IllegalStateException(TREE + " is missing from the tools jar");
             }
             Files.copy(in, source);
             return source;
@@ -98,9 +98,8 @@ record CorosyncTools(Path program, Optional<FilePrograms> files, String version)
             String packages = Stream.concat(
                             Stream.of("libc6-dev"), Arrays.stream(libraries).map(library -> "lib" + library + "-dev"))
                     .collect(Collectors.joining(", "));
-            throw StartException.environment(name + " is not compiled ("
-                    + compiled.text().lines().findFirst().orElse("cc failed") + "); are these packages installed: "
-                    + packages + "?");
+            throw StartException.environment("cannot compile " + name + " ("
+                    + compiled.text().lines().findFirst().orElse("cc failed") + "); check that these packages are installed: " + packages);
         }
         return program;
     }
@@ -122,8 +121,8 @@ record CorosyncTools(Path program, Optional<FilePrograms> files, String version)
             throws StartException {
         String found = "command -v " + program;
         if (children.run(List.of("sh", "-c", found), SECONDS).exitCode() != 0) {
-            problems.add("--peer-scripts: there is no program " + program + "; install it (Debian: " + debianPackage
-                    + "), or leave out --peer-scripts");
+            problems.add("the peer requires the program " + program + "; install it (Debian: " + debianPackage
+                    + "), or run without a peer");
         }
     }
 }

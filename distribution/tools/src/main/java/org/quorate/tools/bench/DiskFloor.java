@@ -44,7 +44,7 @@ record DiskFloor(String fileSystem, List<Double> millis) {
     public String toString() {
         return String.format(
                 Locale.ROOT,
-                "%s, a forced write of 4 KiB takes p50 %.2f ms, p99 %.2f ms",
+                "%s, a 4 KiB write with fsync takes p50 %.2f ms, p99 %.2f ms",
                 fileSystem,
                 Statistics.quantile(millis, 0.5).orElse(0),
                 Statistics.quantile(millis, 0.99).orElse(0));

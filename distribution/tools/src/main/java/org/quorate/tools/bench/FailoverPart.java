@@ -31,11 +31,11 @@ final class FailoverPart {
         /** No node hears another by it. */
         CUT("cut"),
         /** Nobody hears node 1 by it. */
-        ONE_WAY("one way cut"),
+        ONE_WAY("one-way cut"),
         /** Packets above a size vanish, and nobody says so. */
-        NARROW("nothing above " + NARROW_BYTES + " B comes through"),
+        NARROW("packets above " + NARROW_BYTES + " B dropped"),
         /** On the way into each node. The last, as a link that fails again and again is not used again for a minute. */
-        LOSS(LOSS_PERCENT + " % of packets lost");
+        LOSS(LOSS_PERCENT + "% packet loss");
 
         private final String text;
 
@@ -112,7 +112,7 @@ final class FailoverPart {
                 .orElseThrow();
         figures.add(contender.side(), Ids.failover(fault, back), longest);
         progress.printf(
-                "%s: link 0: %s%s: %.3f s%n", contender.name(), fault.text(), back ? ", the way back" : "", longest);
+                "%s: link 0: %s%s: %.3f s%n", contender.name(), fault.text(), back ? ", restored" : "", longest);
     }
 
     private void strike(Fault fault) throws StartException, InterruptedException {

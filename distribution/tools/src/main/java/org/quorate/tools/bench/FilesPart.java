@@ -157,7 +157,7 @@ final class FilesPart {
     private void warmUp(List<Path> trees) throws StartException, InterruptedException {
         if (trees.isEmpty()) {
             figures.note(PREFIX, NOT_MOUNTED);
-            progress.println("files: the tree is not mounted; that takes root, /dev/fuse and nodes with a tree");
+            progress.println("files: skipped; mounting the cluster file system requires root and /dev/fuse");
             return;
         }
         for (int round = 1; round <= WARM_ROUNDS; round++) {
@@ -172,7 +172,7 @@ final class FilesPart {
                     used.addAll(folders);
                 }
             }
-            progress.printf("files: warm-up: %.0f op/s, all ways to write added up%n", sum);
+            progress.printf("files: warm-up: %.0f op/s, sum of all write workloads%n", sum);
             remove(used);
         }
     }
@@ -199,7 +199,7 @@ final class FilesPart {
                 BenchFolder.delete(folders.get(number));
                 return true;
             } catch (IOException e) {
-                throw StartException.environment(folders.get(number) + " is not removed: " + Reason.of(e));
+                throw StartException.environment("cannot remove " + folders.get(number) + ": " + Reason.of(e));
             }
         });
     }

@@ -56,7 +56,7 @@ final class FuseFloor {
         var answer = children.run(List.of("bindfs", source.toString(), mount.toString()), SECONDS);
         if (answer.exitCode() != 0) {
             throw StartException.environment(
-                    "bindfs cannot mount " + mount + ": " + answer.text().strip() + "; it takes /dev/fuse");
+                    "bindfs cannot mount " + mount + ": " + answer.text().strip() + "; it requires /dev/fuse");
         }
     }
 

@@ -1,62 +1,55 @@
 package org.quorate.tools.bench;
 
+import jakarta.json.Json;
+import jakarta.json.JsonValue;
+import jakarta.json.stream.JsonGenerator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
-import java.util.stream.Collectors;
+import org.quorate.tools.JsonOutput;
 
-/** The same for programs: an object with {@code facts} and {@code rows}; what is not known is null. */
+/** Formats the results as a JSON object with {@code facts} and {@code rows}. Unknown values are null. */
 final class JsonReport {
     private JsonReport() {}
 
     static String of(Map<String, String> facts, List<Line> lines) {
-        return "{\n  \"facts\": {\n"
-                + facts.entrySet().stream()
-                        .map(fact -> "    " + text(fact.getKey()) + ": " + text(fact.getValue()))
-                        .collect(Collectors.joining(",\n"))
-                + "\n  },\n  \"rows\": [\n"
-                + lines.stream().map(line -> "    " + row(line)).collect(Collectors.joining(",\n"))
-                + "\n  ]\n}\n";
+        return JsonOutput.object(json -> {
+            json.writeStartObject("facts");
+            facts.forEach(json::write);
+            json.writeEnd().writeStartArray("rows");
+            lines.forEach(line -> write(json, line));
+            json.writeEnd();
+        });
     }
 
-    private static String row(Line line) {
+    private static void write(JsonGenerator json, Line line) {
         Row row = line.row();
-        return "{"
-                + String.join(
-                        ", ",
-                        "\"id\": " + text(row.id()),
-                        "\"what\": " + text(row.heading() + ": " + row.text()),
-                        "\"unit\": " + text(row.unit()),
-                        "\"quorate\": " + number(line.ours()),
-                        "\"quorate_samples\": " + line.samples(),
-                        "\"note\": " + line.note().map(JsonReport::text).orElse("null"),
-                        "\"peer\": " + number(line.peer()),
-                        "\"peer_samples\": " + line.peerSamples(),
-                        "\"peer_is_live\": " + (line.origin() == Line.Origin.LIVE),
-                        "\"ratio\": " + number(line.ratio()),
-                        "\"aim\": " + text(row.aim().text()),
-                        "\"met\": " + line.met().map(Object::toString).orElse("null"))
-                + "}";
+        json.writeStartObject()
+                .write("id", row.id())
+                .write("what", row.heading() + ": " + row.text())
+                .write("unit", row.unit())
+                .write("quorate", number(line.ours()))
+                .write("quorate_samples", numbers(line.samples()))
+                .write("note", line.note().<JsonValue>map(Json::createValue).orElse(JsonValue.NULL))
+                .write("peer", number(line.peer()))
+                .write("peer_samples", numbers(line.peerSamples()))
+                .write("peer_is_live", line.origin() == Line.Origin.LIVE)
+                .write("ratio", number(line.ratio()))
+                .write("aim", row.aim().text())
+                .write("met", line.met().map(met -> met ? JsonValue.TRUE : JsonValue.FALSE).orElse(JsonValue.NULL))
+                .writeEnd();
     }
 
-    private static String number(OptionalDouble value) {
-        return value.isPresent() ? Double.toString(value.getAsDouble()) : "null";
+    private static JsonValue numbers(List<Double> values) {
+        var array = Json.createArrayBuilder();
+        values.forEach(value -> array.add(number(OptionalDouble.of(value))));
+        return array.build();
     }
 
-    static String text(String text) {
-        var json = new StringBuilder("\"");
-        for (char c : text.toCharArray()) {
-            switch (c) {
-                case '"', '\\' -> json.append('\\').append(c);
-                default -> {
-                    if (c < ' ') {
-                        json.append(String.format("\\u%04x", (int) c));
-                    } else {
-                        json.append(c);
-                    }
-                }
-            }
-        }
-        return json.append('"').toString();
+    /** Maps NaN and infinity, which JSON cannot express, to null. */
+    private static JsonValue number(OptionalDouble value) {
+        return value.isPresent() && Double.isFinite(value.getAsDouble())
+                ? Json.createValue(value.getAsDouble())
+                : JsonValue.NULL;
     }
 }

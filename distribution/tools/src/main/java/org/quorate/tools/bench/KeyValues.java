@@ -31,7 +31,7 @@ record KeyValues(Map<String, String> values) {
         try {
             return Double.parseDouble(text);
         } catch (NumberFormatException _) {
-            throw StartException.environment("expected " + key + "=NUMBER in an answer, found " + values);
+            throw StartException.environment("expected " + key + "=NUMBER in the output, found " + values);
         }
     }
 

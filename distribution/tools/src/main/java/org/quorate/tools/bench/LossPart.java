@@ -43,7 +43,7 @@ final class LossPart {
         int changes = 0;
         for (int senders : options.senders()) {
             String name =
-                    contender.name() + ": " + SIZE_BYTES + " B, " + senders + " sending, " + percent + " % lost: ";
+                    contender.name() + ": " + SIZE_BYTES + " B, " + senders + " sending, " + percent + "% packet loss: ";
             try {
                 String ring = contender.ring();
                 double messages = messages(contender, senders);

@@ -20,7 +20,7 @@ record Memory(double now, double peak) {
             return parse(Files.readAllLines(Path.of("/proc", Long.toString(process.pid()), "status")));
         } catch (IOException e) {
             throw StartException.environment(
-                    "the memory of process " + process.pid() + " is not known; has it ended? " + e.getMessage());
+                    "cannot read the memory usage of process " + process.pid() + ", which may have exited: " + e.getMessage());
         }
     }
 
@@ -35,6 +35,6 @@ record Memory(double now, double peak) {
                 return Long.parseLong(fields[1]) * KIB_IN_MEGABYTES;
             }
         }
-        throw StartException.environment("the status of a process has no " + key + " is this Linux?");
+        throw StartException.environment("/proc/PID/status has no field " + key + " the benchmark requires Linux");
     }
 }

@@ -79,7 +79,7 @@ final class Namespaces {
         if (answer.exitCode() != 0) {
             throw StartException.environment(String.join(" ", command) + ": "
                     + answer.text().lines().findFirst().orElse("failed")
-                    + "; are the packages iproute2 and nftables installed?");
+                    + "; check that the packages iproute2 and nftables are installed");
         }
     }
 
@@ -108,9 +108,9 @@ final class Namespaces {
         for (int node : nodes) {
             if (answer.exitCode() != 0
                     || script("exec", Integer.toString(node), "true").exitCode() != 0) {
-                throw StartException.environment("no network namespaces: "
+                throw StartException.environment("cannot create network namespaces: "
                         + answer.text().lines().findFirst().orElse(scripts + "/cluster.sh up failed")
-                        + "; take --on-loopback to do without");
+                        + "; the peer requires root, veth and bridge support");
             }
         }
     }
@@ -131,9 +131,9 @@ final class Namespaces {
     void lose(int percent) throws StartException, InterruptedException {
         var answer = script("loss", Integer.toString(percent));
         if (percent > 0 && answer.exitCode() != 0) {
-            throw StartException.environment("no packets can be lost: "
+            throw StartException.environment("cannot inject packet loss: "
                     + answer.text().lines().findFirst().orElse(scripts + "/cluster.sh loss failed")
-                    + "; is the package nftables installed?");
+                    + "; check that the package nftables is installed");
         }
     }
 

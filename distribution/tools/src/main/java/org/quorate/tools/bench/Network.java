@@ -69,7 +69,7 @@ sealed interface Network {
 
         @Override
         public String text() {
-            return "network namespaces joined by a bridge, " + namespaces.address(1) + " and so on";
+            return "network namespaces connected by a bridge, addresses from " + namespaces.address(1);
         }
 
         @Override

@@ -39,7 +39,7 @@ record ProcessorTime(long all, long stolen) {
                 ? ""
                 : String.format(
                         Locale.ROOT,
-                        "; its host took %.1f %% of their time",
+                        "; CPU steal time %.1f%%",
                         100.0 * (stolen - began.stolen) / (all - began.all));
     }
 }

@@ -163,7 +163,7 @@ final class QuorateNodes implements Contender {
         } catch (IOException e) {
             throw StartException.environment(home + ": " + Reason.of(e));
         }
-        throw StartException.environment(node(number).name() + " has not fetched the tree; " + log + " says why");
+        throw StartException.environment(node(number).name() + " did not receive the cluster file system; see " + log);
     }
 
     /** Files in a second, made by so many clients of the Java service in node 1. */
@@ -190,14 +190,13 @@ final class QuorateNodes implements Contender {
                 return seconds;
             }
             if (!process.isAlive()) {
-                var lines = new ArrayList<>(List.of(node.name() + " ended with exit code " + process.exitValue()));
+                var lines = new ArrayList<>(List.of(node.name() + " exited with code " + process.exitValue()));
                 lines.addAll(node.lastWords());
                 throw new StartException(StartException.ENVIRONMENT, lines);
             }
             if (seconds > START_BOUND.toSeconds()) {
                 throw StartException.environment(node.name() + " was not quorate with " + nodes.size()
-                        + " members within " + START_BOUND.toSeconds() + " s; " + node.home()
-                        + "/log/quorate.log says why");
+                        + " members within " + START_BOUND.toSeconds() + " s; see " + node.home() + "/log/quorate.log");
             }
             Thread.sleep(POLL_MILLIS);
         }

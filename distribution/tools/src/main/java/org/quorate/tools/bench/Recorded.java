@@ -28,7 +28,7 @@ final class Recorded {
     private void load() {
         try (InputStream in = Recorded.class.getResourceAsStream(RESOURCE)) {
             if (in == null) {
-                throw new IllegalStateException(RESOURCE + " is missing in the program");
+                throw new IllegalStateException(RESOURCE + " is missing from the tools jar");
             }
             figures.load(new InputStreamReader(in, StandardCharsets.UTF_8));
         } catch (IOException e) {

@@ -58,7 +58,7 @@ final class RecoveryPart {
         count(ours.trees().get(victim - 1).resolve(stock));
         figures.add(Side.OURS, Ids.FETCH, fetch.fromRing());
         figures.add(Side.OURS, Ids.FETCH_FROM_START, fetch.fromStart());
-        progress.printf("recovery: %d files fetched in %.2f s%n", FILES, fetch.fromRing());
+        progress.printf("recovery: %d files transferred in %.2f s%n", FILES, fetch.fromRing());
     }
 
     private static void fill(Path folder) throws StartException {
@@ -95,7 +95,7 @@ final class RecoveryPart {
         }
         double whole = Math.max(before, created(tree));
         figures.add(Side.OURS, Ids.CREATED_UNDER_LOSS, 100 * lost / whole);
-        progress.printf("recovery: %.0f op/s, and %.0f while packets are lost%n", whole, lost);
+        progress.printf("recovery: %.0f op/s without packet loss, %.0f op/s with it%n", whole, lost);
     }
 
     private double created(Path tree) throws StartException, InterruptedException {

@@ -80,7 +80,7 @@ final class RingPart {
         figures.add(contender.side(), p50, result.p50());
         figures.add(contender.side(), p99, result.p99());
         progress.printf(
-                "%s: node %d, %d ms between, latency p50 %.0f us, p99 %.0f us%n",
+                "%s: node %d, %d ms pause, latency p50 %.0f us, p99 %.0f us%n",
                 contender.name(), node, pauseMillis, result.p50(), result.p99());
     }
 }

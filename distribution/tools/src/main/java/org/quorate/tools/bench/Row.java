@@ -27,8 +27,8 @@ record Row(String heading, String id, String text, String unit, int digits, Aim 
         if (options.has(Part.RING)) {
             options.sizes().forEach(size -> ring(rows, options, size));
             if (options.sizes().contains(RingPart.ROTATION_BYTES)) {
-                String text = "token, " + bytes(RingPart.ROTATION_BYTES) + ", " + senders(options.nodes());
-                rows.add(new Row("A rotation", Ids.ROTATION, text, "us", 0, NONE));
+                String text = "mean time, " + bytes(RingPart.ROTATION_BYTES) + ", " + senders(options.nodes());
+                rows.add(new Row("Token rotation", Ids.ROTATION, text, "us", 0, NONE));
             }
             latency(rows);
         }
@@ -57,11 +57,11 @@ record Row(String heading, String id, String text, String unit, int digits, Aim 
             rows.add(new Row(
                     start,
                     Ids.START_RING,
-                    "all transports open, until one ring",
+                    "from open transports to one ring",
                     "s",
                     2,
                     usual(options, new Aim.AtMost(0.5))));
-            rows.add(new Row(start, Ids.START_ONE, "one into a running ring", "s", 2, new Aim.AtMost(3)));
+            rows.add(new Row(start, Ids.START_ONE, "one node joining a running ring", "s", 2, new Aim.AtMost(3)));
         }
         if (options.has(Part.FAILOVER)) {
             failover(rows, options);
@@ -70,13 +70,13 @@ record Row(String heading, String id, String text, String unit, int digits, Aim 
             rows.add(new Row(
                     "Failure", Ids.KILL, "kill -9 of a node, until the new ring", "s", 2, new Aim.AtMostOfPeer(0.5)));
         }
-        String memory = "A node";
-        rows.add(new Row(memory, Ids.MEMORY_NOW, "resident memory at rest", "MB", 0, NONE));
-        rows.add(new Row(memory, Ids.MEMORY_PEAK, "resident memory at most", "MB", 0, new Aim.AtMost(220)));
+        String memory = "Node resources";
+        rows.add(new Row(memory, Ids.MEMORY_NOW, "resident memory when idle", "MB", 0, NONE));
+        rows.add(new Row(memory, Ids.MEMORY_PEAK, "peak resident memory", "MB", 0, new Aim.AtMost(220)));
         if (options.has(Part.RING)) {
-            rows.add(new Row(memory, Ids.GC_COUNT, "pauses of the collector in the windows", "", 0, NONE));
-            rows.add(new Row(memory, Ids.GC_P99, "pause p99", "ms", 0, NONE));
-            rows.add(new Row(memory, Ids.GC_MAX, "pause max", "ms", 0, NONE));
+            rows.add(new Row(memory, Ids.GC_COUNT, "GC pauses during the measurement", "", 0, NONE));
+            rows.add(new Row(memory, Ids.GC_P99, "GC pause p99", "ms", 0, NONE));
+            rows.add(new Row(memory, Ids.GC_MAX, "GC pause max", "ms", 0, NONE));
         }
         return rows;
     }
@@ -99,20 +99,20 @@ record Row(String heading, String id, String text, String unit, int digits, Aim 
         String heading = "Send to self-delivery, " + RingPart.LATENCY_BYTES + " B, one outstanding";
         rows.add(new Row(heading, Ids.LATENCY_P50, "p50", "us", 0, new Aim.AtMostPeer()));
         rows.add(new Row(heading, Ids.LATENCY_P99, "p99", "us", 0, NONE));
-        String idle = "The same on an idle ring, " + RingPart.IDLE_MILLIS + " ms between";
+        String idle = "Send to self-delivery on an idle ring, " + RingPart.IDLE_MILLIS + " ms pause";
         rows.add(new Row(idle, Ids.IDLE_P50, "p50", "us", 0, new Aim.AtMostOfPeer(0.5)));
         rows.add(new Row(idle, Ids.IDLE_P99, "p99", "us", 0, NONE));
     }
 
     private static void loss(List<Row> rows, BenchOptions options, int percent) {
-        String heading = "Ordered messages of " + bytes(LossPart.SIZE_BYTES) + ", " + percent + " % of packets lost";
+        String heading = "Ordered messages of " + bytes(LossPart.SIZE_BYTES) + ", " + percent + "% packet loss";
         for (int senders : options.senders()) {
             String text = senders(senders);
             rows.add(new Row(heading, Ids.lossMessages(percent, senders), text, "msg/s", 0, new Aim.AtLeastOfPeer(1)));
             rows.add(new Row(
                     heading,
                     Ids.lossKept(percent, senders),
-                    text + ", of those without loss",
+                    text + ", relative to no loss",
                     "%",
                     1,
                     percent <= FEW_PERCENT
@@ -120,28 +120,28 @@ record Row(String heading, String id, String text, String unit, int digits, Aim 
                             : percent <= MANY_PERCENT ? new Aim.AtLeast(20) : NONE));
         }
         rows.add(new Row(
-                heading, Ids.lossChanges(percent), "windows in which the ring changed", "", 0, new Aim.AtMost(0)));
+                heading, Ids.lossChanges(percent), "windows with a membership change", "", 0, new Aim.AtMost(0)));
     }
 
     private static void failover(List<Row> rows, BenchOptions options) {
-        String heading = "Link 0 of two fails: longest time to a delivery, at any node";
+        String heading = "Link 0 of two fails: maximum delivery latency on any node";
         for (var fault : FailoverPart.Fault.values()) {
             Aim aim = fault.isCut() ? new Aim.AtMost(FailoverPart.boundSeconds(options)) : NONE;
             rows.add(new Row(heading, Ids.failover(fault, false), fault.text(), "s", 3, aim));
-            rows.add(new Row(heading, Ids.failover(fault, true), fault.text() + ", the way back", "s", 3, NONE));
+            rows.add(new Row(heading, Ids.failover(fault, true), fault.text() + ", restored", "s", 3, NONE));
         }
-        rows.add(new Row(heading, Ids.FAILOVER_CHANGES, "windows in which the ring changed", "", 0, new Aim.AtMost(0)));
+        rows.add(new Row(heading, Ids.FAILOVER_CHANGES, "windows with a membership change", "", 0, new Aim.AtMost(0)));
     }
 
     private static void files(List<Row> rows, FilesPart.Step step) {
-        String heading = "Files through the mount, of " + Operation.SMALL_BYTES + " B where no other size is told";
+        String heading = "Files through the mount, " + Operation.SMALL_BYTES + " B unless stated";
         rows.add(new Row(heading, step.rate(), step.text(), "op/s", 0, new Aim.AtLeastOfPeer(step.times())));
         rows.add(new Row(heading, step.p50(), step.text() + ", p50", "ms", 2, new Aim.AtMostPeer()));
         rows.add(new Row(heading, step.p99(), step.text() + ", p99", "ms", 2, NONE));
     }
 
     private static void scaled(List<Row> rows, FilesPart.Step step) {
-        String heading = "The same against pmxcfs: as it was recorded, scaled by bindfs then and now";
+        String heading = "Files compared with recorded pmxcfs results, scaled by the bindfs baseline";
         rows.add(
                 new Row(heading, Ids.scaled(step.rate()), step.text(), "op/s", 0, new Aim.AtLeastOfPeer(step.times())));
         if (step.operation().writes() && !step.onEachNode()) { // the others have none recorded
@@ -151,22 +151,22 @@ record Row(String heading, String id, String text, String unit, int digits, Aim 
 
     private static void stores(List<Row> rows) {
         String heading =
-                "Files made through the Java service, " + StoresPart.CLIENTS + " clients; the peer waits for no disk";
+                "Files created through the Java API, " + StoresPart.CLIENTS + " clients; the peer runs without fsync";
         for (var store : Stores.Store.values()) {
             rows.add(
-                    new Row(heading, Ids.beside(store), "beside " + store.text(), "op/s", 0, new Aim.AtLeastOfPeer(2)));
+                    new Row(heading, Ids.beside(store), "compared with " + store.text(), "op/s", 0, new Aim.AtLeastOfPeer(2)));
         }
     }
 
     private static void recovery(List<Row> rows, BenchOptions options) {
-        String heading = "A tree of " + RecoveryPart.FILES + " files, and a writer on node 1";
+        String heading = "Recovery with " + RecoveryPart.FILES + " files and a writer on node 1";
         if (options.namespaces()) {
-            String text = "its rate, " + RecoveryPart.LOSS_PERCENT + " % of packets lost";
+            String text = "relative write rate, " + RecoveryPart.LOSS_PERCENT + "% packet loss";
             rows.add(new Row(heading, Ids.CREATED_UNDER_LOSS, text, "%", 1, new Aim.AtLeast(100 / 3.0)));
         }
-        rows.add(new Row(heading, Ids.STALL, "its longest write, kill -9 of a node", "s", 2, new Aim.AtMost(1)));
-        rows.add(new Row(heading, Ids.FETCH, "a new node has it, after its ring", "s", 2, new Aim.AtMost(0.6)));
-        rows.add(new Row(heading, Ids.FETCH_FROM_START, "a new node has it, after its start", "s", 2, NONE));
+        rows.add(new Row(heading, Ids.STALL, "longest write, kill -9 of a node", "s", 2, new Aim.AtMost(1)));
+        rows.add(new Row(heading, Ids.FETCH, "new node in sync, from joining the ring", "s", 2, new Aim.AtMost(0.6)));
+        rows.add(new Row(heading, Ids.FETCH_FROM_START, "new node in sync, from process start", "s", 2, NONE));
     }
 
     private static String senders(int senders) {

@@ -35,7 +35,7 @@ final class Stores {
         }
 
         String text() {
-            return text + "'s " + operation;
+            return text + " " + operation;
         }
     }
 
@@ -61,7 +61,7 @@ final class Stores {
     void check() throws StartException {
         if (!Files.isDirectory(jars)) {
             throw StartException.environment(
-                    "--store-jars " + jars + " is no folder; put jetcd-core and its jars in one");
+                    "--store-jars " + jars + " is not a directory; it must contain jetcd-core and its dependencies");
         }
         var etcd = children.run(List.of("env", "etcd", "--version"), SPARE_SECONDS);
         if (etcd.exitCode() != 0 || !Files.exists(ZOOKEEPER_JAR)) {

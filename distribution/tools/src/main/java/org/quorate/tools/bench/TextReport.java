@@ -23,7 +23,7 @@ final class TextReport {
                 (name, fact) -> text.append(name).append(": ").append(fact).append('\n'));
         text.append('\n');
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("", "", "Quorate", "peer", "", "ratio", "aim", ""));
+        rows.add(List.of("", "", "Quorate", "peer", "", "ratio", "target", ""));
         String heading = "";
         for (Line line : lines) {
             if (!line.row().heading().equals(heading)) {

@@ -34,12 +34,12 @@ final class DemoApi {
             var errors = new ByteArrayOutputStream();
             var input = new ByteArrayInputStream((password + "\n").getBytes(StandardCharsets.UTF_8));
             if (CommandClient.run(first, "pveum:passwd root@pam", input, errors, errors) != 0) {
-                return List.of("The REST API has no password: " + errors.toString(StandardCharsets.UTF_8));
+                return List.of("Cannot set the password for the REST API: " + errors.toString(StandardCharsets.UTF_8));
             }
-            lines.add("The REST API, for root@pam with the password " + password + " (" + first.resolve(FILE)
-                    + "); a browser finds the console there without /api2/json:");
+            lines.add("REST API: user root@pam, password " + password + " (" + first.resolve(FILE)
+                    + "). For the web console, omit /api2/json:");
         } catch (IOException e) {
-            return List.of("The REST API has no password: " + Reason.of(e));
+            return List.of("Cannot set the password for the REST API: " + Reason.of(e));
         }
         long end = System.nanoTime() + BOUND.toNanos();
         for (var node : cluster.nodes()) {
@@ -51,7 +51,7 @@ final class DemoApi {
             lines.add("  "
                     + (port.exitCode() == 0
                             ? "https://127.0.0.1:" + port.output().strip() + "/api2/json"
-                            : node.name() + " does not listen yet; " + node.home() + "/log/quorate.log says why"));
+                            : node.name() + " is not listening yet; see " + node.home() + "/log/quorate.log"));
         }
         return lines;
     }

@@ -34,9 +34,9 @@ record DemoCluster(Path folder, List<DemoNode> nodes, String net, boolean fresh)
         Path folder = options.folder();
         for (DemoNode node : found(folder).nodes()) {
             if (node.process().isPresent()) {
-                throw StartException.environment("a demo runs in " + folder + " (" + node.name() + " is process "
+                throw StartException.environment("a demo is already running in " + folder + " (" + node.name() + " is process "
                         + node.process().get().pid() + "); stop it with 'quorate demo --stop --dir " + folder
-                        + "', or give another --dir");
+                        + "', or choose another --dir");
             }
         }
         return Files.exists(new DemoNode(folder, 1).config()) ? again(options) : anew(options);
@@ -87,7 +87,7 @@ record DemoCluster(Path folder, List<DemoNode> nodes, String net, boolean fresh)
         int count = config.nodes().size();
         if (options.nodes().isPresent() && options.nodes().getAsInt() != count) {
             throw StartException.usage("the demo in " + options.folder() + " has " + count
-                    + " nodes; leave out --nodes, or give another --dir");
+                    + " nodes; omit --nodes, or choose another --dir");
         }
         List<String> addresses = config.nodes().stream()
                 .map(NodeEntry::ringAddresses)
@@ -118,7 +118,7 @@ record DemoCluster(Path folder, List<DemoNode> nodes, String net, boolean fresh)
             ended.get(STOP_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException | ExecutionException _) {
             running.stream().filter(ProcessHandle::isAlive).forEach(process -> {
-                problems.add("process " + process.pid() + " did not end in " + STOP_SECONDS + " s and was killed");
+                problems.add("process " + process.pid() + " did not exit within " + STOP_SECONDS + " s and was killed");
                 process.destroyForcibly();
             });
         }

@@ -12,14 +12,14 @@ final class DemoConfig {
                     cluster_name: demo
                     config_version: 1
                     transport: %s
-                    # Loopback needs no encryption; a real network does.
+                    # Encryption is off on loopback only. Enable it on a real network.
                     crypto_cipher: none
                     crypto_hash: none
-                    # Milliseconds without the token until it counts as lost. The default is 3000; with 1000 a node
-                    # that was killed is noticed within two to three seconds.
+                    # Token timeout in milliseconds. The default is 3000; with 1000 a node
+                    # failure is detected within two to three seconds.
                     token: 1000
-                    # The token of an idle ring rests after one rotation. The default is 30, and needed with corosync
-                    # nodes in the ring; with Quorate nodes only, fewer leave more of the processor to others.
+                    # Hold the token after one idle rotation. The default of 30 is required with corosync
+                    # nodes in the ring; with Quorate nodes only, a lower value saves CPU time.
                     seqno_unchanged_const: 1
                 }
 
@@ -43,7 +43,7 @@ final class DemoConfig {
                 """);
         if (nodes == 2) {
             text.append("""
-                        # With two nodes each alone is quorate, and a cold start waits for both.
+                        # Either node is quorate alone, but a cold start waits for both.
                         two_node: 1
                     """);
         }

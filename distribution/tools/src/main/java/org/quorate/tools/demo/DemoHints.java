@@ -38,16 +38,16 @@ final class DemoHints {
         DemoNode first = nodes.getFirst();
         DemoNode last = nodes.getLast();
         if (mounted) {
-            out.println("The tree of each node is mounted; what is written to one is in all:");
+            out.println("Each node has mounted the cluster file system; a write on one node appears on all:");
             nodes.forEach(node -> out.println("  " + node.mount()));
             out.println("  echo hello > " + first.mount() + "/hello; cat " + last.mount() + "/hello");
         }
         out.println("Open the shell of a node ('help' lists its commands):");
         out.println("  " + program + " shell --home " + first.home());
-        out.println("Ask for the votes:");
+        out.println("Show the quorum status:");
         out.println("  " + program + " pvecm --home " + first.home() + " status");
         if (nodes.size() > 1) {
-            out.println("Kill a node, see what the others say, start it again:");
+            out.println("Kill a node, check the status, then restart the node:");
             out.println("  kill -9 $(cat " + last.home() + "/run/quorate.pid)");
             out.println("  " + program + " pvecm --home " + first.home() + " status");
             out.println("  " + start(last));

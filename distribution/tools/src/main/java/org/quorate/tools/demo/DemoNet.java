@@ -33,7 +33,7 @@ public record DemoNet(int x, int y) {
             }
         }
         throw StartException.environment(
-                "no loopback network is free for UDP port " + PORT + " (" + last + "); is the interface lo up?");
+                "no loopback network is free for UDP port " + PORT + " (" + last + "); check that the interface lo is up");
     }
 
     /** Of a node, from 1. */

@@ -94,7 +94,7 @@ public record DemoNode(Path folder, int number) {
 
     private StartException notStarted(Path program, IOException e) {
         return StartException.environment(
-                name() + " cannot be started: " + Reason.of(e) + "; is " + program + " there?");
+                name() + " cannot be started: " + Reason.of(e) + "; check that " + program + " exists");
     }
 
     /** Its process, whoever started it. A process id that now belongs to something else does not count. */

@@ -54,7 +54,7 @@ public final class DemoProgram {
             boolean mounts = options.mount() && Mounts.possible();
             if (options.mount() && !mounts) {
                 System.out.println(
-                        "The trees are not mounted, that takes root and /dev/fuse; 'tree:ls' in the shell shows them.");
+                        "The cluster file system is not mounted (mounting requires root and /dev/fuse); use 'tree:ls' in the shell.");
             }
             var demo = new DemoProgram(
                     DemoCluster.prepare(options),
@@ -72,7 +72,7 @@ public final class DemoProgram {
     private static int stop(Path folder, PrintStream out) throws StartException, InterruptedException {
         DemoCluster cluster = DemoCluster.found(folder);
         if (cluster.nodes().isEmpty()) {
-            throw StartException.environment("there is no demo in " + folder + "; --dir names the folder of one");
+            throw StartException.environment("there is no demo in " + folder + "; specify its directory with --dir");
         }
         long running = cluster.nodes().stream()
                 .filter(node -> node.process().isPresent())
@@ -88,10 +88,10 @@ public final class DemoProgram {
         out.println("Configuration: "
                 + (cluster.fresh()
                         ? cluster.config() + " (each home has a copy as etc/corosync.conf)"
-                        : cluster.nodes().getFirst().config() + " (as it was)"));
+                        : cluster.nodes().getFirst().config() + " (unchanged)"));
         out.println("Addresses:     " + cluster.net());
         if (!mounts) {
-            out.println("The trees are not mounted, that takes root and /dev/fuse; 'tree:ls' in the shell shows them.");
+            out.println("The cluster file system is not mounted (mounting requires root and /dev/fuse); use 'tree:ls' in the shell.");
         }
         Thread stopper = new Thread(this::stopAll, "stop-demo");
         Runtime.getRuntime().addShutdownHook(stopper);
@@ -134,8 +134,7 @@ public final class DemoProgram {
                 return;
             }
             if (System.nanoTime() - startNanos > JOIN_BOUND.toNanos()) {
-                throw StartException.environment("the nodes did not all join within " + JOIN_BOUND.toSeconds() + " s; "
-                        + cluster.folder() + "/n*/log/quorate.log says why");
+                throw StartException.environment("the nodes did not all join within " + JOIN_BOUND.toSeconds() + " s; see " + cluster.folder() + "/n*/log/quorate.log");
             }
             Thread.sleep(POLL_MILLIS);
         }
@@ -150,7 +149,7 @@ public final class DemoProgram {
             missing.removeIf(node -> Mounts.mounted(node.mount()));
         }
         for (DemoNode node : missing) {
-            out.println(node.name() + ": its tree is not mounted; " + node.home() + "/log/quorate.log says why");
+            out.println(node.name() + ": the cluster file system is not mounted; see " + node.home() + "/log/quorate.log");
         }
         return mounts && missing.isEmpty();
     }
@@ -165,7 +164,7 @@ public final class DemoProgram {
     private void failIfEnded(DemoNode node) throws StartException {
         Process process = children.get(node);
         if (process != null && !process.isAlive()) {
-            var lines = new ArrayList<>(List.of(node.name() + " ended with exit code " + process.exitValue()));
+            var lines = new ArrayList<>(List.of(node.name() + " exited with code " + process.exitValue()));
             lines.addAll(node.lastWords());
             throw new StartException(StartException.ENVIRONMENT, lines);
         }
@@ -181,8 +180,7 @@ public final class DemoProgram {
                     running.remove(node);
                     Mounts.unmount(node.mount());
                     if (!stopping) {
-                        out.println(node.name() + " has ended (exit code " + process.exitValue()
-                                + "); start it again with "
+                        out.println(node.name() + " exited with code " + process.exitValue() + "; restart it with "
                                 + new DemoHints(cluster, program, mounts, rest, out).start(node));
                     }
                 }

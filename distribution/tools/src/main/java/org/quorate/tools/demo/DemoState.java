@@ -54,7 +54,7 @@ public record DemoState(String ring, List<String> members, boolean quorate, Stri
         if (members.isEmpty()) {
             return "up, no ring yet";
         }
-        return "ring " + ring + " of " + String.join(" ", members) + ", " + (quorate ? "quorate" : "not quorate")
-                + ", tree " + tree + (mounted ? ", mounted" : "");
+        return "ring " + ring + ", members " + String.join(" ", members) + ", " + (quorate ? "quorate" : "not quorate")
+                + ", file system " + tree + (mounted ? ", mounted" : "");
     }
 }

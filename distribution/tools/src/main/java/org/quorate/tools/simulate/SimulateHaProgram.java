@@ -1,5 +1,6 @@
 package org.quorate.tools.simulate;
 
+import org.quorate.tools.JsonOutput;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -53,7 +54,7 @@ final class SimulateHaProgram {
         arguments.noRest();
         var seed = SimulateOptions.seed(arguments, "--seed");
         if (arguments.has("--trace") && seed.isEmpty()) {
-            throw StartException.usage(COMMAND + ": --trace needs --seed SEED, the one to be shown");
+            throw StartException.usage(COMMAND + ": --trace needs --seed SEED");
         }
         int minutes = arguments.number("--minutes", DEFAULT_MINUTES, 1, MAX_MINUTES);
         int seconds = arguments.number("--seconds", minutes * 60, 1, MAX_MINUTES * 60);
@@ -145,38 +146,25 @@ final class SimulateHaProgram {
         var plan = shortest.plan();
         var classes = plan.faults().stream().map(SimulateHaProgram::label).collect(Collectors.joining(","));
         out.println("\n" + shortest.failure().orElseThrow());
-        out.println("Again: " + COMMAND + " --seed " + plan.seed() + " --seconds " + plan.seconds() + " --layout "
+        out.println("To reproduce: " + COMMAND + " --seed " + plan.seed() + " --seconds " + plan.seconds() + " --layout "
                 + label(plan.layout()) + " --fault " + (classes.isEmpty() ? "none" : classes) + " --trace");
     }
 
     private void printJson() {
-        var counts = faults.entrySet().stream()
-                .map(entry -> "\"" + label(entry.getKey()) + "\": " + entry.getValue())
-                .collect(Collectors.joining(", "));
-        var invariants = Arrays.stream(HaInvariant.values())
-                .map(invariant -> "{\"id\": \"" + invariant + "\", \"text\": \"" + invariant.text() + "\", \"checks\": "
-                        + checks.getOrDefault(invariant, 0L) + "}")
-                .collect(Collectors.joining(",\n    "));
-        var violations = failures.stream()
-                .map(outcome -> {
-                    var failure = outcome.failure().orElseThrow();
-                    var text = failure.text()
-                            .replace("\\", "\\\\")
-                            .replace("\"", "\\\"")
-                            .replaceAll("\\p{Cntrl}", " ");
-                    return "{\"seed\": " + outcome.plan().seed() + ", \"invariant\": \"" + failure.invariant()
-                            + "\", \"text\": \"" + text + "\"}";
-                })
-                .collect(Collectors.joining(",\n    "));
-        out.printf(
-                Locale.ROOT,
-                "{%n  \"runs\": %d,%n  \"failed\": %d,%n  \"simulated_hours\": %.3f,%n  \"faults\": {%s},%n"
-                        + "  \"invariants\": [%n    %s%n  ],%n  \"failures\": [%s]%n}%n",
-                runs,
-                failed,
-                hours,
-                counts,
-                invariants,
-                violations);
+        out.print(JsonOutput.object(json -> {
+            json.write("runs", runs).write("failed", failed).write("simulated_hours", JsonOutput.rounded(hours, 3));
+            json.writeStartObject("faults");
+            faults.forEach((fault, count) -> json.write(label(fault), count));
+            json.writeEnd().writeStartArray("invariants");
+            for (var invariant : HaInvariant.values()) {
+                json.writeStartObject().write("id", invariant.toString()).write("text", invariant.text()).write("checks", checks.getOrDefault(invariant, 0L)).writeEnd();
+            }
+            json.writeEnd().writeStartArray("failures");
+            for (var outcome : failures) {
+                var failure = outcome.failure().orElseThrow();
+                json.writeStartObject().write("seed", outcome.plan().seed()).write("invariant", failure.invariant().toString()).write("text", failure.text()).writeEnd();
+            }
+            json.writeEnd();
+        }));
     }
 }

@@ -41,7 +41,7 @@ record SimulateOptions(
         int minutes = arguments.number("--minutes", USUAL_MINUTES, 1, MOST_MINUTES);
         var seed = seed(arguments, "--seed");
         if (arguments.has("--trace") && seed.isEmpty()) {
-            throw StartException.usage(COMMAND + ": --trace needs --seed SEED, the one to be shown");
+            throw StartException.usage(COMMAND + ": --trace needs --seed SEED");
         }
         return new SimulateOptions(
                 arguments.number("--seeds", USUAL_SEEDS, 1, Integer.MAX_VALUE),

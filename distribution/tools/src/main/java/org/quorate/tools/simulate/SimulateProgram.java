@@ -97,18 +97,18 @@ public final class SimulateProgram {
     }
 
     private static void shorten(Tally.Finding finding) {
-        System.err.println("looking for the shortest way to the failure of seed "
+        System.err.println("minimizing the failure of seed "
                 + finding.plan().seed() + " ...");
         Reproduction.of(finding.plan()).ifPresent(shortest -> {
             List<String> lines = shortest.outcome().transcript();
-            System.out.println("\nThe last of what happened:");
+            System.out.println("\nThe last events:");
             lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()).forEach(System.out::println);
             System.out.println("\n"
                     + shortest.outcome()
                             .failure()
                             .map(Outcome.Failure::toString)
                             .orElse(""));
-            System.out.println("Again: quorate simulate " + shortest.options() + " --trace");
+            System.out.println("To reproduce: quorate simulate " + shortest.options() + " --trace");
         });
     }
 }

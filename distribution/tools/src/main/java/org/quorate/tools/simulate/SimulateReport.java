@@ -1,5 +1,6 @@
 package org.quorate.tools.simulate;
 
+import org.quorate.tools.JsonOutput;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Locale;
@@ -70,34 +71,19 @@ final class SimulateReport {
     }
 
     static String json(Tally tally, double seconds) {
-        var invariants = Arrays.stream(Invariant.values())
-                .map(invariant -> String.format(
-                        "    {\"id\": \"%s\", \"text\": \"%s\", \"checks\": %d, \"gaps\": %d}",
-                        invariant, invariant.text(), tally.checks(invariant), tally.gaps(invariant)))
-                .collect(Collectors.joining(",\n"));
-        var faults = tally.faults().entrySet().stream()
-                .sorted(Map.Entry.comparingByKey())
-                .map(entry -> "\"" + entry.getKey().label() + "\": " + entry.getValue())
-                .collect(Collectors.joining(", "));
-        var failures = tally.failures().stream()
-                .map(finding -> String.format(
-                        "    {\"seed\": %d, \"invariant\": \"%s\", \"text\": \"%s\"}",
-                        finding.plan().seed(),
-                        finding.failure().invariant(),
-                        finding.failure().text().replace("\\", "\\\\").replace("\"", "\\\"")))
-                .collect(Collectors.joining(",\n"));
-        return String.format(
-                Locale.ROOT,
-                "{%n  \"runs\": %d,%n  \"failed\": %d,%n  \"simulated_hours\": %.3f,%n  \"events\": %d,%n"
-                        + "  \"seconds\": %.1f,%n  \"faults\": {%s},%n  \"invariants\": [%n%s%n  ],%n"
-                        + "  \"failures\": [%n%s%n  ]%n}%n",
-                tally.runs(),
-                tally.failed(),
-                tally.hours(),
-                tally.events(),
-                seconds,
-                faults,
-                invariants,
-                failures);
+        return JsonOutput.object(json -> {
+            json.write("runs", tally.runs()).write("failed", tally.failed()).write("simulated_hours", JsonOutput.rounded(tally.hours(), 3)).write("events", tally.events()).write("seconds", JsonOutput.rounded(seconds, 1));
+            json.writeStartObject("faults");
+            tally.faults().entrySet().stream().sorted(Map.Entry.comparingByKey()).forEach(entry -> json.write(entry.getKey().label(), entry.getValue()));
+            json.writeEnd().writeStartArray("invariants");
+            for (var invariant : Invariant.values()) {
+                json.writeStartObject().write("id", invariant.toString()).write("text", invariant.text()).write("checks", tally.checks(invariant)).write("gaps", tally.gaps(invariant)).writeEnd();
+            }
+            json.writeEnd().writeStartArray("failures");
+            for (var finding : tally.failures()) {
+                json.writeStartObject().write("seed", finding.plan().seed()).write("invariant", finding.failure().invariant().toString()).write("text", finding.failure().text()).writeEnd();
+            }
+            json.writeEnd();
+        });
     }
 }

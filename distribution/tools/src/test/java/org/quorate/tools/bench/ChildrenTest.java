@@ -37,7 +37,7 @@ class ChildrenTest {
         Files.createFile(folder.resolve("cluster.sh"));
         assertThatThrownBy(() -> CorosyncTools.prepare(folder, folder, false, children))
                 .isInstanceOf(StartException.class)
-                .hasMessageContaining("there is no " + folder.resolve("cpg_bench.c"));
+                .hasMessageContaining("peer script not found: " + folder.resolve("cpg_bench.c"));
         children.close();
     }
 
@@ -45,7 +45,7 @@ class ChildrenTest {
     void aFolderWithNodesIsNotTakenAgain() throws Exception {
         Files.createDirectory(folder.resolve("n1"));
         var options = BenchOptions.of(List.of("--dir", folder.toString()));
-        assertThatThrownBy(() -> BenchFolder.of(options)).hasMessageContaining("has nodes already");
+        assertThatThrownBy(() -> BenchFolder.of(options)).hasMessageContaining("already contains nodes");
     }
 
     @Test

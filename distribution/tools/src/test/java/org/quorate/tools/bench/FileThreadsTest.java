@@ -82,7 +82,7 @@ class FileThreadsTest {
     void theFloorOfTheDiskLeavesNothingBehind() throws Exception {
         var floor = DiskFloor.of(folder);
         assertThat(floor.millis()).isSorted().isNotEmpty();
-        assertThat(floor.toString()).startsWith(floor.fileSystem() + ", a forced write of 4 KiB takes p50 ");
+        assertThat(floor.toString()).startsWith(floor.fileSystem() + ", a 4 KiB write with fsync takes p50 ");
         assertThat(files()).isEmpty();
     }
 

@@ -2,6 +2,8 @@ package org.quorate.tools.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import jakarta.json.Json;
+import java.io.StringReader;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -53,9 +55,9 @@ class ReportTest {
                 Start
                   all 3 at once, until quorate            s                    -                          <= 3
                 A node
-                  resident memory at rest                 MB                   -     19  recorded
-                  resident memory at most                 MB                 180    104  recorded   1.73  <= 220       met
-                  pauses of the collector in the windows                       -
+                  resident memory when idle                 MB                   -     19  recorded
+                  peak resident memory                 MB                 180    104  recorded   1.73  <= 220       met
+                  GC pauses during the measurement                       -
                   pause p99                               ms                   -
                   pause max                               ms                   -
                 """);
@@ -66,13 +68,11 @@ class ReportTest {
         figures.add(Side.OURS, Ids.START_ALL, 2.5);
         var options = BenchOptions.of(List.of("--only", "failure"));
         String json = JsonReport.of(Map.of("machine", "a \"b\"\n"), Line.of(Row.of(options), figures, recorded));
-        assertThat(json)
-                .startsWith("{\n  \"facts\": {\n    \"machine\": \"a \\\"b\\\"\\u000a\"\n  },\n  \"rows\": [\n")
-                .contains("{\"id\": \"start.all\", \"what\": \"Start: all 3 at once, until quorate\", \"unit\": \"s\","
-                        + " \"quorate\": 2.5, \"quorate_samples\": [2.5], \"note\": null, \"peer\": null,"
-                        + " \"peer_samples\": [], \"peer_is_live\": false, \"ratio\": null, \"aim\": \"<= 3\","
-                        + " \"met\": true}")
-                .endsWith("}\n  ]\n}\n");
+        var report = Json.createReader(new StringReader(json)).readObject();
+assertThat(report.keySet()).containsExactly("facts", "rows");
+assertThat(report.getJsonObject("facts").getString("machine")).isEqualTo("a \"b\"\n");
+assertThat(report.getJsonArray("rows").getFirst().toString()).isEqualTo("{\"id\":\"start.all\",\"what\":\"Start: all 3 at once, until quorate\",\"unit\":\"s\"," + "\"quorate\":2.5,\"quorate_samples\":[2.5],\"note\":null,\"peer\":null," + "\"peer_samples\":[],\"peer_is_live\":false,\"ratio\":null,\"aim\":\"<= 3\"," + "\"met\":true}");
+assertThat(json).endsWith("}\n");
     }
 
     @Test
