@@ -25,6 +25,10 @@
       <groupId>org.eclipse.parsson</groupId>
       <artifactId>jakarta.json</artifactId>
     </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

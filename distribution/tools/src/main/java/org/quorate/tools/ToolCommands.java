@@ -2,21 +2,26 @@ package org.quorate.tools;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.Callable;
 import org.quorate.cli.Tools;
-import org.quorate.launcher.StartException;
-import org.quorate.tools.bench.BenchProgram;
-import org.quorate.tools.demo.DemoProgram;
-import org.quorate.tools.simulate.SimulateProgram;
+import org.quorate.tools.bench.BenchCommand;
+import org.quorate.tools.demo.DemoCommand;
+import org.quorate.tools.simulate.SimulateCommand;
 
 /** Adds {@code demo}, {@code bench} and {@code simulate} to {@code quorate}. */
 public final class ToolCommands implements Tools {
     @Override
-    public int run(Path distribution, String command, List<String> arguments) throws StartException {
-        return switch (command) {
-            case "demo" -> DemoProgram.run(distribution, arguments);
-            case "bench" -> BenchProgram.run(distribution, arguments);
-            case "simulate" -> SimulateProgram.run(arguments);
-            default -> throw StartException.usage("unknown command " + command + "; see 'quorate help'");
+    public List<String> names() {
+        return List.of("demo", "bench", "simulate");
+    }
+
+    @Override
+    public Callable<Integer> command(Path distribution, String name) {
+        return switch (name) {
+            case "demo" -> new DemoCommand(distribution);
+            case "bench" -> new BenchCommand(distribution);
+            case "simulate" -> new SimulateCommand();
+            default -> throw new IllegalArgumentException(name);
         };
     }
 }

@@ -159,8 +159,7 @@ public final class BenchCommands {
 
     private static <T> T required(@Nullable T service, String what) throws BenchException {
         if (service == null) {
-            throw new BenchException("the " + what
-                    + " is not available on this node; check bundle:list and the log");
+            throw new BenchException("the " + what + " is not available on this node; check bundle:list and the log");
         }
         return service;
     }

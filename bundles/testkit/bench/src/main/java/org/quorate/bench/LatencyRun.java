@@ -48,8 +48,8 @@ final class LatencyRun implements AutoCloseable {
     private long one() throws BenchException, InterruptedException {
         long sentNanos = System.nanoTime();
         if (!meeting.send(load, ONE_MESSAGE) || !heard.tryAcquire(ONE_MESSAGE.toSeconds(), TimeUnit.SECONDS)) {
-            throw new BenchException("a message was not delivered within " + ONE_MESSAGE.toSeconds()
-                    + " s; check ring:status");
+            throw new BenchException(
+                    "a message was not delivered within " + ONE_MESSAGE.toSeconds() + " s; check ring:status");
         }
         long nanos = heardNanos - sentNanos;
         if (pauseMicros > 0) {

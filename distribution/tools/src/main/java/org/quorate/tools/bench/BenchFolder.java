@@ -29,7 +29,8 @@ record BenchFolder(Path path, boolean temporary) {
             }
             return new BenchFolder(Files.createDirectories(path), false);
         } catch (IOException e) {
-            throw StartException.environment("cannot create the work directory: " + Reason.of(e) + "; choose one with --dir");
+            throw StartException.environment(
+                    "cannot create the work directory: " + Reason.of(e) + "; choose one with --dir");
         }
     }
 

@@ -1,12 +1,11 @@
 package org.quorate.tools.bench;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.quorate.launcher.StartException;
 
 /** {@code quorate bench}: the table on standard output, what happens meanwhile on standard error. */
-public final class BenchProgram {
+final class BenchProgram {
     private final BenchOptions options;
     private final BenchRun run;
     private volatile boolean interrupted;
@@ -22,8 +21,7 @@ public final class BenchProgram {
      * @param distribution where {@code bin/quorate} is
      * @return 0 also if an aim is missed
      */
-    public static int run(Path distribution, List<String> words) throws StartException {
-        BenchOptions options = BenchOptions.of(words);
+    static int run(Path distribution, BenchOptions options) throws StartException {
         var run = new BenchRun(options, distribution.resolve("bin/quorate"), System.err);
         try {
             return new BenchProgram(options, run).run();

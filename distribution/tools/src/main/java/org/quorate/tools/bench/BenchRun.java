@@ -83,7 +83,9 @@ final class BenchRun {
         facts.put("nodes", options.nodes() + ", " + network.text());
         facts.put("transport", options.wire().text());
         tools.ifPresent(found -> facts.put(
-                "peer", "corosync " + found.version() + " " + options.wire().transport() + ", measured alternately with Quorate"));
+                "peer",
+                "corosync " + found.version() + " " + options.wire().transport()
+                        + ", measured alternately with Quorate"));
         Optional<ClusterKey> key =
                 options.wire().encrypted() ? Optional.of(ClusterKey.make(folder.path())) : Optional.empty();
         FileLoad files = tools.flatMap(CorosyncTools::files)

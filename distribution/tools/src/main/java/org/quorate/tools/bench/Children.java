@@ -37,8 +37,8 @@ final class Children {
             started.add(process);
             return process;
         } catch (IOException e) {
-            throw StartException.environment(
-                    builder.command().getFirst() + " cannot be started: " + Reason.of(e) + "; check that it is installed");
+            throw StartException.environment(builder.command().getFirst() + " cannot be started: " + Reason.of(e)
+                    + "; check that it is installed");
         }
     }
 

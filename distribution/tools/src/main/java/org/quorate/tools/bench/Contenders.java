@@ -41,7 +41,8 @@ final class Contenders {
             try {
                 measurement.on(other);
             } catch (StartException e) {
-                leftOut = Optional.of(other.name() + " failed and is excluded from the remaining measurements: " + e.getMessage());
+                leftOut = Optional.of(
+                        other.name() + " failed and is excluded from the remaining measurements: " + e.getMessage());
                 progress.println(leftOut.get());
                 peer = null;
                 other.stop();

@@ -156,8 +156,8 @@ final class CorosyncNodes implements Contender {
         long beganNanos = System.nanoTime();
         while (!quorate(run(node, "corosync-quorumtool", "-s").text(), members)) {
             if (!process.isAlive()) {
-                throw StartException.environment("corosync of node " + node + " exited with code "
-                        + process.exitValue() + "; run corosync -f to see the cause");
+                throw StartException.environment("corosync of node " + node + " exited with code " + process.exitValue()
+                        + "; run corosync -f to see the cause");
             }
             if (System.nanoTime() - beganNanos > START_BOUND.toNanos()) {
                 throw StartException.environment("corosync of node " + node + " was not quorate with " + members

@@ -99,7 +99,8 @@ record CorosyncTools(Path program, Optional<FilePrograms> files, String version)
                             Stream.of("libc6-dev"), Arrays.stream(libraries).map(library -> "lib" + library + "-dev"))
                     .collect(Collectors.joining(", "));
             throw StartException.environment("cannot compile " + name + " ("
-                    + compiled.text().lines().findFirst().orElse("cc failed") + "); check that these packages are installed: " + packages);
+                    + compiled.text().lines().findFirst().orElse("cc failed")
+                    + "); check that these packages are installed: " + packages);
         }
         return program;
     }

@@ -68,8 +68,8 @@ final class FileProgram implements FileLoad {
                 Integer.toString(operation.writes() ? operation.bytes() : Operation.STOCK)));
         var answer = children.run(words, SPARE_SECONDS + (int) time.toSeconds());
         if (answer.exitCode() != 0) {
-            throw StartException.environment("fsbench in " + folder + " exited with code " + answer.exitCode()
-                    + ": " + answer.text().strip());
+            throw StartException.environment("fsbench in " + folder + " exited with code " + answer.exitCode() + ": "
+                    + answer.text().strip());
         }
         return KeyValues.parse(answer.text());
     }

@@ -36,7 +36,11 @@ final class JsonReport {
                 .write("peer_is_live", line.origin() == Line.Origin.LIVE)
                 .write("ratio", number(line.ratio()))
                 .write("aim", row.aim().text())
-                .write("met", line.met().map(met -> met ? JsonValue.TRUE : JsonValue.FALSE).orElse(JsonValue.NULL))
+                .write(
+                        "met",
+                        line.met()
+                                .map(met -> met ? JsonValue.TRUE : JsonValue.FALSE)
+                                .orElse(JsonValue.NULL))
                 .writeEnd();
     }
 

@@ -42,8 +42,8 @@ final class LossPart {
     private void window(Contender contender, int percent) throws StartException, InterruptedException {
         int changes = 0;
         for (int senders : options.senders()) {
-            String name =
-                    contender.name() + ": " + SIZE_BYTES + " B, " + senders + " sending, " + percent + "% packet loss: ";
+            String name = contender.name() + ": " + SIZE_BYTES + " B, " + senders + " sending, " + percent
+                    + "% packet loss: ";
             try {
                 String ring = contender.ring();
                 double messages = messages(contender, senders);

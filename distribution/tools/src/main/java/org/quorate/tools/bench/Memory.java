@@ -19,8 +19,8 @@ record Memory(double now, double peak) {
         try {
             return parse(Files.readAllLines(Path.of("/proc", Long.toString(process.pid()), "status")));
         } catch (IOException e) {
-            throw StartException.environment(
-                    "cannot read the memory usage of process " + process.pid() + ", which may have exited: " + e.getMessage());
+            throw StartException.environment("cannot read the memory usage of process " + process.pid()
+                    + ", which may have exited: " + e.getMessage());
         }
     }
 

@@ -38,8 +38,6 @@ record ProcessorTime(long all, long stolen) {
         return stolen == began.stolen
                 ? ""
                 : String.format(
-                        Locale.ROOT,
-                        "; CPU steal time %.1f%%",
-                        100.0 * (stolen - began.stolen) / (all - began.all));
+                        Locale.ROOT, "; CPU steal time %.1f%%", 100.0 * (stolen - began.stolen) / (all - began.all));
     }
 }

@@ -153,8 +153,8 @@ record Row(String heading, String id, String text, String unit, int digits, Aim 
         String heading =
                 "Files created through the Java API, " + StoresPart.CLIENTS + " clients; the peer runs without fsync";
         for (var store : Stores.Store.values()) {
-            rows.add(
-                    new Row(heading, Ids.beside(store), "compared with " + store.text(), "op/s", 0, new Aim.AtLeastOfPeer(2)));
+            rows.add(new Row(
+                    heading, Ids.beside(store), "compared with " + store.text(), "op/s", 0, new Aim.AtLeastOfPeer(2)));
         }
     }
 

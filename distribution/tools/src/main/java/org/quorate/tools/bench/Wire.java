@@ -41,7 +41,7 @@ record Wire(String transport, String cipher, String hash) {
                     + String.join(", ", HASHES) + ", as in aes256/sha256");
         }
         if (peer && !transport.equals(KNET)) {
-            throw StartException.usage(command + ": --crypto " + crypto + " with --peer-scripts needs --transport knet:"
+            throw StartException.usage(command + ": --crypto " + crypto + " with a peer needs --transport knet:"
                     + " corosync does not encrypt over " + transport);
         }
         return new Wire(transport, words[0], words[1]);

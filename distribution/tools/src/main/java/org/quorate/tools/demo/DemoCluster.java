@@ -34,9 +34,10 @@ record DemoCluster(Path folder, List<DemoNode> nodes, String net, boolean fresh)
         Path folder = options.folder();
         for (DemoNode node : found(folder).nodes()) {
             if (node.process().isPresent()) {
-                throw StartException.environment("a demo is already running in " + folder + " (" + node.name() + " is process "
-                        + node.process().get().pid() + "); stop it with 'quorate demo --stop --dir " + folder
-                        + "', or choose another --dir");
+                throw StartException.environment(
+                        "a demo is already running in " + folder + " (" + node.name() + " is process "
+                                + node.process().get().pid() + "); stop it with 'quorate demo --stop --dir " + folder
+                                + "', or choose another --dir");
             }
         }
         return Files.exists(new DemoNode(folder, 1).config()) ? again(options) : anew(options);

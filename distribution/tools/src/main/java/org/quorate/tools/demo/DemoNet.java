@@ -32,8 +32,8 @@ public record DemoNet(int x, int y) {
                 last = net + ": " + e.getMessage();
             }
         }
-        throw StartException.environment(
-                "no loopback network is free for UDP port " + PORT + " (" + last + "); check that the interface lo is up");
+        throw StartException.environment("no loopback network is free for UDP port " + PORT + " (" + last
+                + "); check that the interface lo is up");
     }
 
     /** Of a node, from 1. */

@@ -15,7 +15,7 @@ import org.quorate.launcher.Mounts;
 import org.quorate.launcher.StartException;
 
 /** Starts, watches and stops the nodes of a demo. */
-public final class DemoProgram {
+final class DemoProgram {
     private static final Duration JOIN_BOUND = Duration.ofSeconds(90);
 
     /** The tree works without the mount, so that is not waited for as long. */
@@ -45,17 +45,12 @@ public final class DemoProgram {
      *
      * @param distribution where {@code bin/quorate} is
      */
-    public static int run(Path distribution, List<String> words) throws StartException {
-        DemoOptions options = DemoOptions.of(words);
+    static int run(Path distribution, DemoOptions options) throws StartException {
         try {
             if (options.stop()) {
                 return stop(options.folder(), System.out);
             }
             boolean mounts = options.mount() && Mounts.possible();
-            if (options.mount() && !mounts) {
-                System.out.println(
-                        "The cluster file system is not mounted (mounting requires root and /dev/fuse); use 'tree:ls' in the shell.");
-            }
             var demo = new DemoProgram(
                     DemoCluster.prepare(options),
                     distribution.resolve("bin/quorate"),
@@ -91,7 +86,8 @@ public final class DemoProgram {
                         : cluster.nodes().getFirst().config() + " (unchanged)"));
         out.println("Addresses:     " + cluster.net());
         if (!mounts) {
-            out.println("The cluster file system is not mounted (mounting requires root and /dev/fuse); use 'tree:ls' in the shell.");
+            out.println(
+                    "The cluster file system is not mounted (this requires root, /dev/fuse and no --no-mount); use 'tree:ls' in the shell.");
         }
         Thread stopper = new Thread(this::stopAll, "stop-demo");
         Runtime.getRuntime().addShutdownHook(stopper);
@@ -134,7 +130,8 @@ public final class DemoProgram {
                 return;
             }
             if (System.nanoTime() - startNanos > JOIN_BOUND.toNanos()) {
-                throw StartException.environment("the nodes did not all join within " + JOIN_BOUND.toSeconds() + " s; see " + cluster.folder() + "/n*/log/quorate.log");
+                throw StartException.environment("the nodes did not all join within " + JOIN_BOUND.toSeconds()
+                        + " s; see " + cluster.folder() + "/n*/log/quorate.log");
             }
             Thread.sleep(POLL_MILLIS);
         }
@@ -149,7 +146,8 @@ public final class DemoProgram {
             missing.removeIf(node -> Mounts.mounted(node.mount()));
         }
         for (DemoNode node : missing) {
-            out.println(node.name() + ": the cluster file system is not mounted; see " + node.home() + "/log/quorate.log");
+            out.println(
+                    node.name() + ": the cluster file system is not mounted; see " + node.home() + "/log/quorate.log");
         }
         return mounts && missing.isEmpty();
     }

@@ -10,7 +10,7 @@ import org.quorate.simulator.Simulator;
 import org.quorate.simulator.Tally;
 
 /** Runs seeds; the table on standard output, the progress on standard error. */
-public final class SimulateProgram {
+final class SimulateProgram {
     /** An invariant was violated. */
     static final int VIOLATED = 3;
 
@@ -34,11 +34,8 @@ public final class SimulateProgram {
      *
      * @return 0 if all invariants held, 3 if not
      */
-    public static int run(List<String> words) throws StartException {
-        if (words.contains(SimulateHaProgram.FLAG)) {
-            return SimulateHaProgram.run(words, System.out);
-        }
-        var program = new SimulateProgram(SimulateOptions.of(words));
+    static int run(SimulateOptions options) {
+        var program = new SimulateProgram(options);
         try {
             return program.options.seed().isPresent()
                     ? program.one(program.options.seed().get())
@@ -97,8 +94,7 @@ public final class SimulateProgram {
     }
 
     private static void shorten(Tally.Finding finding) {
-        System.err.println("minimizing the failure of seed "
-                + finding.plan().seed() + " ...");
+        System.err.println("minimizing the failure of seed " + finding.plan().seed() + " ...");
         Reproduction.of(finding.plan()).ifPresent(shortest -> {
             List<String> lines = shortest.outcome().transcript();
             System.out.println("\nThe last events:");

@@ -1,14 +1,12 @@
 package org.quorate.tools.simulate;
 
-import org.quorate.tools.JsonOutput;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.quorate.simulator.Invariant;
 import org.quorate.simulator.Outcome;
 import org.quorate.simulator.Tally;
+import org.quorate.tools.JsonOutput;
 
 /** Tables for people, and the same for programs. */
 final class SimulateReport {
@@ -72,16 +70,31 @@ final class SimulateReport {
 
     static String json(Tally tally, double seconds) {
         return JsonOutput.object(json -> {
-            json.write("runs", tally.runs()).write("failed", tally.failed()).write("simulated_hours", JsonOutput.rounded(tally.hours(), 3)).write("events", tally.events()).write("seconds", JsonOutput.rounded(seconds, 1));
+            json.write("runs", tally.runs())
+                    .write("failed", tally.failed())
+                    .write("simulated_hours", JsonOutput.rounded(tally.hours(), 3))
+                    .write("events", tally.events())
+                    .write("seconds", JsonOutput.rounded(seconds, 1));
             json.writeStartObject("faults");
-            tally.faults().entrySet().stream().sorted(Map.Entry.comparingByKey()).forEach(entry -> json.write(entry.getKey().label(), entry.getValue()));
+            tally.faults().entrySet().stream()
+                    .sorted(Map.Entry.comparingByKey())
+                    .forEach(entry -> json.write(entry.getKey().label(), entry.getValue()));
             json.writeEnd().writeStartArray("invariants");
             for (var invariant : Invariant.values()) {
-                json.writeStartObject().write("id", invariant.toString()).write("text", invariant.text()).write("checks", tally.checks(invariant)).write("gaps", tally.gaps(invariant)).writeEnd();
+                json.writeStartObject()
+                        .write("id", invariant.toString())
+                        .write("text", invariant.text())
+                        .write("checks", tally.checks(invariant))
+                        .write("gaps", tally.gaps(invariant))
+                        .writeEnd();
             }
             json.writeEnd().writeStartArray("failures");
             for (var finding : tally.failures()) {
-                json.writeStartObject().write("seed", finding.plan().seed()).write("invariant", finding.failure().invariant().toString()).write("text", finding.failure().text()).writeEnd();
+                json.writeStartObject()
+                        .write("seed", finding.plan().seed())
+                        .write("invariant", finding.failure().invariant().toString())
+                        .write("text", finding.failure().text())
+                        .writeEnd();
             }
             json.writeEnd();
         });

@@ -27,7 +27,7 @@ class AnswersTest {
     void whatTheHostTookIsToldAsAShare() {
         var began = ProcessorTime.of("cpu  100 0 50 800 0 0 0 50 7 7");
         assertThat(ProcessorTime.of("cpu  200 0 100 825 0 0 0 75 9 9").stolenSince(began))
-                .isEqualTo("; its host took 12.5 % of their time");
+                .isEqualTo("; CPU steal time 12.5%");
         assertThat(ProcessorTime.of("cpu  200 0 100 825 0 0 0 50 9 9").stolenSince(began))
                 .isEmpty();
     }

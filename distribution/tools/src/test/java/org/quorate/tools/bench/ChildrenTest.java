@@ -44,13 +44,13 @@ class ChildrenTest {
     @Test
     void aFolderWithNodesIsNotTakenAgain() throws Exception {
         Files.createDirectory(folder.resolve("n1"));
-        var options = BenchOptions.of(List.of("--dir", folder.toString()));
+        var options = TestOptions.of(List.of("--dir", folder.toString()));
         assertThatThrownBy(() -> BenchFolder.of(options)).hasMessageContaining("already contains nodes");
     }
 
     @Test
     void aTemporaryFolderGoesWithAllThatIsInIt() throws Exception {
-        var temporary = BenchFolder.of(BenchOptions.of(List.of()));
+        var temporary = BenchFolder.of(TestOptions.of(List.of()));
         Files.createDirectories(temporary.homes(2).resolve("n1/log"));
         Files.createFile(temporary.homes(1).resolve("file"));
         temporary.delete();

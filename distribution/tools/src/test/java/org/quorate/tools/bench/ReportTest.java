@@ -38,46 +38,50 @@ class ReportTest {
         assertThat(table("--only", "ring", "--sizes", "64")).isEqualTo("""
                 machine: 2 cores
 
-                                                                         Quorate   peer            ratio  aim
+                                                                   Quorate   peer            ratio  target
                 Ordered messages
-                  64 B, 1 sender                          msg/s             1000   2000  live       0.50  >= peer      missed
-                  64 B, 1 sender                          MB/s                 -
-                  64 B, 1 sender                          CPU s/GB         600.2  300.1  live       2.00
-                  64 B, 3 senders                         msg/s                -  55900  recorded         >= peer
-                  64 B, 3 senders                         MB/s                 -
-                  64 B, 3 senders                         CPU s/GB             -
+                  64 B, 1 sender                    msg/s             1000   2000  live       0.50  >= peer      missed
+                  64 B, 1 sender                    MB/s                 -
+                  64 B, 1 sender                    CPU s/GB         600.2  300.1  live       2.00
+                  64 B, 3 senders                   msg/s                -  55900  recorded         >= peer
+                  64 B, 3 senders                   MB/s                 -
+                  64 B, 3 senders                   CPU s/GB             -
                 Send to self-delivery, 64 B, one outstanding
-                  p50                                     us                  61    121  recorded   0.50  <= peer      met
-                  p99                                     us        not measured    258  recorded
-                The same on an idle ring, 20 ms between
-                  p50                                     us                   -    486  recorded         <= 0.5 peer
-                  p99                                     us                   -
+                  p50                               us                  61    121  recorded   0.50  <= peer      met
+                  p99                               us        not measured    258  recorded
+                Send to self-delivery on an idle ring, 20 ms pause
+                  p50                               us                   -    486  recorded         <= 0.5 peer
+                  p99                               us                   -
                 Start
-                  all 3 at once, until quorate            s                    -                          <= 3
-                A node
-                  resident memory when idle                 MB                   -     19  recorded
-                  peak resident memory                 MB                 180    104  recorded   1.73  <= 220       met
+                  all 3 at once, until quorate      s                    -                          <= 3
+                Node resources
+                  resident memory when idle         MB                   -     19  recorded
+                  peak resident memory              MB                 180    104  recorded   1.73  <= 220       met
                   GC pauses during the measurement                       -
-                  pause p99                               ms                   -
-                  pause max                               ms                   -
+                  GC pause p99                      ms                   -
+                  GC pause max                      ms                   -
                 """);
     }
 
     @Test
     void programsGetTheSamplesAndNullForWhatIsNotKnown() throws Exception {
         figures.add(Side.OURS, Ids.START_ALL, 2.5);
-        var options = BenchOptions.of(List.of("--only", "failure"));
+        var options = TestOptions.of(List.of("--only", "failure"));
         String json = JsonReport.of(Map.of("machine", "a \"b\"\n"), Line.of(Row.of(options), figures, recorded));
         var report = Json.createReader(new StringReader(json)).readObject();
-assertThat(report.keySet()).containsExactly("facts", "rows");
-assertThat(report.getJsonObject("facts").getString("machine")).isEqualTo("a \"b\"\n");
-assertThat(report.getJsonArray("rows").getFirst().toString()).isEqualTo("{\"id\":\"start.all\",\"what\":\"Start: all 3 at once, until quorate\",\"unit\":\"s\"," + "\"quorate\":2.5,\"quorate_samples\":[2.5],\"note\":null,\"peer\":null," + "\"peer_samples\":[],\"peer_is_live\":false,\"ratio\":null,\"aim\":\"<= 3\"," + "\"met\":true}");
-assertThat(json).endsWith("}\n");
+        assertThat(report.keySet()).containsExactly("facts", "rows");
+        assertThat(report.getJsonObject("facts").getString("machine")).isEqualTo("a \"b\"\n");
+        assertThat(report.getJsonArray("rows").getFirst().toString())
+                .isEqualTo("{\"id\":\"start.all\",\"what\":\"Start: all 3 at once, until quorate\",\"unit\":\"s\","
+                        + "\"quorate\":2.5,\"quorate_samples\":[2.5],\"note\":null,\"peer\":null,"
+                        + "\"peer_samples\":[],\"peer_is_live\":false,\"ratio\":null,\"aim\":\"<= 3\","
+                        + "\"met\":true}");
+        assertThat(json).endsWith("}\n");
     }
 
     @Test
     void eachRecordedFigureBelongsToARowOrIsAFloor() throws Exception {
-        var rows = Row.of(BenchOptions.of(List.of("--sizes", "64,1024,4096,16384,65536")));
+        var rows = Row.of(TestOptions.of(List.of("--sizes", "64,1024,4096,16384,65536")));
         assertThat(rows).extracting(Row::id).doesNotHaveDuplicates();
         var floors = Stream.of(Operation.values()).map(FuseFloor::id).distinct();
         assertThat(Stream.concat(rows.stream().map(Row::id), floors)
@@ -116,7 +120,7 @@ assertThat(json).endsWith("}\n");
 
     @Test
     void whatIsKeptUnderLossIsMeasuredAgainstOurOwn() throws Exception {
-        var rows = Row.of(BenchOptions.of(List.of("--only", "start", "--peer-scripts", "x", "--loss", "1,5,10")));
+        var rows = Row.of(TestOptions.of(List.of("--only", "start", "--peer-scripts", "x", "--loss", "1,5,10")));
         assertThat(rows)
                 .filteredOn(row -> row.id().contains(".kept."))
                 .extracting(row -> row.id() + " " + row.aim().text())
@@ -131,6 +135,6 @@ assertThat(json).endsWith("}\n");
 
     private String table(String... words) throws Exception {
         return TextReport.of(
-                Map.of("machine", "2 cores"), Line.of(Row.of(BenchOptions.of(List.of(words))), figures, recorded));
+                Map.of("machine", "2 cores"), Line.of(Row.of(TestOptions.of(List.of(words))), figures, recorded));
     }
 }

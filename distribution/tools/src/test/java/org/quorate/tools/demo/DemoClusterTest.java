@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.cli.options.Commands;
 import org.quorate.config.ClusterConfig;
 import org.quorate.launcher.StartException;
 import org.quorate.launcher.Transports;
@@ -94,6 +95,7 @@ class DemoClusterTest {
     private DemoOptions options(String... words) throws StartException {
         var all = new java.util.ArrayList<>(List.of("--dir", folder.toString()));
         all.addAll(List.of(words));
-        return DemoOptions.of(all);
+        return Commands.parse("quorate demo", new DemoCommand(Path.of(".")), all)
+                .options();
     }
 }

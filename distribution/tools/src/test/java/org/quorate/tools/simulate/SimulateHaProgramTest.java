@@ -8,12 +8,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.quorate.cli.options.Commands;
 import org.quorate.launcher.StartException;
 
 class SimulateHaProgramTest {
     private static String run(String arguments) throws StartException {
         var output = new ByteArrayOutputStream();
-        assertThat(SimulateHaProgram.run(List.of(arguments.split(" ")), new PrintStream(output, true, UTF_8)))
+        var command = Commands.parse("quorate simulate", new SimulateCommand(), List.of(arguments.split(" ")));
+        assertThat(SimulateHaProgram.run(command.haOptions(), new PrintStream(output, true, UTF_8)))
                 .isZero();
         return output.toString(UTF_8);
     }
@@ -31,5 +33,11 @@ class SimulateHaProgramTest {
         assertThatThrownBy(() -> run("--ha --fault kill,crash"))
                 .hasMessageContaining("found crash, must be one of power-loss");
         assertThatThrownBy(() -> run("--ha --layout big")).hasMessageContaining("found big, must be one of two-node");
+    }
+
+    @Test
+    void rejectsOptionsOfTheRingSimulation() {
+        assertThatThrownBy(() -> run("--ha --nodes 3")).hasMessageContaining("--nodes cannot be used with --ha");
+        assertThatThrownBy(() -> run("--ha --threads 2")).hasMessageContaining("--threads cannot be used with --ha");
     }
 }
