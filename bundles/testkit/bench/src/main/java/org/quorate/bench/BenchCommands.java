@@ -1,11 +1,15 @@
 package org.quorate.bench;
 
 import java.time.Duration;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.Parameter;
 import org.apache.felix.service.command.annotations.GogoCommand;
 import org.jspecify.annotations.Nullable;
+import org.osgi.framework.BundleContext;
+import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
@@ -44,6 +48,12 @@ public final class BenchCommands {
             policy = ReferencePolicy.DYNAMIC,
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable ClusterTree tree;
+
+    /** Runs when a command is first used. */
+    @Activate
+    void activate(BundleContext context) throws InterruptedException, ExecutionException, TimeoutException {
+        BenchActivator.startOnDemand(context.getBundle());
+    }
 
     /** As fast as flow control allows. */
     @Descriptor("Measures message throughput; run it on every participating node")
