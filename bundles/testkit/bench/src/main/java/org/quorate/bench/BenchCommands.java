@@ -20,7 +20,10 @@ import org.quorate.ring.ClusterRing;
 import org.quorate.ring.RingStatus;
 import org.quorate.tree.ClusterTree;
 
-/** Load and measurement. Each but {@code await} and {@code tree} is given on all nodes of a run at about the same time. */
+/**
+ * The {@code bench:*} commands. Except for {@code await} and {@code tree}, run them on all participating nodes at
+ * about the same time.
+ */
 @Component(service = BenchCommands.class)
 @GogoCommand(
         scope = "bench",
@@ -28,7 +31,7 @@ import org.quorate.tree.ClusterTree;
 public final class BenchCommands {
     private static final int MAX_MESSAGES = 10_000_000;
 
-    /** As in {@code stats.srp} of corosync. */
+    /** The counter name in corosync's {@code stats.srp}. */
     private static final String TOKENS = "orf_token_rx";
 
     @Reference(
@@ -55,7 +58,7 @@ public final class BenchCommands {
         BenchActivator.startOnDemand(context.getBundle());
     }
 
-    /** As fast as flow control allows. */
+    /** Sends as fast as flow control allows, or only receives. */
     @Descriptor("Measures message throughput; run it on every participating node")
     public BenchResult throughput(
             @Descriptor("warm-up time in seconds")
@@ -71,14 +74,14 @@ public final class BenchCommands {
             throws BenchException, InterruptedException {
         positive("MEMBERS", members);
         positive("SECONDS", seconds);
-        try (var meeting = new Meeting(groups(), group, members, () -> {})) {
+        try (var benchGroup = new BenchGroup(groups(), group, members, () -> {})) {
             var known = required(ring, "ring service");
-            return new ThroughputRun(meeting, sizeBytes, send, () -> tokens(known))
+            return new ThroughputRun(benchGroup, sizeBytes, send, () -> tokens(known))
                     .run(Duration.ofSeconds(warmSeconds), Duration.ofSeconds(seconds));
         }
     }
 
-    /** One message outstanding. */
+    /** Measures latency with one message outstanding. */
     @Descriptor("Measures the latency from send to self-delivery, with one message outstanding")
     public BenchResult latency(
             @Descriptor("warm-up time in seconds")
@@ -102,7 +105,7 @@ public final class BenchCommands {
         }
     }
 
-    /** The other members of {@code latency}. */
+    /** Takes part in a {@code latency} run as a receiver. */
     @Descriptor("Joins a run as a receiver until all senders have finished")
     public BenchResult listen(
             @Descriptor("group name") String group,
@@ -110,14 +113,14 @@ public final class BenchCommands {
             @Descriptor("timeout in seconds") int seconds)
             throws BenchException, InterruptedException {
         positive("MEMBERS", members);
-        try (var meeting = new Meeting(groups(), group, members, () -> {})) {
-            meeting.awaitComplete();
-            meeting.end(Duration.ofSeconds(seconds));
-            return new BenchResult.Heard(meeting.node(), meeting.messages());
+        try (var benchGroup = new BenchGroup(groups(), group, members, () -> {})) {
+            benchGroup.awaitComplete();
+            benchGroup.end(Duration.ofSeconds(seconds));
+            return new BenchResult.Received(benchGroup.node(), benchGroup.messages());
         }
     }
 
-    /** Looks once a millisecond. */
+    /** Polls the ring every millisecond. */
     @Descriptor("Waits until the ring has the given number of members")
     public BenchResult await(
             @Descriptor("number of members") int members, @Descriptor("timeout in seconds") int seconds)
@@ -137,7 +140,7 @@ public final class BenchCommands {
         }
     }
 
-    /** Without mount and network: what the service itself can do. */
+    /** Measures the file system service without the overhead of the mount. */
     @Descriptor("Measures cluster file system writes by concurrent clients in this node, then deletes the files")
     public BenchResult tree(
             @Descriptor("warm-up time in seconds")

@@ -1,15 +1,15 @@
 package org.quorate.bench;
 
-/** A run that came to no result; the message is for the operator, in one line. */
+/** A failed run, with a one-line message for the operator. */
 public final class BenchException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** Names what failed and the next step. */
+    /** Creates an exception whose message states the problem and the next step. */
     public BenchException(String message) {
         super(message, null, false, false);
     }
 
-    /** Only the message: the shell prints this. */
+    /** Returns only the message, because the shell prints this value. */
     @Override
     public String toString() {
         return String.valueOf(getMessage());

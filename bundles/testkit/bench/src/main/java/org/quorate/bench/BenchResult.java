@@ -4,23 +4,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** What a run found out on this node. Printed as one line of {@code key=value}, for programs. */
+/** The result of a run on this node, printed as one line of {@code key=value} pairs. */
 public sealed interface BenchResult {
-    /** The line. */
+    /** Returns the formatted line. */
     String line();
 
     /**
-     * What was delivered here, whoever sent it.
+     * The messages from all senders that were delivered on this node during the window.
      *
-     * @param node id of this node, unsigned
-     * @param sent whether this node was one of the senders
-     * @param sizeBytes of a message
-     * @param seconds the window
-     * @param messages delivered in it
-     * @param own those of them that this node had sent
-     * @param rotations of the token in it
-     * @param cpuSeconds of the whole node in the window
-     * @param gcMillis pauses of the garbage collector in the window, ascending
+     * @param node the unsigned ID of this node
+     * @param sent whether this node was a sender
+     * @param seconds the length of the window
+     * @param own the number of delivered messages that this node sent
+     * @param rotations the number of token rotations
+     * @param cpuSeconds the CPU time of the whole node
+     * @param gcMillis the garbage collection pauses, ascending
      */
     record Throughput(
             int node,
@@ -53,13 +51,12 @@ public sealed interface BenchResult {
     }
 
     /**
-     * From the call that sends to the delivery at the sender.
+     * The latency from send to self-delivery.
      *
-     * @param node id of this node, unsigned
-     * @param sizeBytes of a message
-     * @param pauseMicros between a delivery and the next message
-     * @param nanos one for each message, ascending
-     * @param gcMillis pauses of the garbage collector meanwhile, ascending
+     * @param node the unsigned ID of this node
+     * @param pauseMicros the pause between a delivery and the next message
+     * @param nanos one sample per message
+     * @param gcMillis the garbage collection pauses, ascending
      */
     record Latency(int node, int sizeBytes, int pauseMicros, Quantiles nanos, List<Long> gcMillis)
             implements BenchResult {
@@ -84,11 +81,11 @@ public sealed interface BenchResult {
     }
 
     /**
-     * What a silent member heard.
+     * The number of messages that a listener received.
      *
-     * @param node id of this node, unsigned
+     * @param node the unsigned ID of this node
      */
-    record Heard(int node, long messages) implements BenchResult {
+    record Received(int node, long messages) implements BenchResult {
         @Override
         public String line() {
             return "node=" + Integer.toUnsignedString(node) + " mode=listen msgs=" + messages;
@@ -96,10 +93,10 @@ public sealed interface BenchResult {
     }
 
     /**
-     * A ring that was waited for.
+     * The ring that {@code bench:await} observed.
      *
-     * @param members node ids, ascending
-     * @param waitedMillis since the command was given
+     * @param members the node IDs, ascending
+     * @param waitedMillis the time since the command started
      */
     record Ring(String ring, List<Integer> members, long waitedMillis) implements BenchResult {
         @Override
@@ -111,12 +108,12 @@ public sealed interface BenchResult {
     }
 
     /**
-     * Files that were written in the tree, each until its client was told.
+     * The latency of file writes until their acknowledgement.
      *
-     * @param create whether each was a new one
-     * @param seconds the window
-     * @param nanos one for each file, ascending
-     * @param gcMillis pauses of the garbage collector, from the warm-up to the end, ascending
+     * @param create whether each write created a file
+     * @param seconds the length of the window
+     * @param nanos one sample per write
+     * @param gcMillis the garbage collection pauses, including the warm-up, ascending
      */
     record Tree(int clients, int sizeBytes, boolean create, int seconds, Quantiles nanos, List<Long> gcMillis)
             implements BenchResult {

@@ -11,12 +11,12 @@ import javax.management.NotificationListener;
 import javax.management.openmbean.CompositeData;
 import org.jspecify.annotations.Nullable;
 
-/** How long the garbage collector stopped this node, from the making of this object on; whole milliseconds. */
+/** Records garbage collection pauses, in whole milliseconds, from its creation until it is closed. */
 final class GcPauses implements NotificationListener, AutoCloseable {
-    /** One a millisecond in the longest run; more would be a node that does nothing else. */
+    /** Bounds the memory used; a healthy node has far fewer pauses. */
     private static final int MAX_PAUSES = 100_000;
 
-    /** HotSpot's; its class for it is in a package that not every runtime has. */
+    /** HotSpot's notification type. The class that defines it is not in every runtime. */
     private static final String TYPE = "com.sun.management.gc.notification";
 
     private final List<Long> millis = new ArrayList<>();
@@ -29,7 +29,7 @@ final class GcPauses implements NotificationListener, AutoCloseable {
         }
     }
 
-    /** So far, ascending. */
+    /** Returns the pauses so far, ascending. */
     synchronized List<Long> millis() {
         return millis.stream().sorted().toList();
     }
@@ -52,7 +52,7 @@ final class GcPauses implements NotificationListener, AutoCloseable {
                 try {
                     emitter.removeNotificationListener(this);
                 } catch (ListenerNotFoundException _) {
-                    // a collector that came in between
+                    // This garbage collector was added later.
                 }
             }
         }

@@ -6,30 +6,31 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.quorate.group.ProcessGroups;
 
-/** One message outstanding: from the call that sends it to its delivery here. */
+/** Measures the latency from send to self-delivery, with one message outstanding. */
 final class LatencyRun implements AutoCloseable {
-    /** Longer than any ring takes to form again. */
-    private static final Duration ONE_MESSAGE = Duration.ofSeconds(30);
+    /** Longer than any membership change takes. */
+    private static final Duration MESSAGE_TIMEOUT = Duration.ofSeconds(30);
 
-    private final Meeting meeting;
+    private final BenchGroup group;
     private final ByteBuffer load;
     private final int pauseMicros;
-    private final Semaphore heard = new Semaphore(0);
-    private volatile long heardNanos;
+    private final Semaphore delivered = new Semaphore(0);
+    private volatile long deliveredNanos;
 
-    LatencyRun(ProcessGroups groups, String group, int members, int sizeBytes, int pauseMicros) throws BenchException {
-        this.meeting = new Meeting(groups, group, members, this::heard);
+    LatencyRun(ProcessGroups groups, String groupName, int members, int sizeBytes, int pauseMicros)
+            throws BenchException {
+        this.group = new BenchGroup(groups, groupName, members, this::delivered);
         this.pauseMicros = pauseMicros;
         try {
-            this.load = meeting.load(sizeBytes);
+            this.load = group.load(sizeBytes);
         } catch (BenchException e) {
-            meeting.close();
+            group.close();
             throw e;
         }
     }
 
     BenchResult.Latency run(Duration warm, int count) throws BenchException, InterruptedException {
-        meeting.awaitComplete();
+        group.awaitComplete();
         long beginNanos = System.nanoTime() + warm.toNanos();
         while (System.nanoTime() < beginNanos) {
             one();
@@ -40,32 +41,33 @@ final class LatencyRun implements AutoCloseable {
                 nanos[i] = one();
             }
             var millis = pauses.millis();
-            meeting.end(ONE_MESSAGE);
-            return new BenchResult.Latency(meeting.node(), load.remaining(), pauseMicros, Quantiles.of(nanos), millis);
+            group.end(MESSAGE_TIMEOUT);
+            return new BenchResult.Latency(group.node(), load.remaining(), pauseMicros, Quantiles.of(nanos), millis);
         }
     }
 
     private long one() throws BenchException, InterruptedException {
         long sentNanos = System.nanoTime();
-        if (!meeting.send(load, ONE_MESSAGE) || !heard.tryAcquire(ONE_MESSAGE.toSeconds(), TimeUnit.SECONDS)) {
+        if (!group.send(load, MESSAGE_TIMEOUT)
+                || !delivered.tryAcquire(MESSAGE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             throw new BenchException(
-                    "a message was not delivered within " + ONE_MESSAGE.toSeconds() + " s; check ring:status");
+                    "a message was not delivered within " + MESSAGE_TIMEOUT.toSeconds() + " s; check ring:status");
         }
-        long nanos = heardNanos - sentNanos;
+        long nanos = deliveredNanos - sentNanos;
         if (pauseMicros > 0) {
             Thread.sleep(Duration.ofNanos(TimeUnit.MICROSECONDS.toNanos(pauseMicros)));
         }
         return nanos;
     }
 
-    /** On the delivery thread; the way to the waiting thread is not part of the time. */
-    private void heard() {
-        heardNanos = System.nanoTime();
-        heard.release();
+    /** Runs on the delivery thread, so that the sample excludes waking the sender. */
+    private void delivered() {
+        deliveredNanos = System.nanoTime();
+        delivered.release();
     }
 
     @Override
     public void close() {
-        meeting.close();
+        group.close();
     }
 }

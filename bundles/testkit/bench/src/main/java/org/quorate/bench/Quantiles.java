@@ -2,7 +2,7 @@ package org.quorate.bench;
 
 import java.util.Arrays;
 
-/** Measured values, sorted. */
+/** Sorted samples. */
 public final class Quantiles {
     private final long[] sorted;
 
@@ -10,7 +10,7 @@ public final class Quantiles {
         this.sorted = sorted;
     }
 
-    /** Of at least one value; the array is copied. */
+    /** Copies and sorts the samples, of which there must be at least one. */
     public static Quantiles of(long... values) {
         if (values.length == 0) {
             throw new IllegalArgumentException("nothing was measured");
@@ -20,17 +20,17 @@ public final class Quantiles {
         return new Quantiles(sorted);
     }
 
-    /** How many values. */
+    /** Returns the number of samples. */
     public int count() {
         return sorted.length;
     }
 
-    /** The value below which that share of all lies, 0 to 1; an actual value, nothing between two. */
+    /** Returns the quantile for a share from 0 to 1, without interpolation. */
     public long at(double share) {
         return sorted[(int) Math.min(sorted.length - 1, (long) (sorted.length * share))];
     }
 
-    /** The arithmetic mean. */
+    /** Returns the arithmetic mean. */
     public double mean() {
         return Arrays.stream(sorted).average().orElseThrow();
     }

@@ -6,32 +6,32 @@ import java.util.function.LongSupplier;
 
 /** Sends as fast as flow control allows, or only listens, and counts what is delivered in a window. */
 final class ThroughputRun {
-    private static final Duration TO_END = Duration.ofSeconds(30);
+    private static final Duration END_TIMEOUT = Duration.ofSeconds(30);
 
-    private final Meeting meeting;
+    private final BenchGroup group;
     private final ByteBuffer load;
     private final boolean send;
     private final LongSupplier tokens;
     private final LongSupplier nanos;
 
-    /** @param tokens how many have come to this node so far */
-    ThroughputRun(Meeting meeting, int sizeBytes, boolean send, LongSupplier tokens) throws BenchException {
-        this(meeting, sizeBytes, send, tokens, System::nanoTime);
+    /** @param tokens supplies the number of tokens that this node has received */
+    ThroughputRun(BenchGroup group, int sizeBytes, boolean send, LongSupplier tokens) throws BenchException {
+        this(group, sizeBytes, send, tokens, System::nanoTime);
     }
 
-    /** With a clock of its own. */
-    ThroughputRun(Meeting meeting, int sizeBytes, boolean send, LongSupplier tokens, LongSupplier nanos)
+    /** Uses the given clock. */
+    ThroughputRun(BenchGroup group, int sizeBytes, boolean send, LongSupplier tokens, LongSupplier nanos)
             throws BenchException {
-        this.meeting = meeting;
+        this.group = group;
         this.tokens = tokens;
         this.nanos = nanos;
-        this.load = meeting.load(sizeBytes);
+        this.load = group.load(sizeBytes);
         this.send = send;
     }
 
-    /** The window begins when the warm-up is over. */
+    /** Runs the warm-up, then the measurement window. */
     BenchResult.Throughput run(Duration warm, Duration window) throws BenchException, InterruptedException {
-        meeting.awaitComplete();
+        group.awaitComplete();
         long beginNanos = nanos.getAsLong() + warm.toNanos();
         workUntil(beginNanos);
         try (var pauses = new GcPauses()) {
@@ -39,9 +39,9 @@ final class ThroughputRun {
             workUntil(beginNanos + window.toNanos());
             var after = totals();
             var millis = pauses.millis();
-            meeting.end(TO_END);
+            group.end(END_TIMEOUT);
             return new BenchResult.Throughput(
-                    meeting.node(),
+                    group.node(),
                     send,
                     load.remaining(),
                     (after.nanos - before.nanos) / 1e9,
@@ -56,7 +56,7 @@ final class ThroughputRun {
     private void workUntil(long end) throws BenchException, InterruptedException {
         for (long left = end - nanos.getAsLong(); left > 0; left = end - nanos.getAsLong()) {
             if (send) {
-                meeting.send(load, Duration.ofNanos(left));
+                group.send(load, Duration.ofNanos(left));
             } else {
                 Thread.sleep(Duration.ofNanos(left));
             }
@@ -71,6 +71,6 @@ final class ThroughputRun {
                 .totalCpuDuration()
                 .orElse(Duration.ZERO)
                 .toNanos();
-        return new Totals(nanos.getAsLong(), meeting.messages(), meeting.own(), tokens.getAsLong(), cpuNanos);
+        return new Totals(nanos.getAsLong(), group.messages(), group.own(), tokens.getAsLong(), cpuNanos);
     }
 }

@@ -11,9 +11,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.quorate.tree.ClusterTree;
 
-/** Clients in this process that change the tree, each with one file outstanding. What they make is removed at the end. */
+/** Runs in-process clients that each have one file write outstanding. Their files are deleted afterwards. */
 final class TreeRun {
-    private static final String FOLDER = "bench.tmp";
+    private static final String DIRECTORY = "bench.tmp";
 
     private final ClusterTree tree;
     private final byte[] content;
@@ -21,9 +21,9 @@ final class TreeRun {
     private final AtomicInteger files = new AtomicInteger();
 
     /**
-     * A run that has not begun.
+     * Prepares a run.
      *
-     * @param create whether each file is a new one; else each client writes its own again and again
+     * @param create true to create new files, false to overwrite one file per client
      */
     TreeRun(ClusterTree tree, int sizeBytes, boolean create) {
         this.tree = tree;
@@ -31,13 +31,13 @@ final class TreeRun {
         this.create = create;
     }
 
-    /** Latencies of all changes in the window that follows the warm-up, in no order. */
+    /** Returns the unsorted latencies of all writes after the warm-up. */
     long[] run(int clients, Duration warm, Duration window) throws BenchException, InterruptedException {
-        await(tree.mkdir(FOLDER));
+        await(tree.mkdir(DIRECTORY));
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var own = new ArrayList<String>();
             for (int i = 0; i < clients; i++) {
-                own.add(make().join());
+                own.add(create().join());
             }
             long beginNanos = System.nanoTime() + warm.toNanos();
             long endNanos = beginNanos + window.toNanos();
@@ -61,7 +61,7 @@ final class TreeRun {
         long[] nanos = new long[1024];
         int count = 0;
         for (long now = System.nanoTime(); now < endNanos; ) {
-            await(create ? make() : tree.write(own, 0, content));
+            await(create ? create() : tree.write(own, 0, content));
             long after = System.nanoTime();
             if (now >= beginNanos) {
                 nanos = count == nanos.length ? Arrays.copyOf(nanos, 2 * count) : nanos;
@@ -72,16 +72,16 @@ final class TreeRun {
         return Arrays.copyOf(nanos, count);
     }
 
-    /** A new file with content, which takes two changes that are sent together. */
-    private CompletableFuture<String> make() {
-        var path = FOLDER + "/" + files.incrementAndGet();
+    /** Creates and writes a file; both operations are sent together. */
+    private CompletableFuture<String> create() {
+        var path = DIRECTORY + "/" + files.incrementAndGet();
         return tree.create(path).thenCombine(tree.write(path, 0, content), (_, _) -> path);
     }
 
     private void clear() throws BenchException, InterruptedException {
         List<CompletableFuture<Long>> removed = new ArrayList<>();
         for (int file = 1; file <= files.get(); file++) {
-            removed.add(tree.delete(FOLDER + "/" + file));
+            removed.add(tree.delete(DIRECTORY + "/" + file));
             if (removed.size() == 1000 || file == files.get()) {
                 for (var one : removed) {
                     await(one);
@@ -89,7 +89,7 @@ final class TreeRun {
                 removed.clear();
             }
         }
-        await(tree.delete(FOLDER));
+        await(tree.delete(DIRECTORY));
     }
 
     private static void await(CompletableFuture<?> change) throws BenchException, InterruptedException {

@@ -1,11 +1,12 @@
 /**
- * Load for the ring, and what it then does: the commands that {@code quorate bench} gives to the nodes it has started,
- * and that an operator may give to any cluster, one on each node at about the same time.
+ * The load generator: shell commands for {@code quorate bench}, which an operator can also run on any cluster. The
+ * bundle has a lazy activation policy, so nothing here may be an immediate component or a service that others fetch
+ * eagerly.
  *
- * <p>A run is a {@link org.quorate.bench.Meeting}: all take part in one process group, begin when the agreed number is
- * in it, and leave when each has said that it is done, so nobody measures a group that falls apart. Commands run on
- * threads of Gogo; what is delivered is counted on the delivery thread of the group. The method (everything delivered
- * in a window after a warm-up; one message outstanding for the latency) is that of the usual CPG load programs.
+ * <p>The nodes of a run join one {@link org.quorate.bench.BenchGroup}, start when all are present and leave when all have
+ * finished. Commands run on Gogo threads; deliveries are counted on the group's delivery thread. The method is that of
+ * the usual CPG benchmarks: count deliveries in a window after a warm-up, and keep one message outstanding for
+ * latency.
  */
 @NullMarked
 package org.quorate.bench;

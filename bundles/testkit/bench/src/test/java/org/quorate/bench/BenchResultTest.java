@@ -20,7 +20,7 @@ class BenchResultTest {
                 .isEqualTo("node=4294967295 mode=latency size=64 pause_us=0 n=1000 mean_us=500.5 p50_us=501.0"
                         + " p90_us=901.0 p99_us=991.0 p999_us=1000.0 max_us=1000.0 gc_ms=");
         assertThat(new BenchResult.Ring("1.8", List.of(1, 2), 5).line()).isEqualTo("ring=1.8 members=1,2 waited_ms=5");
-        assertThat(new BenchResult.Heard(2, 7).line()).isEqualTo("node=2 mode=listen msgs=7");
+        assertThat(new BenchResult.Received(2, 7).line()).isEqualTo("node=2 mode=listen msgs=7");
         assertThat(new BenchResult.Tree(32, 200, true, 2, nanos, List.of(2L)).line())
                 .isEqualTo("mode=tree create=true clients=32 size=200 files_s=500 p50_us=501 p99_us=991 max_us=1000"
                         + " gc_ms=2");
@@ -28,8 +28,9 @@ class BenchResultTest {
 
     @Test
     void theShellPrintsTheLine() {
-        var heard = new BenchResult.Heard(2, 7);
-        assertThat(new BenchConverter().format(heard, 0, new BenchConverter())).hasToString(heard.line());
+        var delivered = new BenchResult.Received(2, 7);
+        assertThat(new BenchConverter().format(delivered, 0, new BenchConverter()))
+                .hasToString(delivered.line());
         assertThat(new BenchConverter().format("something else", 0, new BenchConverter()))
                 .isNull();
     }

@@ -46,7 +46,7 @@ public final class BenchCommand implements Callable<Integer> {
     // Each node is a process of more than 100 MB.
     @Option(names = "--nodes", paramLabel = "N", description = "Number of nodes, 2 to 16. Default: 3.")
     @Range(min = 2, max = 16)
-    private int nodes = BenchOptions.USUAL_NODES;
+    private int nodes = BenchOptions.DEFAULT_NODES;
 
     @Option(names = "--seconds", paramLabel = "T", description = "Duration of each rate measurement. Default: 4.")
     @Range(min = 1, max = 3600)
@@ -87,13 +87,13 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "NAME",
             completionCandidates = TransportNames.class,
             description = "Transport: ${COMPLETION-CANDIDATES}. Default: udpu.")
-    private String transport = Wire.USUAL.transport();
+    private String transport = TransportSettings.DEFAULT.transport();
 
     @Option(
             names = "--crypto",
             paramLabel = "CIPHER/HASH",
             description = "Encryption, such as aes256/sha256. With a peer it requires knet. Default: none.")
-    private String crypto = Wire.NONE;
+    private String crypto = TransportSettings.NONE;
 
     @Option(names = "--peer", description = "Also measure corosync, using the scripts in " + SHIPPED_SCRIPTS + ".")
     private boolean peer;
@@ -158,13 +158,13 @@ public final class BenchCommand implements Callable<Integer> {
         if (losses != null && !namespaces) {
             throw usage("--loss needs " + PEER + ", and no --on-loopback: packet loss is injected in namespaces");
         }
-        var wire = Wire.of(COMMAND, transport, crypto, scripts.isPresent());
-        var parts = parts(namespaces && wire.hasLinks());
-        if (parts.contains(Part.STORES) && (!namespaces || storeJars == null || nodes != BenchOptions.USUAL_NODES)) {
+        var transportSettings = TransportSettings.of(COMMAND, transport, crypto, scripts.isPresent());
+        var parts = parts(namespaces && transportSettings.hasLinks());
+        if (parts.contains(Part.STORES) && (!namespaces || storeJars == null || nodes != BenchOptions.DEFAULT_NODES)) {
             throw usage("--only stores needs " + PEER + ", --store-jars DIR, three nodes and no --on-loopback:"
                     + " etcd and ZooKeeper run in namespaces");
         }
-        if (parts.contains(Part.RECOVERY) && nodes < BenchOptions.USUAL_NODES) {
+        if (parts.contains(Part.RECOVERY) && nodes < BenchOptions.DEFAULT_NODES) {
             throw usage("--only recovery needs three nodes or more: one node of two is not quorate");
         }
         return new BenchOptions(
@@ -173,7 +173,7 @@ public final class BenchCommand implements Callable<Integer> {
                 seconds,
                 numbers("--sizes", sizes, MAX_SIZE_BYTES),
                 repeat,
-                wire,
+                transportSettings,
                 tokenMillis,
                 Optional.ofNullable(settings),
                 Optional.ofNullable(directory),

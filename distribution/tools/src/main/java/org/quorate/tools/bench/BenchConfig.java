@@ -4,13 +4,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 
-/** The {@code corosync.conf} of our nodes. Corosync beside them has the same token timeout and the same encryption. */
+/** Generates the {@code corosync.conf} of the Quorate nodes. The peer uses the same token timeout and encryption. */
 final class BenchConfig {
     private BenchConfig() {}
 
-    /** @param second the address of a node on link 1; empty: there is none */
+    /** @param second maps a node to its address on link 1; empty for a single link */
     static String text(
-            Network network, Wire wire, int tokenMillis, List<Integer> nodes, Optional<IntFunction<String>> second) {
+            Network network,
+            TransportSettings transportSettings,
+            int tokenMillis,
+            List<Integer> nodes,
+            Optional<IntFunction<String>> second) {
         var text = new StringBuilder("""
                 # Written by 'quorate bench'. An ordinary corosync.conf: see corosync.conf(5).
                 totem {
@@ -30,9 +34,9 @@ final class BenchConfig {
 
                 nodelist {
                 """.formatted(
-                        wire.transport(),
-                        wire.cipher(),
-                        wire.hash(),
+                        transportSettings.transport(),
+                        transportSettings.cipher(),
+                        transportSettings.hash(),
                         tokenMillis,
                         network.port(),
                         second.isEmpty() ? "" : """

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * @param sizes message sizes in bytes
  * @param tokenMillis {@code totem.token} of both clusters
  * @param settings the file to use as {@code etc/quorate.json}
- * @param folder the work directory; empty for a temporary one
+ * @param directory the work directory; empty for a temporary one
  * @param peerScripts the directory of the scripts that run corosync; empty without a peer
  * @param storeJars the directory of etcd's Java client
  * @param namespaces whether the Quorate nodes also run in network namespaces
@@ -26,16 +26,16 @@ record BenchOptions(
         int seconds,
         List<Integer> sizes,
         int repeat,
-        Wire wire,
+        TransportSettings transportSettings,
         int tokenMillis,
         Optional<Path> settings,
-        Optional<Path> folder,
+        Optional<Path> directory,
         boolean json,
         Optional<Path> peerScripts,
         Optional<Path> storeJars,
         boolean namespaces,
         List<Integer> losses) {
-    static final int USUAL_NODES = 3;
+    static final int DEFAULT_NODES = 3;
 
     /** The parts of the benchmark. The last two run only on request. */
     enum Part {

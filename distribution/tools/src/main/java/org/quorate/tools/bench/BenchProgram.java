@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.quorate.launcher.StartException;
 
-/** {@code quorate bench}: the table on standard output, what happens meanwhile on standard error. */
+/** Runs {@code quorate bench}. Results go to standard output and progress to standard error. */
 final class BenchProgram {
     private final BenchOptions options;
     private final BenchRun run;
@@ -16,10 +16,9 @@ final class BenchProgram {
     }
 
     /**
-     * Measures, and prints when all is measured.
+     * Runs all measurements, then prints the report.
      *
-     * @param distribution where {@code bin/quorate} is
-     * @return 0 also if an aim is missed
+     * @return 0, even if a target is missed
      */
     static int run(Path distribution, BenchOptions options) throws StartException {
         var run = new BenchRun(options, distribution.resolve("bin/quorate"), System.err);
@@ -36,13 +35,13 @@ final class BenchProgram {
         Runtime.getRuntime().addShutdownHook(hook);
         boolean good = false;
         try {
-            var figures = run.measure();
-            print(figures);
+            var measurements = run.measure();
+            print(measurements);
             good = true;
             return 0;
         } catch (StartException e) {
             if (interrupted) {
-                return StartException.ENVIRONMENT; // what it was doing has lost its nodes
+                return StartException.ENVIRONMENT; // The shutdown hook stopped the nodes.
             }
             throw e;
         } finally {
@@ -53,9 +52,9 @@ final class BenchProgram {
         }
     }
 
-    private void print(Figures figures) {
-        var recorded = Recorded.of(options.nodes(), options.wire());
-        var lines = Line.of(Row.of(options), figures, recorded);
+    private void print(Measurements measurements) {
+        var recorded = RecordedResults.of(options.nodes(), options.transportSettings());
+        var lines = ResultRow.of(Metric.of(options), measurements, recorded);
         Map<String, String> facts = run.facts();
         facts.put(
                 "method",
@@ -63,13 +62,13 @@ final class BenchProgram {
                         + 2 * RingPart.FIRST_WARM_SECONDS + " s before the first; start times have a resolution of "
                         + QuorateNodes.POLL_MILLIS + " ms, ring changes of 1 ms"
                         + (options.repeat() > 1 ? "; medians of " + options.repeat() + " repetitions" : ""));
-        if (lines.stream().anyMatch(line -> line.peer().isPresent() && line.origin() == Line.Origin.RECORDED)) {
+        if (lines.stream().anyMatch(line -> line.peer().isPresent() && line.origin() == ResultRow.Origin.RECORDED)) {
             facts.put("recorded", recorded.source());
         }
         System.out.print(options.json() ? JsonReport.of(facts, lines) : TextReport.of(facts, lines));
     }
 
-    /** In the shutdown hook. */
+    /** Runs in the shutdown hook. */
     private void interrupt() {
         interrupted = true;
         try {

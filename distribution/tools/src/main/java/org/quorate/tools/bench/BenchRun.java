@@ -14,38 +14,39 @@ import java.util.function.IntFunction;
 import org.quorate.launcher.StartException;
 import org.quorate.tools.bench.BenchOptions.Part;
 
-/** A run from its folder to its end; closed by whoever comes first, the program or a signal. */
+/** One benchmark run and its resources. Either the main thread or the shutdown hook closes it. */
 final class BenchRun {
     private final BenchOptions options;
     private final Path program;
     private final PrintStream progress;
-    private final BenchFolder folder;
-    private final Children children = new Children();
-    private final Figures figures = new Figures();
+    private final WorkDirectory directory;
+    private final ChildProcesses children = new ChildProcesses();
+    private final Measurements measurements = new Measurements();
     private final Map<String, String> facts = new LinkedHashMap<>();
-    private final List<Contenders> repetitions = new ArrayList<>();
+    private final List<BenchClusters> repetitions = new ArrayList<>();
     private final Optional<Namespaces> namespaces;
-    private final Optional<FuseFloor> floor;
-    private final Optional<Stores> stores;
+    private final Optional<FuseBaseline> baseline;
+    private final Optional<KeyValueStores> stores;
     private boolean closed;
 
     /**
-     * Nothing is started yet.
+     * Creates the work directory without starting any process.
      *
-     * @param program {@code bin/quorate}
+     * @param program the path of {@code bin/quorate}
      */
     BenchRun(BenchOptions options, Path program, PrintStream progress) throws StartException {
         this.options = options;
         this.program = program;
         this.progress = progress;
-        this.folder = BenchFolder.of(options);
+        this.directory = WorkDirectory.of(options);
         this.namespaces = options.peerScripts()
-                .map(scripts -> new Namespaces(scripts, folder.path().resolve("net")));
-        this.floor =
-                FilesPart.isScaled(options) ? Optional.of(new FuseFloor(folder.path(), children)) : Optional.empty();
+                .map(scripts -> new Namespaces(scripts, directory.path().resolve("net")));
+        this.baseline = FilesPart.isScaled(options)
+                ? Optional.of(new FuseBaseline(directory.path(), children))
+                : Optional.empty();
         this.stores = namespaces
                 .filter(_ -> options.has(Part.STORES))
-                .map(found -> new Stores(
+                .map(found -> new KeyValueStores(
                         options.peerScripts().orElseThrow(), options.storeJars().orElseThrow(), found, children));
     }
 
@@ -53,20 +54,20 @@ final class BenchRun {
         return facts;
     }
 
-    /** All of it. */
-    Figures measure() throws StartException, InterruptedException {
+    /** Runs all selected parts. */
+    Measurements measure() throws StartException, InterruptedException {
         String before = load();
         var began = ProcessorTime.now();
         if (stores.isPresent()) {
             stores.get().check();
         }
         if (options.has(Part.FILES)) {
-            facts.put("disk", DiskFloor.of(folder.path()).toString());
+            facts.put("disk", DiskBaseline.of(directory.path()).toString());
         }
         Optional<CorosyncTools> tools = Optional.empty();
         if (options.peerScripts().isPresent()) {
             tools = Optional.of(CorosyncTools.prepare(
-                    options.peerScripts().get(), folder.path(), options.has(Part.FILES), children));
+                    options.peerScripts().get(), directory.path(), options.has(Part.FILES), children));
         }
         if (namespaces.isPresent()) {
             namespaces.get().up(options.numbers());
@@ -74,20 +75,21 @@ final class BenchRun {
                 namespaces.get().addSecond(options.numbers());
             }
         }
-        if (floor.isPresent()) {
-            floor.get().up();
+        if (baseline.isPresent()) {
+            baseline.get().up();
         }
         Network network = namespaces.isPresent() && options.namespaces()
                 ? new Network.Separate(namespaces.get())
                 : Network.Loopback.free(options.nodes());
         facts.put("nodes", options.nodes() + ", " + network.text());
-        facts.put("transport", options.wire().text());
+        facts.put("transport", options.transportSettings().text());
         tools.ifPresent(found -> facts.put(
                 "peer",
-                "corosync " + found.version() + " " + options.wire().transport()
-                        + ", measured alternately with Quorate"));
-        Optional<ClusterKey> key =
-                options.wire().encrypted() ? Optional.of(ClusterKey.make(folder.path())) : Optional.empty();
+                "corosync " + found.version() + " "
+                        + options.transportSettings().transport() + ", measured alternately with Quorate"));
+        Optional<ClusterKey> key = options.transportSettings().encrypted()
+                ? Optional.of(ClusterKey.create(directory.path()))
+                : Optional.empty();
         FileLoad files = tools.flatMap(CorosyncTools::files)
                 .<FileLoad>map(found -> new FileProgram(found.load(), children))
                 .orElseGet(FileThreads::new);
@@ -95,91 +97,90 @@ final class BenchRun {
             if (options.repeat() > 1) {
                 progress.println("repetition " + number + " of " + options.repeat());
             }
-            var contenders = contenders(number, network, tools, key);
-            repetition(contenders, files);
-            contenders.leftOut().ifPresent(why -> facts.put("peer", why));
+            var clusters = clusters(number, network, tools, key);
+            repetition(clusters, files);
+            clusters.peerFailure().ifPresent(why -> facts.put("peer", why));
         }
         facts.put(
                 "machine",
                 Runtime.getRuntime().availableProcessors() + " cores, load average " + before + " before the run, "
                         + load() + " after it" + ProcessorTime.now().stolenSince(began));
-        return figures;
+        return measurements;
     }
 
-    private synchronized Contenders contenders(
+    private synchronized BenchClusters clusters(
             int number, Network network, Optional<CorosyncTools> tools, Optional<ClusterKey> key) {
         boolean failover = options.has(Part.FAILOVER);
         Optional<IntFunction<String>> second = namespaces.filter(_ -> failover).map(found -> found::secondAddress);
-        var ours = new QuorateNodes(options, folder.homes(number), program, network, key, second, children);
+        var quorate = new QuorateNodes(options, directory.homes(number), program, network, key, second, children);
         var peer = tools.map(
                 found -> new CorosyncNodes(options, namespaces.orElseThrow(), found, key, failover, children));
-        var contenders = new Contenders(ours, peer, progress);
-        repetitions.add(contenders);
-        return contenders;
+        var clusters = new BenchClusters(quorate, peer, progress);
+        repetitions.add(clusters);
+        return clusters;
     }
 
-    private void repetition(Contenders contenders, FileLoad files) throws StartException, InterruptedException {
-        contenders.each(contender -> {
-            progress.println("start: " + contender.name());
-            figures.add(contender.side(), Ids.START_ALL, contender.startAll());
-            contender.formed().ifPresent(seconds -> figures.add(contender.side(), Ids.START_RING, seconds));
+    private void repetition(BenchClusters clusters, FileLoad files) throws StartException, InterruptedException {
+        clusters.each(cluster -> {
+            progress.println("start: " + cluster.name());
+            measurements.add(cluster.series(), MetricIds.START_ALL, cluster.startAll());
+            cluster.formed().ifPresent(seconds -> measurements.add(cluster.series(), MetricIds.START_RING, seconds));
             facts.merge(
-                    "token timeout in force",
-                    token(contender),
-                    (all, one) -> all.contains(one) ? all : all + ", " + one);
+                    "token timeout in force", token(cluster), (all, one) -> all.contains(one) ? all : all + ", " + one);
         });
         if (options.has(Part.START)) {
-            contenders.each(contender -> figures.add(contender.side(), Ids.START_ONE, contender.restart(victim())));
+            clusters.each(
+                    cluster -> measurements.add(cluster.series(), MetricIds.START_ONE, cluster.restart(victim())));
         }
         if (options.has(Part.RING)) {
-            new RingPart(options, figures, progress).run(contenders);
+            new RingPart(options, measurements, progress).run(clusters);
         }
         if (!options.losses().isEmpty()) {
-            new LossPart(options, figures, progress, namespaces.orElseThrow()).run(contenders);
+            new LossPart(options, measurements, progress, namespaces.orElseThrow()).run(clusters);
         }
         if (options.has(Part.FAILOVER)) {
-            new FailoverPart(options, figures, progress, namespaces.orElseThrow()).run(contenders);
+            new FailoverPart(options, measurements, progress, namespaces.orElseThrow()).run(clusters);
         }
         if (options.has(Part.FILES)) {
-            new FilesPart(options, files, floor, figures, progress).run(contenders);
+            new FilesPart(options, files, baseline, measurements, progress).run(clusters);
         }
         if (stores.isPresent()) {
-            new StoresPart(options, stores.get(), figures, progress).run(contenders.ours());
+            new StoresPart(options, stores.get(), measurements, progress).run(clusters.quorate());
         }
-        contenders.each(this::memory);
+        clusters.each(this::memory);
         if (options.has(Part.RECOVERY)) {
-            new RecoveryPart(options, files, namespaces.filter(_ -> options.namespaces()), figures, progress)
-                    .run(contenders.ours(), victim());
+            new RecoveryPart(options, files, namespaces.filter(_ -> options.namespaces()), measurements, progress)
+                    .run(clusters.quorate(), victim());
         }
         if (options.has(Part.FAILURE)) {
-            contenders.each(contender -> {
-                progress.println("failure: " + contender.name());
-                figures.add(contender.side(), Ids.KILL, contender.kill(victim()));
+            clusters.each(cluster -> {
+                progress.println("failure: " + cluster.name());
+                measurements.add(cluster.series(), MetricIds.KILL, cluster.kill(victim()));
             });
         }
-        contenders.stop();
+        clusters.stop();
     }
 
-    /** The one that is restarted and killed: node 1 looks on, and is the representative of the ring. */
+    /** Returns the node to restart and kill. Node 1 is the observer and the ring representative. */
     private int victim() {
         return options.nodes();
     }
 
-    private static String token(Contender contender) throws StartException {
-        return contender.name() + " " + contender.tokenMillis() + " ms";
+    private static String token(BenchCluster cluster) throws StartException {
+        return cluster.name() + " " + cluster.tokenMillis() + " ms";
     }
 
-    /** Of the node that has most. */
-    private void memory(Contender contender) throws StartException {
-        List<Memory> all = contender.memory();
+    /** Records the maximum over all nodes. */
+    private void memory(BenchCluster cluster) throws StartException {
+        List<Memory> all = cluster.memory();
         all.stream()
                 .mapToDouble(Memory::now)
                 .max()
-                .ifPresent(most -> figures.add(contender.side(), Ids.MEMORY_NOW, most));
+                .ifPresent(maximum -> measurements.add(cluster.series(), MetricIds.MEMORY_NOW, maximum));
         all.stream()
                 .mapToDouble(Memory::peak)
                 .max()
-                .ifPresent(most -> figures.add(contender.side(), Ids.MEMORY_PEAK, most));
+                .ifPresent(maximum -> measurements.add(cluster.series(), MetricIds.MEMORY_PEAK, maximum));
     }
 
     private static String load() {
@@ -189,31 +190,31 @@ final class BenchRun {
                 ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
     }
 
-    /** Ends all that was started. The second call waits for the first. */
-    synchronized void close(boolean keepFolder) throws InterruptedException {
+    /** Stops everything that the run started. A concurrent call waits for the first. */
+    synchronized void close(boolean keepDirectory) throws InterruptedException {
         if (closed) {
             return;
         }
         closed = true;
         children.close();
-        for (Contenders contenders : repetitions) {
-            contenders.stop(); // what they have left mounted
+        for (BenchClusters clusters : repetitions) {
+            clusters.stop(); // Removes stale mounts.
         }
-        stores.ifPresent(Stores::stop);
+        stores.ifPresent(KeyValueStores::stop);
         if (namespaces.isPresent()) {
             namespaces.get().down();
         }
-        if (floor.isPresent()) {
-            floor.get().down();
+        if (baseline.isPresent()) {
+            baseline.get().down();
         }
-        if (keepFolder || !folder.temporary()) {
-            progress.println("The home directories and logs of the nodes are in " + folder.path());
+        if (keepDirectory || !directory.temporary()) {
+            progress.println("The home directories and logs of the nodes are in " + directory.path());
             return;
         }
         try {
-            folder.delete();
+            directory.delete();
         } catch (IOException e) {
-            progress.println("cannot remove " + folder.path() + ": " + e.getMessage());
+            progress.println("cannot remove " + directory.path() + ": " + e.getMessage());
         }
     }
 }

@@ -12,18 +12,18 @@ import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
 
 /**
- * The secret of the nodes of a run, as {@code corosync-keygen} makes one; who measures has no other use for it.
+ * A throwaway cluster key for one run, in the format of {@code corosync-keygen}.
  *
- * @param file what a peer reads it from
+ * @param file the key file, which the peer reads directly
  */
 record ClusterKey(Path file) {
     private static final int BYTES = 256;
 
-    /** A new one in that folder. */
-    static ClusterKey make(Path folder) throws StartException {
+    /** Creates a key in the directory. */
+    static ClusterKey create(Path directory) throws StartException {
         var bytes = new byte[BYTES];
         new SecureRandom().nextBytes(bytes);
-        Path file = folder.resolve("authkey");
+        Path file = directory.resolve("authkey");
         try {
             write(file, bytes);
         } catch (IOException e) {
@@ -32,7 +32,7 @@ record ClusterKey(Path file) {
         return new ClusterKey(file);
     }
 
-    /** Puts it where a node of ours looks for it. */
+    /** Copies the key to the directory of a node's configuration file. */
     void copyBeside(Path config) throws StartException {
         Path copy = config.resolveSibling("authkey");
         try {
@@ -42,7 +42,7 @@ record ClusterKey(Path file) {
         }
     }
 
-    /** Nobody else may read it at any time. */
+    /** Creates the file with owner-only permissions, so that it is never readable by others. */
     private static void write(Path file, byte[] bytes) throws IOException {
         Files.deleteIfExists(file);
         var ownersOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("r--------"));

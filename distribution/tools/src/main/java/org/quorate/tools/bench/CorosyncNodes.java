@@ -17,36 +17,32 @@ import org.quorate.launcher.Mounts;
 import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
 
-/**
- * Real corosync nodes in namespaces, loaded by {@code cpg_bench}: the client program of
- * the peer scripts, which talks to its daemon as every CPG client does.
- */
-final class CorosyncNodes implements Contender {
+/** A corosync cluster in network namespaces. The load comes from {@code cpg_bench}, an ordinary CPG client. */
+final class CorosyncNodes implements BenchCluster {
     private static final int COMMAND_SECONDS = 60;
     private static final String CORES = "daemon_cpu";
     private static final int POLL_MILLIS = 20;
-    private static final Duration START_BOUND = Duration.ofSeconds(60);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     private final List<Integer> nodes;
     private final Namespaces namespaces;
     private final Path program;
     private final Optional<Path> treeProgram;
     private final String version;
-    private final Wire wire;
+    private final TransportSettings transportSettings;
     private final int token;
     private final Optional<ClusterKey> key;
     private final boolean second;
-    private final Children children;
+    private final ChildProcesses children;
     private final Map<Integer, Process> running = new ConcurrentHashMap<>();
     private final List<Process> trees = new ArrayList<>();
     private int groups;
 
     /**
-     * Not started yet.
+     * Creates the cluster without starting it.
      *
-     * @param options how many there are, their transport and token timeout
-     * @param key there if the wire is encrypted
-     * @param second whether there is a link 1
+     * @param key present if traffic is encrypted
+     * @param second whether to configure link 1
      */
     CorosyncNodes(
             BenchOptions options,
@@ -54,13 +50,13 @@ final class CorosyncNodes implements Contender {
             CorosyncTools tools,
             Optional<ClusterKey> key,
             boolean second,
-            Children children) {
+            ChildProcesses children) {
         this.nodes = options.numbers();
         this.namespaces = namespaces;
         this.program = tools.program();
         this.treeProgram = tools.files().map(CorosyncTools.FilePrograms::tree);
         this.version = tools.version();
-        this.wire = options.wire();
+        this.transportSettings = options.transportSettings();
         this.token = options.tokenMillis();
         this.key = key;
         this.second = second;
@@ -68,33 +64,33 @@ final class CorosyncNodes implements Contender {
     }
 
     @Override
-    public Side side() {
-        return Side.PEER;
+    public Series series() {
+        return Series.PEER;
     }
 
     @Override
     public String name() {
-        return "corosync " + version + " " + wire.transport();
+        return "corosync " + version + " " + transportSettings.transport();
     }
 
     @Override
     public int tokenMillis() throws StartException {
-        var answer = run(1, "corosync-cmapctl", "-g", "runtime.config.totem.token");
-        Matcher matcher = Pattern.compile("= (\\d+)").matcher(answer.text());
+        var reply = run(1, "corosync-cmapctl", "-g", "runtime.config.totem.token");
+        Matcher matcher = Pattern.compile("= (\\d+)").matcher(reply.text());
         if (!matcher.find()) {
-            throw StartException.environment(
-                    "corosync-cmapctl: " + answer.text().strip());
+            throw StartException.environment("corosync-cmapctl: " + reply.text().strip());
         }
         return Integer.parseInt(matcher.group(1));
     }
 
     @Override
     public double startAll() throws StartException, InterruptedException {
-        var answer = children.run(
-                namespaces.words("corosync-conf", wire.transport(), String.join(";", totem())), COMMAND_SECONDS);
-        if (answer.exitCode() != 0) {
+        var reply = children.run(
+                namespaces.argv("corosync-conf", transportSettings.transport(), String.join(";", totem())),
+                COMMAND_SECONDS);
+        if (reply.exitCode() != 0) {
             throw StartException.environment(
-                    "cluster.sh corosync-conf: " + answer.text().strip());
+                    "cluster.sh corosync-conf: " + reply.text().strip());
         }
         if (second) {
             for (int node : nodes) {
@@ -107,7 +103,7 @@ final class CorosyncNodes implements Contender {
                 .orElseThrow();
     }
 
-    /** The script knows link 0 only. */
+    /** Adds link 1, because the script configures only link 0. */
     private void addSecond(Path file) throws StartException {
         try {
             String text = Files.readString(file);
@@ -126,23 +122,25 @@ final class CorosyncNodes implements Contender {
         return OptionalDouble.empty();
     }
 
-    /** What the script does not write into its section; of a setting that is there twice the last counts. */
+    /** Returns extra lines for the totem section. They override those of the script because they come last. */
     private List<String> totem() {
         List<String> lines = new ArrayList<>(List.of("token: " + token));
-        key.ifPresent(made -> lines.addAll(
-                List.of("crypto_cipher: " + wire.cipher(), "crypto_hash: " + wire.hash(), "keyfile: " + made.file())));
+        key.ifPresent(made -> lines.addAll(List.of(
+                "crypto_cipher: " + transportSettings.cipher(),
+                "crypto_hash: " + transportSettings.hash(),
+                "keyfile: " + made.file())));
         return lines;
     }
 
     @Override
     public double restart(int node) throws StartException, InterruptedException {
-        Children.stop(List.of(process(node)));
+        ChildProcesses.stop(List.of(process(node)));
         awaitMembers(1, nodes.size() - 1);
         return start(node);
     }
 
     private double start(int node) throws StartException, InterruptedException {
-        var builder = Children.builder(namespaces.words("exec", Integer.toString(node), "corosync", "-f"))
+        var builder = ChildProcesses.builder(namespaces.argv("exec", Integer.toString(node), "corosync", "-f"))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD);
         long beganNanos = System.nanoTime();
@@ -159,15 +157,15 @@ final class CorosyncNodes implements Contender {
                 throw StartException.environment("corosync of node " + node + " exited with code " + process.exitValue()
                         + "; run corosync -f to see the cause");
             }
-            if (System.nanoTime() - beganNanos > START_BOUND.toNanos()) {
+            if (System.nanoTime() - beganNanos > START_TIMEOUT.toNanos()) {
                 throw StartException.environment("corosync of node " + node + " was not quorate with " + members
-                        + " members within " + START_BOUND.toSeconds() + " s");
+                        + " members within " + START_TIMEOUT.toSeconds() + " s");
             }
             Thread.sleep(POLL_MILLIS);
         }
     }
 
-    /** As {@code corosync-quorumtool -s} tells it. */
+    /** Parses the output of {@code corosync-quorumtool -s}. */
     static boolean quorate(String text, int members) {
         return Pattern.compile("(?m)^Nodes:\\s+" + members + "$").matcher(text).find()
                 && Pattern.compile("(?m)^Quorate:\\s+Yes$").matcher(text).find();
@@ -177,19 +175,19 @@ final class CorosyncNodes implements Contender {
     public Throughput throughput(int sizeBytes, int senders, int warmSeconds, int seconds)
             throws StartException, InterruptedException {
         String group = group();
-        var answers = Parallel.on(nodes, node -> {
-            var words = load("thr", group, sizeBytes);
-            words.addAll(List.of("-w", Integer.toString(warmSeconds), "-t", Integer.toString(seconds)));
-            words.addAll(List.of("-p", Long.toString(process(node).pid())));
+        var replies = Parallel.on(nodes, node -> {
+            var argv = load("thr", group, sizeBytes);
+            argv.addAll(List.of("-w", Integer.toString(warmSeconds), "-t", Integer.toString(seconds)));
+            argv.addAll(List.of("-p", Long.toString(process(node).pid())));
             if (node <= senders) {
-                words.add("-S");
+                argv.add("-S");
             }
-            return checked(node, run(node, warmSeconds + seconds + COMMAND_SECONDS, words.toArray(String[]::new)));
+            return checked(node, run(node, warmSeconds + seconds + COMMAND_SECONDS, argv.toArray(String[]::new)));
         });
-        return QuorateNodes.throughput(answers, CORES);
+        return QuorateNodes.throughput(replies, CORES);
     }
 
-    /** The others receive until they are ended. */
+    /** The other nodes receive until they are stopped. */
     @Override
     public Latency latency(int sender, int sizeBytes, int count, int pauseMillis, int warmSeconds)
             throws StartException, InterruptedException {
@@ -203,26 +201,26 @@ final class CorosyncNodes implements Contender {
                             .redirectOutput(ProcessBuilder.Redirect.DISCARD)));
                 }
             }
-            var words = load("lat", group, sizeBytes);
-            words.addAll(List.of("-n", Integer.toString(count), "-i", Integer.toString(pauseMillis * 1000), "-S"));
-            KeyValues answer = checked(sender, run(sender, COMMAND_SECONDS, words.toArray(String[]::new)));
-            return new Latency(answer.number("p50_us"), answer.number("p99_us"));
+            var argv = load("lat", group, sizeBytes);
+            argv.addAll(List.of("-n", Integer.toString(count), "-i", Integer.toString(pauseMillis * 1000), "-S"));
+            KeyValues reply = checked(sender, run(sender, COMMAND_SECONDS, argv.toArray(String[]::new)));
+            return new Latency(reply.number("p50_us"), reply.number("p99_us"));
         } finally {
-            Children.stop(receivers);
+            ChildProcesses.stop(receivers);
         }
     }
 
     @Override
     public double longest(int node, int sizeBytes, int count, int pauseMillis) throws StartException {
-        var words = new ArrayList<>(List.of(program.toString(), "lat", "-g", group(), "-m", "1", "-S"));
-        words.addAll(List.of("-s", Integer.toString(sizeBytes), "-n", Integer.toString(count)));
-        words.addAll(List.of("-i", Integer.toString(pauseMillis * 1000)));
-        return checked(node, run(node, COMMAND_SECONDS, words.toArray(String[]::new)))
+        var argv = new ArrayList<>(List.of(program.toString(), "lat", "-g", group(), "-m", "1", "-S"));
+        argv.addAll(List.of("-s", Integer.toString(sizeBytes), "-n", Integer.toString(count)));
+        argv.addAll(List.of("-i", Integer.toString(pauseMillis * 1000)));
+        return checked(node, run(node, COMMAND_SECONDS, argv.toArray(String[]::new)))
                         .number("max_us")
                 / 1e6;
     }
 
-    /** Corosync has none: a program of ours on each node replicates one by its groups, as little as that takes. */
+    /** Corosync has no file system, so each node runs {@code cpg_tree}, a minimal one that replicates over CPG. */
     @Override
     public List<Path> trees() throws StartException {
         if (treeProgram.isEmpty() || !Mounts.possible()) {
@@ -231,16 +229,16 @@ final class CorosyncNodes implements Contender {
         Path program = treeProgram.get();
         List<Path> all = new ArrayList<>();
         for (int node : nodes) {
-            Path folder = newFolder(program.resolveSibling("trees"));
-            Process process = startTree(node, List.of(program.toString(), folder + ".db", folder.toString()));
+            Path directory = newDirectory(program.resolveSibling("trees"));
+            Process process = startTree(node, List.of(program.toString(), directory + ".db", directory.toString()));
             trees.add(process);
-            all.add(Path.of("/proc", Long.toString(process.pid()), "root" + folder));
+            all.add(Path.of("/proc", Long.toString(process.pid()), "root" + directory));
         }
         return all;
     }
 
-    /** Each repetition has others. */
-    private static Path newFolder(Path parent) throws StartException {
+    /** Creates a new directory for each repetition. */
+    private static Path newDirectory(Path parent) throws StartException {
         try {
             return Files.createTempDirectory(Files.createDirectories(parent), "n");
         } catch (IOException e) {
@@ -248,8 +246,8 @@ final class CorosyncNodes implements Contender {
         }
     }
 
-    private Process startTree(int node, List<String> words) throws StartException {
-        Process process = children.start(builder(node, words).redirectErrorStream(true));
+    private Process startTree(int node, List<String> argv) throws StartException {
+        Process process = children.start(builder(node, argv).redirectErrorStream(true));
         try {
             awaitLine(process.inputReader(), "ready");
             return process;
@@ -263,7 +261,7 @@ final class CorosyncNodes implements Contender {
         return ring(run(1, "corosync-quorumtool", "-s").text());
     }
 
-    /** As {@code corosync-quorumtool -s} tells it. */
+    /** Parses the output of {@code corosync-quorumtool -s}. */
     static String ring(String text) throws StartException {
         Matcher matcher = Pattern.compile("(?m)^Ring ID:\\s+(\\S+)$").matcher(text);
         if (!matcher.find()) {
@@ -284,12 +282,12 @@ final class CorosyncNodes implements Contender {
                 Integer.toString(sizeBytes)));
     }
 
-    private static KeyValues checked(int node, Children.Answer answer) throws StartException {
-        if (answer.exitCode() != 0) {
-            throw StartException.environment("cpg_bench of node " + node + " exited with code " + answer.exitCode()
-                    + ": " + answer.text().strip());
+    private static KeyValues checked(int node, ChildProcesses.Output reply) throws StartException {
+        if (reply.exitCode() != 0) {
+            throw StartException.environment("cpg_bench of node " + node + " exited with code " + reply.exitCode()
+                    + ": " + reply.text().strip());
         }
-        return KeyValues.parse(answer.text());
+        return KeyValues.parse(reply.text());
     }
 
     private synchronized String group() {
@@ -305,13 +303,13 @@ final class CorosyncNodes implements Contender {
         return all;
     }
 
-    /** Seen by a client of node 1, which shares a group with one of the node that is killed. */
+    /** Observes the failure from a client on node 1 that shares a group with a client on the killed node. */
     @Override
     public double kill(int node) throws StartException, InterruptedException {
-        var words = List.of(program.toString(), "watch", "-g", group());
+        var argv = List.of(program.toString(), "watch", "-g", group());
         Process victims = children.start(
-                builder(node, words).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD));
-        Process watcher = children.start(builder(1, words).redirectErrorStream(true));
+                builder(node, argv).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD));
+        Process watcher = children.start(builder(1, argv).redirectErrorStream(true));
         try (BufferedReader lines = watcher.inputReader()) {
             awaitLine(lines, "members=2");
             long killedNanos = System.nanoTime();
@@ -323,7 +321,7 @@ final class CorosyncNodes implements Contender {
         } catch (IOException e) {
             throw StartException.environment("cpg_bench watch: " + Reason.of(e));
         } finally {
-            Children.stop(List.of(watcher, victims));
+            ChildProcesses.stop(List.of(watcher, victims));
         }
     }
 
@@ -340,27 +338,27 @@ final class CorosyncNodes implements Contender {
 
     @Override
     public void stop() throws InterruptedException {
-        Children.stop(trees);
+        ChildProcesses.stop(trees);
         trees.clear();
-        Children.stop(running.values());
+        ChildProcesses.stop(running.values());
         running.clear();
     }
 
-    private Children.Answer run(int node, String... words) throws StartException {
-        return run(node, COMMAND_SECONDS, words);
+    private ChildProcesses.Output run(int node, String... argv) throws StartException {
+        return run(node, COMMAND_SECONDS, argv);
     }
 
-    private Children.Answer run(int node, int seconds, String... words) throws StartException {
-        return children.run(inside(node, List.of(words)), seconds);
+    private ChildProcesses.Output run(int node, int seconds, String... argv) throws StartException {
+        return children.run(inside(node, List.of(argv)), seconds);
     }
 
-    private ProcessBuilder builder(int node, List<String> words) {
-        return Children.builder(inside(node, words));
+    private ProcessBuilder builder(int node, List<String> argv) {
+        return ChildProcesses.builder(inside(node, argv));
     }
 
-    private List<String> inside(int node, List<String> words) {
-        var all = new ArrayList<>(namespaces.words("exec", Integer.toString(node)));
-        all.addAll(words);
+    private List<String> inside(int node, List<String> argv) {
+        var all = new ArrayList<>(namespaces.argv("exec", Integer.toString(node)));
+        all.addAll(argv);
         return all;
     }
 

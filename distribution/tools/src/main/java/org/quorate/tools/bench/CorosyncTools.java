@@ -15,32 +15,33 @@ import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
 
 /**
- * What it takes to run corosync beside us.
+ * The programs needed to run corosync as the peer.
  *
- * @param program the load program, compiled
- * @param files empty if they are not measured
+ * @param program the compiled load generator
+ * @param files empty if files are not measured
  */
 record CorosyncTools(Path program, Optional<FilePrograms> files, String version) {
     private static final int SECONDS = 60;
     private static final String TREE = "cpg_tree.c";
 
     /**
-     * Compiled.
+     * The compiled programs for file measurements.
      *
-     * @param tree the file system over corosync
-     * @param load what writes on it, and on ours
+     * @param tree the minimal file system over corosync
+     * @param load the load generator for both file systems
      */
     record FilePrograms(Path tree, Path load) {}
 
     /**
-     * Looks for all that is needed and compiles the load program.
+     * Checks the prerequisites and compiles the load generators.
      *
-     * @param scripts the folder with {@code cluster.sh} and {@code cpg_bench.c}
-     * @param folder where the programs go
+     * @param scripts the directory with {@code cluster.sh} and {@code cpg_bench.c}
+     * @param directory the output directory
      * @param files whether files are measured
-     * @throws StartException with all that is missing
+     * @throws StartException listing every missing prerequisite
      */
-    static CorosyncTools prepare(Path scripts, Path folder, boolean files, Children children) throws StartException {
+    static CorosyncTools prepare(Path scripts, Path directory, boolean files, ChildProcesses children)
+            throws StartException {
         List<String> problems = new ArrayList<>();
         List<String> sources = files ? List.of("cpg_bench.c", "fsbench.c") : List.of("cpg_bench.c");
         for (String file :
@@ -63,17 +64,17 @@ record CorosyncTools(Path program, Optional<FilePrograms> files, String version)
             throw new StartException(StartException.ENVIRONMENT, problems);
         }
         return new CorosyncTools(
-                compile(scripts.resolve("cpg_bench.c"), folder, children, "cpg"),
+                compile(scripts.resolve("cpg_bench.c"), directory, children, "cpg"),
                 files
                         ? Optional.of(new FilePrograms(
-                                compile(unpackTree(folder), folder, children, "cpg", "sqlite3"),
-                                compile(scripts.resolve("fsbench.c"), folder, children)))
+                                compile(unpackTree(directory), directory, children, "cpg", "sqlite3"),
+                                compile(scripts.resolve("fsbench.c"), directory, children)))
                         : Optional.empty(),
                 version(children.run(List.of("corosync", "-v"), SECONDS).text()));
     }
 
-    private static Path unpackTree(Path folder) throws StartException {
-        Path source = folder.resolve(TREE);
+    private static Path unpackTree(Path directory) throws StartException {
+        Path source = directory.resolve(TREE);
         try (var in = CorosyncTools.class.getResourceAsStream(TREE)) {
             if (in == null) {
                 throw new IllegalStateException(TREE + " is missing from the tools jar");
@@ -85,15 +86,15 @@ record CorosyncTools(Path program, Optional<FilePrograms> files, String version)
         }
     }
 
-    /** Answers the program, which has the name of its source. */
-    private static Path compile(Path source, Path folder, Children children, String... libraries)
+    /** Returns the executable, which is named after its source file. */
+    private static Path compile(Path source, Path directory, ChildProcesses children, String... libraries)
             throws StartException {
         String name = source.getFileName().toString();
-        Path program = folder.resolve(name.replace(".c", ""));
-        List<String> words =
+        Path program = directory.resolve(name.replace(".c", ""));
+        List<String> argv =
                 new ArrayList<>(List.of("cc", "-O2", "-pthread", "-o", program.toString(), source.toString()));
-        Arrays.stream(libraries).map("-l"::concat).forEach(words::add);
-        var compiled = children.run(words, SECONDS);
+        Arrays.stream(libraries).map("-l"::concat).forEach(argv::add);
+        var compiled = children.run(argv, SECONDS);
         if (compiled.exitCode() != 0) {
             String packages = Stream.concat(
                             Stream.of("libc6-dev"), Arrays.stream(libraries).map(library -> "lib" + library + "-dev"))
@@ -114,11 +115,11 @@ record CorosyncTools(Path program, Optional<FilePrograms> files, String version)
         try {
             return Files.getAttribute(Path.of("/proc/self"), "unix:uid") instanceof Integer uid && uid == 0;
         } catch (IOException | UnsupportedOperationException _) {
-            return false; // no Linux
+            return false; // Not Linux.
         }
     }
 
-    private static void need(List<String> problems, String program, String debianPackage, Children children)
+    private static void need(List<String> problems, String program, String debianPackage, ChildProcesses children)
             throws StartException {
         String found = "command -v " + program;
         if (children.run(List.of("sh", "-c", found), SECONDS).exitCode() != 0) {

@@ -6,35 +6,35 @@ import java.util.List;
 import org.quorate.launcher.StartException;
 
 /**
- * Link 0 of two, which carries, fails while each node sends ordered messages one after another: the longest of them is how long
- * nothing was delivered there. Then the link is back. The contenders take turns.
+ * Measures link failover. The active link 0 fails and is later restored while each node sends messages one at a time.
+ * The maximum latency is the length of the interruption.
  */
 final class FailoverPart {
-    /** More than one packet of the narrow path. */
+    /** Larger than the packet size that {@link Fault#NARROW} permits. */
     private static final int SIZE_BYTES = 2000;
 
     private static final int PAUSE_MILLIS = 5;
 
-    /** With the pauses about ten seconds, longer than any bound, and in the midst of it the link fails. */
+    /** Takes about ten seconds, which exceeds every target. The link fails during this time. */
     private static final int COUNT = 1600;
 
     private static final long BEFORE_MILLIS = 3000;
 
-    /** A link that is back is used again after twice the ping timeout. */
+    /** A restored link is used again after twice the ping timeout. */
     private static final long REST_MILLIS = 5000;
 
     private static final int NARROW_BYTES = 900;
     private static final int LOSS_PERCENT = 30;
 
-    /** What becomes of link 0. */
+    /** The fault injected on link 0. */
     enum Fault {
-        /** No node hears another by it. */
+        /** All packets are dropped. */
         CUT("cut"),
-        /** Nobody hears node 1 by it. */
+        /** Packets from node 1 are dropped. */
         ONE_WAY("one-way cut"),
-        /** Packets above a size vanish, and nobody says so. */
+        /** Large packets are dropped silently (an MTU black hole). */
         NARROW("packets above " + NARROW_BYTES + " B dropped"),
-        /** On the way into each node. The last, as a link that fails again and again is not used again for a minute. */
+        /** Random inbound loss. Comes last because a flapping link is suspended for a minute. */
         LOSS(LOSS_PERCENT + "% packet loss");
 
         private final String text;
@@ -53,47 +53,48 @@ final class FailoverPart {
     }
 
     private final BenchOptions options;
-    private final Figures figures;
+    private final Measurements measurements;
     private final PrintStream progress;
     private final Namespaces namespaces;
 
-    FailoverPart(BenchOptions options, Figures figures, PrintStream progress, Namespaces namespaces) {
+    FailoverPart(BenchOptions options, Measurements measurements, PrintStream progress, Namespaces namespaces) {
         this.options = options;
-        this.figures = figures;
+        this.measurements = measurements;
         this.progress = progress;
         this.namespaces = namespaces;
     }
 
-    /** Twice {@code knet_ping_timeout}, which is half of the token timeout in force. */
+    /** Returns twice {@code knet_ping_timeout}, which is half the effective token timeout. */
     static double boundSeconds(BenchOptions options) {
         return (options.tokenMillis() + 650 * Math.max(0, options.nodes() - 2)) / 1000.0;
     }
 
-    void run(Contenders contenders) throws StartException, InterruptedException {
+    void run(BenchClusters clusters) throws StartException, InterruptedException {
         for (Fault fault : Fault.values()) {
-            contenders.each(contender -> fails(contender, fault));
+            clusters.each(cluster -> fails(cluster, fault));
         }
     }
 
-    private void fails(Contender contender, Fault fault) throws StartException, InterruptedException {
-        String ring = contender.ring();
+    private void fails(BenchCluster cluster, Fault fault) throws StartException, InterruptedException {
+        String ring = cluster.ring();
         try {
-            window(contender, fault, false, () -> strike(fault));
+            window(cluster, fault, false, () -> inject(fault));
             Thread.sleep(REST_MILLIS);
-            window(contender, fault, true, this::heal);
+            window(cluster, fault, true, this::heal);
         } finally {
             heal();
         }
-        figures.add(contender.side(), Ids.FAILOVER_CHANGES, contender.ring().equals(ring) ? 0 : 1);
+        measurements.add(
+                cluster.series(), MetricIds.FAILOVER_CHANGES, cluster.ring().equals(ring) ? 0 : 1);
         Thread.sleep(REST_MILLIS);
     }
 
-    /** What happens to the network in the midst of a window. */
+    /** A network change during a measurement window. */
     private interface Event {
         void happen() throws StartException, InterruptedException;
     }
 
-    private void window(Contender contender, Fault fault, boolean back, Event event)
+    private void window(BenchCluster cluster, Fault fault, boolean back, Event event)
             throws StartException, InterruptedException {
         int network = 0;
         List<Integer> all = new ArrayList<>(options.numbers());
@@ -104,18 +105,17 @@ final class FailoverPart {
                         event.happen();
                         return 0.0;
                     }
-                    return contender.longest(part, SIZE_BYTES, COUNT, PAUSE_MILLIS);
+                    return cluster.longest(part, SIZE_BYTES, COUNT, PAUSE_MILLIS);
                 })
                 .stream()
                 .mapToDouble(Double::doubleValue)
                 .max()
                 .orElseThrow();
-        figures.add(contender.side(), Ids.failover(fault, back), longest);
-        progress.printf(
-                "%s: link 0: %s%s: %.3f s%n", contender.name(), fault.text(), back ? ", restored" : "", longest);
+        measurements.add(cluster.series(), MetricIds.failover(fault, back), longest);
+        progress.printf("%s: link 0: %s%s: %.3f s%n", cluster.name(), fault.text(), back ? ", restored" : "", longest);
     }
 
-    private void strike(Fault fault) throws StartException, InterruptedException {
+    private void inject(Fault fault) throws StartException, InterruptedException {
         for (int node : options.numbers()) {
             String here = "ip daddr " + namespaces.address(node);
             switch (fault) {

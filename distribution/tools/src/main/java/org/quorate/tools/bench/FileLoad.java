@@ -7,27 +7,27 @@ import java.time.Duration;
 import java.util.List;
 import org.quorate.launcher.StartException;
 
-/** Writers, or readers, on a tree of files. Each has one operation outstanding, and every operation is timed. */
+/** A file system load generator. Each client has one operation outstanding, and every operation is timed. */
 interface FileLoad {
-    /** What one of them does again and again. Written is by one write, as an editor of small files does. */
+    /** The operation that each client repeats. File content is written with a single call. */
     enum Operation {
-        /** A new file each time, which must not be there. */
+        /** Creates a new file exclusively. */
         CREATE("create", Operation.SMALL_BYTES),
-        /** Always the same file, one for each writer: opened with truncation, written, closed. */
+        /** Opens the client's own file with truncation, writes it and closes it. */
         OVERWRITE("overwrite", Operation.SMALL_BYTES),
-        /** The same with more content. */
+        /** Like {@link #OVERWRITE}, with a larger file. */
         OVERWRITE_LARGE("overwrite with 128 KiB", 128 * 1024),
-        /** A temporary file, which then takes the place of the file. */
+        /** Writes a temporary file and renames it over the target. */
         REPLACE("write temporary + rename", Operation.SMALL_BYTES),
-        /** One of the files of the {@linkplain #prepare stock} after the other: opened, read, closed. */
+        /** Opens, reads and closes each {@linkplain #prepare prepared} file in turn. */
         READ("read", Operation.SMALL_BYTES),
-        /** The names of the stock. */
-        LIST("list " + Operation.STOCK, Operation.SMALL_BYTES),
-        /** The same, and the attributes of each. */
-        LIST_ATTRIBUTES("list " + Operation.STOCK + " with lstat", Operation.SMALL_BYTES);
+        /** Lists the prepared files. */
+        LIST("list " + Operation.PREPARED_FILES, Operation.SMALL_BYTES),
+        /** Lists the prepared files and reads their attributes. */
+        LIST_ATTRIBUTES("list " + Operation.PREPARED_FILES + " with lstat", Operation.SMALL_BYTES);
 
-        /** Files that are there for readers. */
-        static final int STOCK = 1000;
+        /** The number of files prepared for readers. */
+        static final int PREPARED_FILES = 1000;
 
         static final int SMALL_BYTES = 200;
 
@@ -43,7 +43,7 @@ interface FileLoad {
             return text;
         }
 
-        /** The size of a file. */
+        /** Returns the file size. */
         int bytes() {
             return bytes;
         }
@@ -52,27 +52,27 @@ interface FileLoad {
             return this != READ && this != LIST && this != LIST_ATTRIBUTES;
         }
 
-        /** Makes the folder, and for readers the stock. */
-        void prepare(Path folder) throws IOException {
-            Files.createDirectories(folder);
-            for (int number = 0; !writes() && number < STOCK; number++) {
-                Files.write(ofStock(folder, number), new byte[bytes]);
+        /** Creates the directory and, for readers, the files. */
+        void prepare(Path directory) throws IOException {
+            Files.createDirectories(directory);
+            for (int number = 0; !writes() && number < PREPARED_FILES; number++) {
+                Files.write(preparedFile(directory, number), new byte[bytes]);
             }
         }
 
-        /** Named as {@code fsbench} expects it. */
-        static Path ofStock(Path folder, int number) {
-            return folder.resolve("r" + number % STOCK);
+        /** Returns a prepared file, with the name that {@code fsbench} expects. */
+        static Path preparedFile(Path directory, int number) {
+            return directory.resolve("r" + number % PREPARED_FILES);
         }
     }
 
     /**
-     * What came of it.
+     * The result of one measurement.
      *
-     * @param operations of all writers together
-     * @param seconds from the first to the last
-     * @param p50 of the time that one took, in milliseconds
-     * @param p99 likewise
+     * @param operations the total over all clients
+     * @param seconds the elapsed time
+     * @param p50 the median latency in milliseconds
+     * @param p99 the 99th percentile in milliseconds
      */
     record Result(long operations, double seconds, double p50, double p99) {
         double perSecond() {
@@ -81,11 +81,11 @@ interface FileLoad {
     }
 
     /**
-     * Makes the folders and works in them.
+     * Creates the directories and runs the load in them.
      *
-     * @param folders one for all writers, or one for each
-     * @throws StartException for an operation that failed
+     * @param directories one shared directory, or one per client
+     * @throws StartException if an operation fails
      */
-    Result run(List<Path> folders, Operation operation, int writers, Duration time)
+    Result run(List<Path> directories, Operation operation, int writers, Duration time)
             throws StartException, InterruptedException;
 }

@@ -11,78 +11,78 @@ import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
 
 /**
- * {@code fsbench} of the peer scripts, one process for each folder. It takes less of the processors than threads of this
- * program, which the nodes share.
+ * Generates load with {@code fsbench}, one process per directory. It takes less CPU time from the nodes than {@link
+ * FileThreads}.
  */
 final class FileProgram implements FileLoad {
     private static final int SPARE_SECONDS = 60;
     private static final Pattern OF_ANOTHER_PROCESS = Pattern.compile("/proc/([0-9]+)/root(/.*)");
 
     private final Path program;
-    private final Children children;
+    private final ChildProcesses children;
 
-    FileProgram(Path program, Children children) {
+    FileProgram(Path program, ChildProcesses children) {
         this.program = program;
         this.children = children;
     }
 
     @Override
-    public Result run(List<Path> folders, Operation operation, int writers, Duration time)
+    public Result run(List<Path> directories, Operation operation, int writers, Duration time)
             throws StartException, InterruptedException {
-        for (Path folder : folders) {
+        for (Path directory : directories) {
             try {
-                operation.prepare(folder);
+                operation.prepare(directory);
             } catch (IOException e) {
-                throw StartException.environment(folder + ": " + Reason.of(e));
+                throw StartException.environment(directory + ": " + Reason.of(e));
             }
         }
         return result(Parallel.on(
-                IntStream.range(0, folders.size()).boxed().toList(),
-                number -> work(folders.get(number), operation, writers / folders.size(), time)));
+                IntStream.range(0, directories.size()).boxed().toList(),
+                number -> work(directories.get(number), operation, writers / directories.size(), time)));
     }
 
-    /** Of several, the times of the slowest count. */
-    static Result result(List<KeyValues> answers) throws StartException {
+    /** Combines the results of several processes, using the times of the slowest. */
+    static Result result(List<KeyValues> replies) throws StartException {
         long operations = 0;
         double seconds = 0;
         double p50 = 0;
         double p99 = 0;
-        for (KeyValues answer : answers) {
-            if (answer.number("errors") > 0) {
-                throw StartException.environment("fsbench: " + answer.values());
+        for (KeyValues reply : replies) {
+            if (reply.number("errors") > 0) {
+                throw StartException.environment("fsbench: " + reply.values());
             }
-            operations += (long) answer.number("ops");
-            seconds = Math.max(seconds, answer.number("secs"));
-            p50 = Math.max(p50, answer.number("p50_us") / 1000);
-            p99 = Math.max(p99, answer.number("p99_us") / 1000);
+            operations += (long) reply.number("ops");
+            seconds = Math.max(seconds, reply.number("secs"));
+            p50 = Math.max(p50, reply.number("p50_us") / 1000);
+            p99 = Math.max(p99, reply.number("p99_us") / 1000);
         }
         return new Result(operations, seconds, p50, p99);
     }
 
-    private KeyValues work(Path folder, Operation operation, int writers, Duration time) throws StartException {
-        var words = new ArrayList<>(in(folder, program));
-        words.addAll(List.of(
+    private KeyValues work(Path directory, Operation operation, int writers, Duration time) throws StartException {
+        var argv = new ArrayList<>(in(directory, program));
+        argv.addAll(List.of(
                 word(operation),
                 Integer.toString(writers),
                 Long.toString(time.toSeconds()),
-                Integer.toString(operation.writes() ? operation.bytes() : Operation.STOCK)));
-        var answer = children.run(words, SPARE_SECONDS + (int) time.toSeconds());
-        if (answer.exitCode() != 0) {
-            throw StartException.environment("fsbench in " + folder + " exited with code " + answer.exitCode() + ": "
-                    + answer.text().strip());
+                Integer.toString(operation.writes() ? operation.bytes() : Operation.PREPARED_FILES)));
+        var reply = children.run(argv, SPARE_SECONDS + (int) time.toSeconds());
+        if (reply.exitCode() != 0) {
+            throw StartException.environment("fsbench in " + directory + " exited with code " + reply.exitCode() + ": "
+                    + reply.text().strip());
         }
-        return KeyValues.parse(answer.text());
+        return KeyValues.parse(reply.text());
     }
 
     /**
-     * A program and its folder. Where that is among the mounts of another process it runs there, as it did for pmxcfs's figures: the way
-     * through {@code /proc} would be walked for each file.
+     * Returns the command and its directory argument. For a directory in another mount namespace, the program runs in
+     * that namespace, as it did for the pmxcfs results. This avoids a path walk through {@code /proc} per file.
      */
-    static List<String> in(Path folder, Path program) {
-        var other = OF_ANOTHER_PROCESS.matcher(folder.toString());
+    static List<String> in(Path directory, Path program) {
+        var other = OF_ANOTHER_PROCESS.matcher(directory.toString());
         return other.matches()
                 ? List.of("nsenter", "--mount", "--target=" + other.group(1), program.toString(), other.group(2))
-                : List.of(program.toString(), folder.toString());
+                : List.of(program.toString(), directory.toString());
     }
 
     private static String word(Operation operation) {

@@ -20,22 +20,22 @@ import java.util.concurrent.Future;
 import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
 
-/** Threads of this program. Each makes at least one operation, however late it gets a processor. */
+/** Generates load with threads of this process. Each thread performs at least one operation. */
 final class FileThreads implements FileLoad {
     @Override
-    public Result run(List<Path> folders, Operation operation, int writers, Duration time)
+    public Result run(List<Path> directories, Operation operation, int writers, Duration time)
             throws StartException, InterruptedException {
         try (var executor = Executors.newFixedThreadPool(writers)) {
-            for (Path folder : folders) {
-                operation.prepare(folder);
+            for (Path directory : directories) {
+                operation.prepare(directory);
             }
             long beganNanos = System.nanoTime();
             long endNanos = beganNanos + time.toNanos();
             List<Future<long[]>> futures = new ArrayList<>();
             for (int writer = 0; writer < writers; writer++) {
                 int number = writer;
-                Path folder = folders.get(writer % folders.size());
-                futures.add(executor.submit(() -> repeat(folder, operation, number, endNanos)));
+                Path directory = directories.get(writer % directories.size());
+                futures.add(executor.submit(() -> repeat(directory, operation, number, endNanos)));
             }
             List<Double> millis = new ArrayList<>();
             for (Future<long[]> future : futures) {
@@ -48,20 +48,20 @@ final class FileThreads implements FileLoad {
                     Statistics.quantile(millis, 0.99).orElseThrow());
         } catch (ExecutionException e) {
             if (e.getCause() instanceof IOException failed) {
-                throw StartException.environment(operation.text() + " in " + folders + ": " + Reason.of(failed));
+                throw StartException.environment(operation.text() + " in " + directories + ": " + Reason.of(failed));
             }
             throw new IllegalStateException(e.getCause());
         } catch (IOException e) {
-            throw StartException.environment(folders + ": " + Reason.of(e));
+            throw StartException.environment(directories + ": " + Reason.of(e));
         }
     }
 
-    private static long[] repeat(Path folder, Operation operation, int writer, long endNanos) throws IOException {
+    private static long[] repeat(Path directory, Operation operation, int writer, long endNanos) throws IOException {
         long[] nanos = new long[1024];
         int count = 0;
         long now = System.nanoTime();
         do {
-            once(folder, operation, writer, count);
+            once(directory, operation, writer, count);
             long after = System.nanoTime();
             if (count == nanos.length) {
                 nanos = Arrays.copyOf(nanos, 2 * count);
@@ -72,8 +72,8 @@ final class FileThreads implements FileLoad {
         return Arrays.copyOf(nanos, count);
     }
 
-    private static void once(Path folder, Operation operation, int writer, int turn) throws IOException {
-        Path file = folder.resolve(operation.name().toLowerCase(Locale.ROOT) + writer);
+    private static void once(Path directory, Operation operation, int writer, int turn) throws IOException {
+        Path file = directory.resolve(operation.name().toLowerCase(Locale.ROOT) + writer);
         switch (operation) {
             case CREATE ->
                 write(
@@ -87,14 +87,14 @@ final class FileThreads implements FileLoad {
                 overwrite(temporary, operation.bytes());
                 Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
             }
-            case READ -> Files.readAllBytes(Operation.ofStock(folder, turn));
-            case LIST -> list(folder, false);
-            case LIST_ATTRIBUTES -> list(folder, true);
+            case READ -> Files.readAllBytes(Operation.preparedFile(directory, turn));
+            case LIST -> list(directory, false);
+            case LIST_ATTRIBUTES -> list(directory, true);
         }
     }
 
-    private static void list(Path folder, boolean attributes) throws IOException {
-        try (var files = Files.newDirectoryStream(folder)) {
+    private static void list(Path directory, boolean attributes) throws IOException {
+        try (var files = Files.newDirectoryStream(directory)) {
             for (Path file : files) {
                 if (attributes) {
                     Files.getLastModifiedTime(file, LinkOption.NOFOLLOW_LINKS);

@@ -16,14 +16,17 @@ import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
 import org.quorate.tools.bench.FileLoad.Operation;
 
-/** Files through the mounts. The peer is a file system that does no more over corosync than it must; and pmxcfs, as it was recorded. */
+/**
+ * Measures file operations through the mounts, compared with a minimal file system over corosync and recorded pmxcfs
+ * results.
+ */
 final class FilesPart {
-    /** How the names of the folders begin that a run makes in the tree. */
-    static final String FOLDER = "bench-";
+    /** The name prefix of the directories that a run creates. */
+    static final String DIRECTORY = "bench-";
 
     static final String NOT_MOUNTED = "not mounted";
 
-    /** So many times as fast as the peer. */
+    /** Targets, as multiples of the peer's rate. */
     private static final double ONE_WRITER = 1.5;
 
     private static final double SEVERAL_WRITERS = 3;
@@ -34,23 +37,23 @@ final class FilesPart {
     private static final String PREFIX = "files.";
     private static final Duration WARM_WINDOW = Duration.ofSeconds(2);
 
-    /** Until the histories of our nodes are written: they would make the floor, and so the aim, lower. */
+    /** Lets the nodes finish writing their history, which would otherwise lower the baseline and thus the target. */
     private static final Duration SETTLING = Duration.ofSeconds(1);
 
-    /** The way through the mount is long, and an operation comes seldom: the compiler has to see some ten thousands. */
+    /** The JIT compiler needs tens of thousands of operations to compile the path through the mount. */
     private static final int WARM_ROUNDS = 4;
 
     private final BenchOptions options;
     private final FileLoad load;
-    private final Optional<FuseFloor> floor;
-    private final Figures figures;
+    private final Optional<FuseBaseline> baseline;
+    private final Measurements measurements;
     private final PrintStream progress;
 
     /**
-     * A rate and two quantiles.
+     * One workload, reported as a rate and two percentiles.
      *
-     * @param writers on node 1, or one on each node
-     * @param times so much faster than the peer it should be
+     * @param writers the number of clients, either all on node 1 or one per node
+     * @param times the target as a multiple of the peer's rate
      */
     record Step(Operation operation, int writers, boolean onEachNode, double times) {
         String text() {
@@ -72,7 +75,7 @@ final class FilesPart {
         }
     }
 
-    /** What is measured, in this order. */
+    /** Returns the workloads in execution order. */
     static List<Step> steps(BenchOptions options) {
         return List.of(
                 new Step(Operation.CREATE, 1, false, ONE_WRITER),
@@ -88,75 +91,86 @@ final class FilesPart {
                 new Step(Operation.LIST_ATTRIBUTES, 1, false, READERS));
     }
 
-    /** Whether ours are held against pmxcfs's figures: those are of three nodes, and of {@code fsbench}. */
+    /** Returns whether the run is comparable with the pmxcfs results, which used three nodes and {@code fsbench}. */
     static boolean isScaled(BenchOptions options) {
         return options.has(BenchOptions.Part.FILES)
                 && options.peerScripts().isPresent()
-                && options.nodes() == BenchOptions.USUAL_NODES;
+                && options.nodes() == BenchOptions.DEFAULT_NODES;
     }
 
-    /** Notes ours beside what pmxcfs would reach where the floor of FUSE has that rate. */
-    static void scale(Figures figures, Step step, FileLoad.Result ours, double floorRate) {
-        var recorded = Recorded.of(BenchOptions.USUAL_NODES, Wire.USUAL);
+    /** Records Quorate's result and the pmxcfs result scaled by the FUSE baseline. */
+    static void scale(Measurements measurements, Step step, FileLoad.Result quorate, double baselineRate) {
+        var recorded = RecordedResults.of(BenchOptions.DEFAULT_NODES, TransportSettings.DEFAULT);
         double faster =
-                floorRate / recorded.figure(FuseFloor.id(step.operation())).orElseThrow();
-        figures.add(Side.OURS, Ids.scaled(step.rate()), ours.perSecond());
-        figures.add(Side.OURS, Ids.scaled(step.p50()), ours.p50());
-        recorded.figure(step.rate())
-                .ifPresent(rate -> figures.add(Side.SCALED, Ids.scaled(step.rate()), rate * faster));
-        recorded.figure(step.p50()).ifPresent(p50 -> figures.add(Side.SCALED, Ids.scaled(step.p50()), p50 / faster));
+                baselineRate / recorded.value(FuseBaseline.id(step.operation())).orElseThrow();
+        measurements.add(Series.QUORATE, MetricIds.scaled(step.rate()), quorate.perSecond());
+        measurements.add(Series.QUORATE, MetricIds.scaled(step.p50()), quorate.p50());
+        recorded.value(step.rate())
+                .ifPresent(rate -> measurements.add(Series.SCALED, MetricIds.scaled(step.rate()), rate * faster));
+        recorded.value(step.p50())
+                .ifPresent(p50 -> measurements.add(Series.SCALED, MetricIds.scaled(step.p50()), p50 / faster));
     }
 
-    FilesPart(BenchOptions options, FileLoad load, Optional<FuseFloor> floor, Figures figures, PrintStream progress) {
+    FilesPart(
+            BenchOptions options,
+            FileLoad load,
+            Optional<FuseBaseline> baseline,
+            Measurements measurements,
+            PrintStream progress) {
         this.options = options;
         this.load = load;
-        this.floor = floor;
-        this.figures = figures;
+        this.baseline = baseline;
+        this.measurements = measurements;
         this.progress = progress;
     }
 
-    void run(Contenders contenders) throws StartException, InterruptedException {
-        Map<Side, List<Path>> trees = new EnumMap<>(Side.class);
-        contenders.each(contender -> {
-            List<Path> found = contender.trees();
-            trees.put(contender.side(), found);
-            if (contender.side() == Side.OURS) {
+    void run(BenchClusters clusters) throws StartException, InterruptedException {
+        Map<Series, List<Path>> trees = new EnumMap<>(Series.class);
+        clusters.each(cluster -> {
+            List<Path> found = cluster.trees();
+            trees.put(cluster.series(), found);
+            if (cluster.series() == Series.QUORATE) {
                 warmUp(found);
             }
         });
         for (Step step : steps(options)) {
-            contenders.each(contender -> {
-                List<Path> found = trees.getOrDefault(contender.side(), List.of());
-                boolean able = contender.side() == Side.OURS || step.operation().writes();
+            clusters.each(cluster -> {
+                List<Path> found = trees.getOrDefault(cluster.series(), List.of());
+                boolean able =
+                        cluster.series() == Series.QUORATE || step.operation().writes();
                 if (able && !found.isEmpty()) {
-                    measure(contender, step, found);
+                    measure(cluster, step, found);
                 }
             });
         }
     }
 
-    private void measure(Contender contender, Step step, List<Path> trees) throws StartException, InterruptedException {
+    private void measure(BenchCluster cluster, Step step, List<Path> trees)
+            throws StartException, InterruptedException {
         var time = Duration.ofSeconds(options.seconds());
-        var result = load.run(folders(trees, "m", step), step.operation(), step.writers(), time);
-        Side side = contender.side();
-        figures.add(side, step.rate(), result.perSecond());
-        figures.add(side, step.p50(), result.p50());
-        figures.add(side, step.p99(), result.p99());
-        progress.printf("files: %s: %s: %.0f op/s%n", contender.name(), step.text(), result.perSecond());
-        if (side == Side.OURS && floor.isPresent()) {
+        var result = load.run(directories(trees, "m", step), step.operation(), step.writers(), time);
+        Series series = cluster.series();
+        measurements.add(series, step.rate(), result.perSecond());
+        measurements.add(series, step.p50(), result.p50());
+        measurements.add(series, step.p99(), result.p99());
+        progress.printf("files: %s: %s: %.0f op/s%n", cluster.name(), step.text(), result.perSecond());
+        if (series == Series.QUORATE && baseline.isPresent()) {
             Thread.sleep(SETTLING);
-            double rate = floor.get().measure(load, step.operation(), time);
+            double rate = baseline.get().measure(load, step.operation(), time);
             progress.printf(
                     "files: bindfs: %s: %.0f op/s%n",
-                    FuseFloor.like(step.operation()).text(), rate);
-            scale(figures, step, result, rate);
+                    FuseBaseline.like(step.operation()).text(), rate);
+            scale(measurements, step, result, rate);
         }
     }
 
-    /** All that is measured, equally long each time: to end when it gets no faster would end it in slow spells of the machine. */
+    /**
+     * Runs every workload for a fixed time. Stopping at a plateau would stop early whenever the machine is briefly
+     * slow.
+     */
     private void warmUp(List<Path> trees) throws StartException, InterruptedException {
         if (trees.isEmpty()) {
-            figures.note(PREFIX, NOT_MOUNTED);
+            measurements.note(PREFIX, NOT_MOUNTED);
             progress.println("files: skipped; mounting the cluster file system requires root and /dev/fuse");
             return;
         }
@@ -164,12 +178,12 @@ final class FilesPart {
             double sum = 0;
             var used = new ArrayList<Path>();
             for (Step step : steps(options)) {
-                if (step.operation().writes() || round == 1) { // reading is done so often that it is compiled at once
-                    var folders = folders(trees, "w", step);
-                    double rate = load.run(folders, step.operation(), step.writers(), warmWindow(step))
+                if (step.operation().writes() || round == 1) { // Reads warm up within one round.
+                    var directories = directories(trees, "w", step);
+                    double rate = load.run(directories, step.operation(), step.writers(), warmWindow(step))
                             .perSecond();
                     sum += step.operation().writes() ? rate : 0;
-                    used.addAll(folders);
+                    used.addAll(directories);
                 }
             }
             progress.printf("files: warm-up: %.0f op/s, sum of all write workloads%n", sum);
@@ -177,37 +191,39 @@ final class FilesPart {
         }
     }
 
-    /** Nodes that share a window share its files, and for all but the first these are the only ones that come through their mounts. */
+    /** Extends a shared window, because it is the only warm-up for the mounts of the other nodes. */
     private static Duration warmWindow(Step step) {
-        return step.onEachNode() ? WARM_WINDOW.multipliedBy(BenchOptions.USUAL_NODES) : WARM_WINDOW;
+        return step.onEachNode() ? WARM_WINDOW.multipliedBy(BenchOptions.DEFAULT_NODES) : WARM_WINDOW;
     }
 
-    /** Removes what this run has made in a tree. */
+    /** Deletes the directories that this run created. */
     static void clear(Path tree) throws StartException, InterruptedException {
         try (var all = Files.list(tree)) {
-            remove(all.filter(folder -> folder.getFileName().toString().startsWith(FOLDER))
+            remove(all.filter(directory -> directory.getFileName().toString().startsWith(DIRECTORY))
                     .toList());
         } catch (IOException e) {
             throw StartException.environment(tree + ": " + Reason.of(e));
         }
     }
 
-    /** The windows begin with an empty tree, as those of the peer do, and a fast machine does not fill it before. */
-    static void remove(List<Path> folders) throws StartException, InterruptedException {
-        Parallel.on(IntStream.range(0, folders.size()).boxed().toList(), number -> {
+    /**
+     * Deletes directories, so that measurements start with an empty file system like the peer's and do not fill it.
+     */
+    static void remove(List<Path> directories) throws StartException, InterruptedException {
+        Parallel.on(IntStream.range(0, directories.size()).boxed().toList(), number -> {
             try {
-                BenchFolder.delete(folders.get(number));
+                WorkDirectory.delete(directories.get(number));
                 return true;
             } catch (IOException e) {
-                throw StartException.environment("cannot remove " + folders.get(number) + ": " + Reason.of(e));
+                throw StartException.environment("cannot remove " + directories.get(number) + ": " + Reason.of(e));
             }
         });
     }
 
-    /** One, or one on each node. */
-    private static List<Path> folders(List<Path> trees, String name, Step step) {
+    /** Returns one directory, or one per node. */
+    private static List<Path> directories(List<Path> trees, String name, Step step) {
         return IntStream.range(0, step.onEachNode() ? trees.size() : 1)
-                .mapToObj(i -> trees.get(i).resolve(FOLDER + name + "-" + step.rate() + "-" + i))
+                .mapToObj(i -> trees.get(i).resolve(DIRECTORY + name + "-" + step.rate() + "-" + i))
                 .toList();
     }
 }

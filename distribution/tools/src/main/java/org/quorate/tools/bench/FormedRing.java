@@ -15,19 +15,19 @@ import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
 
 /**
- * When a node had its transport open, and when it was in its first ring of all after that, as its log tells it.
+ * The times at which a node opened its transport and then joined a full ring, according to its log.
  *
- * @param open the last time before that ring
+ * @param open the last opening before that ring
  */
 record FormedRing(LocalDateTime open, LocalDateTime formed) {
-    /** How the lines of a node's log begin. */
+    /** The timestamp format of log lines. */
     private static final String TIME = "uuuu-MM-dd HH:mm:ss.SSS";
 
     private static final DateTimeFormatter FORMAT = DateTimeFormatter.ofPattern(TIME, Locale.ROOT);
     private static final Pattern OPEN = Pattern.compile(" transport \\S+: open$");
     private static final Pattern MEMBERS = Pattern.compile(" ring \\S+: members \\[([0-9, ]+)]$");
 
-    /** Of a log; absent if it does not tell of such a ring. */
+    /** Parses a log; empty if it contains no full ring. */
     static Optional<FormedRing> of(Path log, int members) throws StartException {
         try {
             return of(Files.readAllLines(log), members);
@@ -51,7 +51,7 @@ record FormedRing(LocalDateTime open, LocalDateTime formed) {
         return Optional.empty();
     }
 
-    /** Of a line of a log. */
+    /** Parses the timestamp of a log line. */
     static Optional<LocalDateTime> time(String line) {
         try {
             return Optional.of(LocalDateTime.parse(line.substring(0, Math.min(TIME.length(), line.length())), FORMAT));
@@ -60,7 +60,7 @@ record FormedRing(LocalDateTime open, LocalDateTime formed) {
         }
     }
 
-    /** From the last that opened to the last that was in the ring. */
+    /** Returns the seconds from the last transport opening until the last node joined the ring. */
     static double seconds(List<FormedRing> all) {
         var open =
                 all.stream().map(FormedRing::open).max(LocalDateTime::compareTo).orElseThrow();

@@ -12,7 +12,7 @@ import org.quorate.tools.JsonOutput;
 final class JsonReport {
     private JsonReport() {}
 
-    static String of(Map<String, String> facts, List<Line> lines) {
+    static String of(Map<String, String> facts, List<ResultRow> lines) {
         return JsonOutput.object(json -> {
             json.writeStartObject("facts");
             facts.forEach(json::write);
@@ -22,20 +22,20 @@ final class JsonReport {
         });
     }
 
-    private static void write(JsonGenerator json, Line line) {
-        Row row = line.row();
+    private static void write(JsonGenerator json, ResultRow line) {
+        Metric metric = line.metric();
         json.writeStartObject()
-                .write("id", row.id())
-                .write("what", row.heading() + ": " + row.text())
-                .write("unit", row.unit())
-                .write("quorate", number(line.ours()))
+                .write("id", metric.id())
+                .write("what", metric.heading() + ": " + metric.text())
+                .write("unit", metric.unit())
+                .write("quorate", number(line.quorate()))
                 .write("quorate_samples", numbers(line.samples()))
                 .write("note", line.note().<JsonValue>map(Json::createValue).orElse(JsonValue.NULL))
                 .write("peer", number(line.peer()))
                 .write("peer_samples", numbers(line.peerSamples()))
-                .write("peer_is_live", line.origin() == Line.Origin.LIVE)
+                .write("peer_is_live", line.origin() == ResultRow.Origin.LIVE)
                 .write("ratio", number(line.ratio()))
-                .write("aim", row.aim().text())
+                .write("aim", metric.target().text())
                 .write(
                         "met",
                         line.met()

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import org.quorate.launcher.StartException;
 
-/** A line of {@code key=value}, as the bench commands of a node and the load program of corosync print it. */
+/** A line of {@code key=value} pairs, as printed by the {@code bench:*} commands and the peer's load generators. */
 record KeyValues(Map<String, String> values) {
-    /** The last line that has such a pair counts; what stands before it are remarks. */
+    /** Parses the last line that contains a pair and ignores the others. */
     static KeyValues parse(String text) {
         Map<String, String> values = new HashMap<>();
         for (String line : text.lines().toList()) {
@@ -35,7 +35,7 @@ record KeyValues(Map<String, String> values) {
         }
     }
 
-    /** Numbers with commas between; none if the key is not there. */
+    /** Parses comma-separated numbers; empty if the key is missing. */
     List<Double> numbers(String key) {
         List<Double> numbers = new ArrayList<>();
         for (String word : values.getOrDefault(key, "").split(",")) {

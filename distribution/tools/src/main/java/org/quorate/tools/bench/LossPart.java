@@ -6,67 +6,66 @@ import java.util.HashMap;
 import java.util.Map;
 import org.quorate.launcher.StartException;
 
-/** The load on a ring that loses packets: at random, on their way into each node. The contenders take turns. */
+/** Measures throughput under random inbound packet loss on every node. */
 final class LossPart {
     static final int SIZE_BYTES = 1024;
 
     private final BenchOptions options;
-    private final Figures figures;
+    private final Measurements measurements;
     private final PrintStream progress;
     private final Namespaces namespaces;
-    private final Map<Side, Map<Integer, Double>> lossFree = new EnumMap<>(Side.class);
+    private final Map<Series, Map<Integer, Double>> lossFree = new EnumMap<>(Series.class);
 
-    LossPart(BenchOptions options, Figures figures, PrintStream progress, Namespaces namespaces) {
+    LossPart(BenchOptions options, Measurements measurements, PrintStream progress, Namespaces namespaces) {
         this.options = options;
-        this.figures = figures;
+        this.measurements = measurements;
         this.progress = progress;
         this.namespaces = namespaces;
     }
 
-    void run(Contenders contenders) throws StartException, InterruptedException {
+    void run(BenchClusters clusters) throws StartException, InterruptedException {
         for (int senders : options.senders()) {
-            contenders.each(contender -> lossFree.computeIfAbsent(contender.side(), _ -> new HashMap<>())
-                    .put(senders, messages(contender, senders)));
+            clusters.each(cluster -> lossFree.computeIfAbsent(cluster.series(), _ -> new HashMap<>())
+                    .put(senders, messages(cluster, senders)));
         }
         for (int percent : options.losses()) {
             namespaces.lose(percent);
             try {
-                contenders.each(contender -> window(contender, percent));
+                clusters.each(cluster -> window(cluster, percent));
             } finally {
                 namespaces.lose(0);
             }
         }
     }
 
-    /** A peer that does not come to an end under loss has no figure here, and goes on without it. */
-    private void window(Contender contender, int percent) throws StartException, InterruptedException {
+    /** If the peer fails under loss, its result is omitted but the peer stays in the run. */
+    private void window(BenchCluster cluster, int percent) throws StartException, InterruptedException {
         int changes = 0;
         for (int senders : options.senders()) {
-            String name = contender.name() + ": " + SIZE_BYTES + " B, " + senders + " sending, " + percent
-                    + "% packet loss: ";
+            String name =
+                    cluster.name() + ": " + SIZE_BYTES + " B, " + senders + " sending, " + percent + "% packet loss: ";
             try {
-                String ring = contender.ring();
-                double messages = messages(contender, senders);
-                changes += contender.ring().equals(ring) ? 0 : 1;
-                figures.add(contender.side(), Ids.lossMessages(percent, senders), messages);
-                double whole = lossFree.getOrDefault(contender.side(), Map.of()).getOrDefault(senders, 0.0);
+                String ring = cluster.ring();
+                double messages = messages(cluster, senders);
+                changes += cluster.ring().equals(ring) ? 0 : 1;
+                measurements.add(cluster.series(), MetricIds.lossMessages(percent, senders), messages);
+                double whole = lossFree.getOrDefault(cluster.series(), Map.of()).getOrDefault(senders, 0.0);
                 if (whole > 0) {
-                    figures.add(contender.side(), Ids.lossKept(percent, senders), 100 * messages / whole);
+                    measurements.add(cluster.series(), MetricIds.lossKept(percent, senders), 100 * messages / whole);
                 }
                 progress.printf("%s%.0f msg/s%n", name, messages);
             } catch (StartException e) {
-                if (contender.side() == Side.OURS) {
+                if (cluster.series() == Series.QUORATE) {
                     throw e;
                 }
                 progress.println(name + e.getMessage());
             }
         }
-        figures.add(contender.side(), Ids.lossChanges(percent), changes);
+        measurements.add(cluster.series(), MetricIds.lossChanges(percent), changes);
     }
 
-    private double messages(Contender contender, int senders) throws StartException, InterruptedException {
-        return contender
-                .throughput(SIZE_BYTES, senders, RingPart.WARM_SECONDS, options.seconds())
+    private double messages(BenchCluster cluster, int senders) throws StartException, InterruptedException {
+        return cluster.throughput(SIZE_BYTES, senders, RingPart.WARM_SECONDS, options.seconds())
                 .messages();
     }
 }

@@ -7,10 +7,10 @@ import java.util.List;
 import org.quorate.launcher.StartException;
 
 /**
- * Resident memory of a process, in megabytes of 10^6 bytes.
+ * The resident memory of a process, in megabytes (10^6 bytes).
  *
- * @param now at this moment
- * @param peak the most it ever was, as the kernel keeps it
+ * @param now the current value
+ * @param peak the kernel's high-water mark
  */
 record Memory(double now, double peak) {
     private static final double KIB_IN_MEGABYTES = 1024 / 1e6;

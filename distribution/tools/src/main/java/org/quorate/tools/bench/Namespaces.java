@@ -10,12 +10,11 @@ import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
 
 /**
- * Namespaces made by {@code cluster.sh}, the script for running several nodes of corosync on one machine. Each has a
- * network, a host name and mounts of its own; files outside {@code /etc}, {@code /run} and {@code /var/lib} are shared.
- * Its state and its devices have names that no other run has.
+ * The namespaces that {@code cluster.sh} creates. Each node has its own network, host name and mounts. Files outside
+ * {@code /etc}, {@code /run} and {@code /var/lib} are shared. State and device names are unique to the run.
  */
 final class Namespaces {
-    /** There are fewer nodes. */
+    /** The host number offset for link 1; greater than any node number. */
     private static final int SECOND = 100;
 
     private final Path scripts;
@@ -33,24 +32,23 @@ final class Namespaces {
         return net + "." + node;
     }
 
-    /** Where the scripts keep what is of a node. */
-    Path folder(int node) {
+    /** Returns the scripts' state directory for a node. */
+    Path directory(int node) {
         return state.resolve("node" + node);
     }
 
-    /** The {@code corosync.conf} that the script has written for a node. */
+    /** Returns the {@code corosync.conf} that the script wrote for a node. */
     Path configuration(int node) {
-        return folder(node).resolve("etc-corosync/corosync.conf");
+        return directory(node).resolve("etc-corosync/corosync.conf");
     }
 
-    /** On link 1, which takes the same cable: what fails on it is told by the addresses. */
+    /** Returns the address on link 1. Both links share an interface, so faults select packets by address. */
     String secondAddress(int node) {
         return net + "." + (SECOND + node);
     }
 
     /**
-     * Gives each node an address on link 1. Segmented datagrams travel one by one from now on, as over a cable: a rule about
-     * the length of packets would else see all of a call as one.
+     * Adds the addresses of link 1. Also disables segmentation offload, so that length rules see individual packets.
      */
     void addSecond(List<Integer> nodes) throws StartException, InterruptedException {
         for (int node : nodes) {
@@ -59,63 +57,65 @@ final class Namespaces {
         }
     }
 
-    /** What arrives at the node and fits the rule is dropped, until {@link #heal}. */
+    /** Drops inbound packets that match an nftables rule, until {@link #heal}. */
     void drop(int node, String rule) throws StartException, InterruptedException {
         inside(node, "nft", "add table inet failover");
         inside(node, "nft", "add chain inet failover i { type filter hook input priority 0; policy accept; }");
         inside(node, "nft", "add rule inet failover i " + rule + " drop");
     }
 
-    /** Nothing is dropped at the node any more. */
+    /** Removes the rules of {@link #drop}. */
     void heal(int node) throws StartException, InterruptedException {
         inside(node, "nft", "add table inet failover");
         inside(node, "nft", "delete table inet failover");
     }
 
     private void inside(int node, String... command) throws StartException, InterruptedException {
-        var words = new ArrayList<>(List.of("exec", Integer.toString(node)));
-        words.addAll(List.of(command));
-        var answer = script(words.toArray(String[]::new));
-        if (answer.exitCode() != 0) {
+        var argv = new ArrayList<>(List.of("exec", Integer.toString(node)));
+        argv.addAll(List.of(command));
+        var reply = script(argv.toArray(String[]::new));
+        if (reply.exitCode() != 0) {
             throw StartException.environment(String.join(" ", command) + ": "
-                    + answer.text().lines().findFirst().orElse("failed")
+                    + reply.text().lines().findFirst().orElse("failed")
                     + "; check that the packages iproute2 and nftables are installed");
         }
     }
 
-    /** The script with its arguments, as a command. */
-    List<String> words(String... arguments) {
-        return wordsOf("cluster.sh", arguments);
+    /** Returns the command that runs {@code cluster.sh}. */
+    List<String> argv(String... arguments) {
+        return scriptArgv("cluster.sh", arguments);
     }
 
-    /** The same of any script beside it that works in its namespaces. */
-    List<String> wordsOf(String script, String... arguments) {
-        var words = new ArrayList<>(List.of(
+    /** Returns the command that runs a peer script for these namespaces. */
+    List<String> scriptArgv(String script, String... arguments) {
+        var argv = new ArrayList<>(List.of(
                 "env",
                 "CLBENCH=" + state,
                 "CLBENCH_PFX=" + prefix,
                 "CLBENCH_NET=" + net,
                 "bash",
                 scripts.resolve(script).toString()));
-        words.addAll(List.of(arguments));
-        return words;
+        argv.addAll(List.of(arguments));
+        return argv;
     }
 
-    /** Not one of the run's children: interrupted in the middle it could not be taken away. */
+    /**
+     * Creates the namespaces. The script is not tracked as a child, because an interrupted setup cannot be cleaned up.
+     */
     synchronized void up(List<Integer> nodes) throws StartException, InterruptedException {
         begun = true;
-        var answer = script("up", Integer.toString(nodes.size()));
+        var reply = script("up", Integer.toString(nodes.size()));
         for (int node : nodes) {
-            if (answer.exitCode() != 0
+            if (reply.exitCode() != 0
                     || script("exec", Integer.toString(node), "true").exitCode() != 0) {
                 throw StartException.environment("cannot create network namespaces: "
-                        + answer.text().lines().findFirst().orElse(scripts + "/cluster.sh up failed")
+                        + reply.text().lines().findFirst().orElse(scripts + "/cluster.sh up failed")
                         + "; the peer requires root, veth and bridge support");
             }
         }
     }
 
-    /** Waits for an {@link #up} that is under way. */
+    /** Removes the namespaces, after any running {@link #up} has finished. */
     synchronized void down() throws InterruptedException {
         if (begun) {
             begun = false;
@@ -127,23 +127,24 @@ final class Namespaces {
         }
     }
 
-    /** Percent of the packets, at random, on their way into each node; 0: none any more. */
+    /** Drops a percentage of inbound packets at random on every node; 0 disables the loss. */
     void lose(int percent) throws StartException, InterruptedException {
-        var answer = script("loss", Integer.toString(percent));
-        if (percent > 0 && answer.exitCode() != 0) {
+        var reply = script("loss", Integer.toString(percent));
+        if (percent > 0 && reply.exitCode() != 0) {
             throw StartException.environment("cannot inject packet loss: "
-                    + answer.text().lines().findFirst().orElse(scripts + "/cluster.sh loss failed")
+                    + reply.text().lines().findFirst().orElse(scripts + "/cluster.sh loss failed")
                     + "; check that the package nftables is installed");
         }
     }
 
-    private Children.Answer script(String... arguments) throws StartException, InterruptedException {
+    private ChildProcesses.Output script(String... arguments) throws StartException, InterruptedException {
         try {
-            Process process =
-                    Children.builder(words(arguments)).redirectErrorStream(true).start();
+            Process process = ChildProcesses.builder(argv(arguments))
+                    .redirectErrorStream(true)
+                    .start();
             try (var output = process.getInputStream()) {
                 String text = new String(output.readAllBytes(), StandardCharsets.UTF_8);
-                return new Children.Answer(process.waitFor(), text);
+                return new ChildProcesses.Output(process.waitFor(), text);
             }
         } catch (IOException e) {
             throw StartException.environment(scripts + "/cluster.sh: " + Reason.of(e));

@@ -5,24 +5,24 @@ import java.util.random.RandomGenerator;
 import org.quorate.launcher.StartException;
 import org.quorate.tools.demo.DemoNet;
 
-/** Between the nodes of a run. */
+/** The network that connects the Quorate nodes. */
 sealed interface Network {
-    /** For people. */
+    /** Returns a description for the report. */
     String text();
 
-    /** Of a node, from 1. */
+    /** Returns the address of a node, numbered from 1. */
     String address(int node);
 
-    /** UDP, of our nodes. */
+    /** Returns the UDP port of the Quorate nodes. */
     int port();
 
-    /** Words before a command that is to run where that node is; they end with {@code exec}. */
+    /** Returns the prefix that runs a command in the node's network. The prefix must {@code exec} the command. */
     List<String> inside(int node);
 
-    /** Whether a node sees other mounts than we do. */
+    /** Returns whether the nodes have their own mount namespaces. */
     boolean separateMounts();
 
-    /** Takes it away. */
+    /** Removes the network. */
     void down() throws InterruptedException;
 
     /** An address of the loopback interface for each node. */
@@ -58,13 +58,13 @@ sealed interface Network {
 
         @Override
         public void down() {
-            // it was there before
+            // Nothing to remove.
         }
     }
 
     /** A network namespace for each node, joined by a bridge. */
     record Separate(Namespaces namespaces) implements Network {
-        /** Corosync has its own in the same namespaces, at the same time. */
+        /** Differs from the port of corosync, which runs in the same namespaces. */
         private static final int PORT = DemoNet.PORT + 10;
 
         @Override
@@ -84,7 +84,7 @@ sealed interface Network {
 
         @Override
         public List<String> inside(int node) {
-            return namespaces.words("exec", Integer.toString(node));
+            return namespaces.argv("exec", Integer.toString(node));
         }
 
         @Override

@@ -7,9 +7,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.quorate.launcher.StartException;
 
-/** The same on all nodes at once. */
+/** Runs a task for several nodes concurrently. */
 final class Parallel {
-    /** Something done with one node. */
+    /** A task for one node. */
     interface Task<T> {
         T on(int node) throws StartException, InterruptedException;
     }
@@ -17,10 +17,10 @@ final class Parallel {
     private Parallel() {}
 
     /**
-     * Returns when all are done.
+     * Waits for all tasks.
      *
-     * @return in the order of the nodes
-     * @throws StartException of the first that failed
+     * @return the results in the order of the nodes
+     * @throws StartException the first failure in that order
      */
     static <T> List<T> on(List<Integer> nodes, Task<T> task) throws StartException, InterruptedException {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {

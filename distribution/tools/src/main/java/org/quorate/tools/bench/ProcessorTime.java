@@ -7,15 +7,15 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * The time of all processors since the machine's start, in ticks; see proc_stat(5).
+ * The time of all processors since boot, in ticks; see proc_stat(5).
  *
- * @param stolen in which the host of a virtual machine had something else run. Threads that wake each other then wait for milliseconds.
+ * @param stolen the time taken by the hypervisor, which delays thread wake-ups by milliseconds
  */
 record ProcessorTime(long all, long stolen) {
-    /** Of the fields; those after it are counted in others, too. */
+    /** The index of the last field to sum; later fields are included in earlier ones. */
     private static final int STEAL = 7;
 
-    /** No time where the system does not tell it. */
+    /** Reads the current values; zero if they are unavailable. */
     static ProcessorTime now() {
         try {
             return of(Files.readAllLines(Path.of("/proc/stat")).getFirst());
@@ -33,7 +33,7 @@ record ProcessorTime(long all, long stolen) {
         return new ProcessorTime(Arrays.stream(ticks).sum(), ticks[STEAL]);
     }
 
-    /** For people, to be added to a sentence; empty if nothing was. */
+    /** Returns a suffix for the report; empty if no time was stolen. */
     String stolenSince(ProcessorTime began) {
         return stolen == began.stolen
                 ? ""

@@ -23,59 +23,58 @@ import org.quorate.launcher.StartException;
 import org.quorate.tools.demo.DemoNode;
 import org.quorate.tools.demo.DemoState;
 
-/** Our nodes, each a process with a home of its own, asked by way of their shells. */
-final class QuorateNodes implements Contender {
-    /** Resolution of the time of a start. */
+/** A Quorate cluster. Each node is a process with its own home directory and is controlled through its shell. */
+final class QuorateNodes implements BenchCluster {
+    /** The resolution of start times. */
     static final int POLL_MILLIS = 20;
 
-    /** Corosync's clients do not say it. */
+    /** Reported only by Quorate. */
     private static final String ROTATION = "rotation_us";
 
     private static final String CORES = "cpu";
     private static final String LOG = "log/quorate.log";
 
-    private static final Duration START_BOUND = Duration.ofSeconds(90);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
 
-    /** Of a ring without the node that was killed; a token timeout and the consensus after it are far less. */
+    /** The timeout for a new ring; much longer than the token and consensus timeouts together. */
     private static final int NEW_RING_SECONDS = 60;
 
     private final List<Integer> nodes;
     private final Optional<Path> settings;
-    private final Path folder;
+    private final Path directory;
     private final Path program;
     private final Network network;
-    private final Wire wire;
+    private final TransportSettings transportSettings;
     private final int token;
     private final Optional<ClusterKey> key;
     private final Optional<IntFunction<String>> second;
-    private final Children children;
+    private final ChildProcesses children;
     private final boolean mounts = Mounts.possible();
     private final Map<Integer, Process> running = new ConcurrentHashMap<>();
     private int groups;
 
     /**
-     * Not started yet.
+     * Creates the cluster without starting it.
      *
-     * @param options how many there are, their transport and settings
-     * @param folder the homes will be there
-     * @param program {@code bin/quorate}
-     * @param key there if the wire is encrypted
-     * @param second the address of a node on link 1; empty: there is none
+     * @param directory the parent of the home directories
+     * @param program the path of {@code bin/quorate}
+     * @param key present if traffic is encrypted
+     * @param second maps a node to its address on link 1; empty for a single link
      */
     QuorateNodes(
             BenchOptions options,
-            Path folder,
+            Path directory,
             Path program,
             Network network,
             Optional<ClusterKey> key,
             Optional<IntFunction<String>> second,
-            Children children) {
+            ChildProcesses children) {
         this.nodes = options.numbers();
         this.settings = options.settings();
-        this.folder = folder;
+        this.directory = directory;
         this.program = program;
         this.network = network;
-        this.wire = options.wire();
+        this.transportSettings = options.transportSettings();
         this.token = options.tokenMillis();
         this.key = key;
         this.second = second;
@@ -83,8 +82,8 @@ final class QuorateNodes implements Contender {
     }
 
     @Override
-    public Side side() {
-        return Side.OURS;
+    public Series series() {
+        return Series.QUORATE;
     }
 
     @Override
@@ -109,7 +108,7 @@ final class QuorateNodes implements Contender {
             Path config = node(number).config();
             try {
                 Files.createDirectories(config.getParent());
-                Files.writeString(config, BenchConfig.text(network, wire, token, nodes, second));
+                Files.writeString(config, BenchConfig.text(network, transportSettings, token, nodes, second));
             } catch (IOException e) {
                 throw StartException.environment(config + ": " + Reason.of(e) + "; choose another --dir");
             }
@@ -136,26 +135,26 @@ final class QuorateNodes implements Contender {
 
     @Override
     public double restart(int number) throws StartException, InterruptedException {
-        Children.stop(List.of(process(number)));
+        ChildProcesses.stop(List.of(process(number)));
         ask(1, "bench:await " + (nodes.size() - 1) + " " + NEW_RING_SECONDS);
         return start(number);
     }
 
-    /** Starts a node that is not running, as a new one: with its configuration, and nothing else. */
-    Fetch startEmpty(int number) throws StartException, InterruptedException {
+    /** Deletes the data of a stopped node, starts it and waits for the state transfer. */
+    StateTransfer startEmpty(int number) throws StartException, InterruptedException {
         Path home = node(number).home();
         Path log = home.resolve(LOG);
         try {
-            BenchFolder.delete(home.resolve("db"));
-            BenchFolder.delete(home.resolve("state"));
+            WorkDirectory.delete(home.resolve("db"));
+            WorkDirectory.delete(home.resolve("state"));
             int known = Files.readAllLines(log).size();
             var started = LocalDateTime.now(ZoneId.systemDefault());
             long beganNanos = System.nanoTime();
             Process process = launch(number);
-            while (process.isAlive() && System.nanoTime() - beganNanos < START_BOUND.toNanos()) {
-                Thread.sleep(Duration.ofSeconds(1)); // the times are those of the log: looking is not to disturb
-                var fetch =
-                        Fetch.of(Files.readAllLines(log).stream().skip(known).toList(), nodes.size(), started);
+            while (process.isAlive() && System.nanoTime() - beganNanos < START_TIMEOUT.toNanos()) {
+                Thread.sleep(Duration.ofSeconds(1)); // The times come from the log, so poll rarely.
+                var fetch = StateTransfer.of(
+                        Files.readAllLines(log).stream().skip(known).toList(), nodes.size(), started);
                 if (fetch.isPresent()) {
                     return fetch.get();
                 }
@@ -166,7 +165,7 @@ final class QuorateNodes implements Contender {
         throw StartException.environment(node(number).name() + " did not receive the cluster file system; see " + log);
     }
 
-    /** Files in a second, made by so many clients of the Java service in node 1. */
+    /** Returns the files per second that clients of the Java API create on node 1. */
     double created(int clients, int sizeBytes, int seconds) throws StartException {
         return ask(1, "bench:tree " + clients + " " + sizeBytes + " " + seconds + " true")
                 .number("files_s");
@@ -191,12 +190,13 @@ final class QuorateNodes implements Contender {
             }
             if (!process.isAlive()) {
                 var lines = new ArrayList<>(List.of(node.name() + " exited with code " + process.exitValue()));
-                lines.addAll(node.lastWords());
+                lines.addAll(node.lastOutput());
                 throw new StartException(StartException.ENVIRONMENT, lines);
             }
-            if (seconds > START_BOUND.toSeconds()) {
-                throw StartException.environment(node.name() + " was not quorate with " + nodes.size()
-                        + " members within " + START_BOUND.toSeconds() + " s; see " + node.home() + "/log/quorate.log");
+            if (seconds > START_TIMEOUT.toSeconds()) {
+                throw StartException.environment(
+                        node.name() + " was not quorate with " + nodes.size() + " members within "
+                                + START_TIMEOUT.toSeconds() + " s; see " + node.home() + "/log/quorate.log");
             }
             Thread.sleep(POLL_MILLIS);
         }
@@ -206,34 +206,34 @@ final class QuorateNodes implements Contender {
     public Throughput throughput(int sizeBytes, int senders, int warmSeconds, int seconds)
             throws StartException, InterruptedException {
         String group = group();
-        var answers = Parallel.on(
+        var replies = Parallel.on(
                 nodes,
                 number -> ask(
                         number,
                         "bench:throughput --warm " + warmSeconds + " " + group + " " + nodes.size() + " " + sizeBytes
                                 + " " + seconds + " " + (number <= senders)));
-        return throughput(answers, CORES);
+        return throughput(replies, CORES);
     }
 
     /**
-     * The mean of what the nodes say.
+     * Averages the results of the nodes.
      *
-     * @param coresKey of the processors that a node was using
+     * @param coresKey the key of a node's CPU usage
      */
-    static Throughput throughput(List<KeyValues> answers, String coresKey) throws StartException {
+    static Throughput throughput(List<KeyValues> replies, String coresKey) throws StartException {
         List<Double> messages = new ArrayList<>();
         List<Double> megabytes = new ArrayList<>();
         List<Double> rotations = new ArrayList<>();
         List<Double> pauses = new ArrayList<>();
         double cores = 0;
-        for (KeyValues answer : answers) {
-            messages.add(answer.number("msgs_s"));
-            megabytes.add(answer.number("mb_s"));
-            if (answer.values().containsKey(ROTATION)) {
-                rotations.add(answer.number(ROTATION));
+        for (KeyValues reply : replies) {
+            messages.add(reply.number("msgs_s"));
+            megabytes.add(reply.number("mb_s"));
+            if (reply.values().containsKey(ROTATION)) {
+                rotations.add(reply.number(ROTATION));
             }
-            pauses.addAll(answer.numbers("gc_ms"));
-            cores += answer.number(coresKey);
+            pauses.addAll(reply.numbers("gc_ms"));
+            cores += reply.number(coresKey);
         }
         return new Throughput(
                 Statistics.mean(messages), Statistics.mean(megabytes), cores, Statistics.median(rotations), pauses);
@@ -244,7 +244,7 @@ final class QuorateNodes implements Contender {
             throws StartException, InterruptedException {
         String group = group();
         String common = " " + group + " " + nodes.size() + " ";
-        var answers = Parallel.on(
+        var replies = Parallel.on(
                 nodes,
                 number -> ask(
                         number,
@@ -252,8 +252,8 @@ final class QuorateNodes implements Contender {
                                 ? "bench:latency --warm " + warmSeconds + common + sizeBytes + " " + count + " "
                                         + pauseMillis * 1000
                                 : "bench:listen" + common + 600));
-        KeyValues answer = answers.get(sender - 1);
-        return new Latency(answer.number("p50_us"), answer.number("p99_us"));
+        KeyValues reply = replies.get(sender - 1);
+        return new Latency(reply.number("p50_us"), reply.number("p99_us"));
     }
 
     @Override
@@ -282,7 +282,7 @@ final class QuorateNodes implements Contender {
                 / 1e6;
     }
 
-    /** Another one for each run; nodes are asked side by side. */
+    /** Returns a unique group name. Called concurrently. */
     private synchronized String group() {
         return "bench" + ++groups;
     }
@@ -296,7 +296,7 @@ final class QuorateNodes implements Contender {
         return all;
     }
 
-    /** The one that waits is asked before the kill; it looks once a millisecond. */
+    /** Starts the observer, which polls every millisecond, before killing the node. */
     @Override
     public double kill(int number) throws StartException, InterruptedException {
         Process victim = process(number);
@@ -318,7 +318,7 @@ final class QuorateNodes implements Contender {
 
     @Override
     public void stop() throws InterruptedException {
-        Children.stop(running.values());
+        ChildProcesses.stop(running.values());
         running.clear();
         for (int number : nodes) {
             Mounts.unmount(node(number).mount());
@@ -351,12 +351,12 @@ final class QuorateNodes implements Contender {
     }
 
     private KeyValues ask(int number, String command) throws StartException {
-        var answer = CommandClient.ask(node(number).home(), command);
-        if (answer.exitCode() != 0) {
-            throw StartException.environment(node(number).name() + ": " + command + ": "
-                    + answer.errors().strip());
+        var reply = CommandClient.ask(node(number).home(), command);
+        if (reply.exitCode() != 0) {
+            throw StartException.environment(
+                    node(number).name() + ": " + command + ": " + reply.errors().strip());
         }
-        return KeyValues.parse(answer.output());
+        return KeyValues.parse(reply.output());
     }
 
     private Process process(int number) throws StartException {
@@ -365,6 +365,6 @@ final class QuorateNodes implements Contender {
     }
 
     private DemoNode node(int number) {
-        return new DemoNode(folder, number);
+        return new DemoNode(directory, number);
     }
 }

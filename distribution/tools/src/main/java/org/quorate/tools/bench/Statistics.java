@@ -3,11 +3,11 @@ package org.quorate.tools.bench;
 import java.util.List;
 import java.util.OptionalDouble;
 
-/** Of small samples. */
+/** Statistics for small samples. */
 final class Statistics {
     private Statistics() {}
 
-    /** The middle one, or the mean of the two in the middle. */
+    /** Returns the median; for an even count, the mean of the two middle values. */
     static OptionalDouble median(List<Double> samples) {
         if (samples.isEmpty()) {
             return OptionalDouble.empty();
@@ -18,7 +18,7 @@ final class Statistics {
                 sorted.size() % 2 == 1 ? sorted.get(middle) : (sorted.get(middle - 1) + sorted.get(middle)) / 2);
     }
 
-    /** The value below which that share lies; an actual value. */
+    /** Returns a quantile without interpolation. */
     static OptionalDouble quantile(List<Double> samples, double share) {
         List<Double> sorted = samples.stream().sorted().toList();
         return sorted.isEmpty()

@@ -3,44 +3,44 @@ package org.quorate.tools.bench;
 import java.io.PrintStream;
 import org.quorate.launcher.StartException;
 import org.quorate.tools.bench.FileLoad.Operation;
-import org.quorate.tools.bench.Stores.Store;
+import org.quorate.tools.bench.KeyValueStores.Store;
 
-/** Many clients that make files through the Java service, beside as many of etcd and ZooKeeper. */
+/** Compares concurrent file creation through the Java API with etcd and ZooKeeper. */
 final class StoresPart {
     static final int CLIENTS = 32;
 
-    /** Of the peers. Their clients are a process that has just started, and need a long warm-up. */
+    /** The window of the peers. Their clients run in a new JVM and need a long warm-up. */
     private static final int PEER_SECONDS = 8;
 
-    /** Of ours, each as long as one that counts: a longer one would fill the tree. */
+    /** The number of Quorate's warm-up windows. A single long window would fill the file system. */
     private static final int WARM_WINDOWS = 5;
 
     private final BenchOptions options;
-    private final Stores stores;
-    private final Figures figures;
+    private final KeyValueStores stores;
+    private final Measurements measurements;
     private final PrintStream progress;
 
-    StoresPart(BenchOptions options, Stores stores, Figures figures, PrintStream progress) {
+    StoresPart(BenchOptions options, KeyValueStores stores, Measurements measurements, PrintStream progress) {
         this.options = options;
         this.stores = stores;
-        this.figures = figures;
+        this.measurements = measurements;
         this.progress = progress;
     }
 
-    void run(QuorateNodes ours) throws StartException {
+    void run(QuorateNodes quorate) throws StartException {
         for (int window = 0; window < WARM_WINDOWS; window++) {
-            ours.created(CLIENTS, Operation.SMALL_BYTES, options.seconds());
+            quorate.created(CLIENTS, Operation.SMALL_BYTES, options.seconds());
         }
         for (Store store : Store.values()) {
-            double files = ours.created(CLIENTS, Operation.SMALL_BYTES, options.seconds());
+            double files = quorate.created(CLIENTS, Operation.SMALL_BYTES, options.seconds());
             double theirs = measure(store);
-            figures.add(Side.OURS, Ids.beside(store), files);
-            figures.add(Side.PEER, Ids.beside(store), theirs);
+            measurements.add(Series.QUORATE, MetricIds.beside(store), files);
+            measurements.add(Series.PEER, MetricIds.beside(store), theirs);
             progress.printf("stores: %.0f files/s; %s: %.0f op/s%n", files, store.text(), theirs);
         }
     }
 
-    /** The better of two windows; the first may be spent on an election, or on compiling. */
+    /** Returns the better of two windows; the first may include a leader election or JIT compilation. */
     private double measure(Store store) throws StartException {
         try {
             stores.start(store);

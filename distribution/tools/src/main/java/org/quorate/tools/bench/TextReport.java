@@ -6,18 +6,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 
-/** The table for people. */
+/** Formats the results as a table. */
 final class TextReport {
     private static final String INDENT = "  ";
 
     private TextReport() {}
 
-    /**
-     * Facts about the run, then the table.
-     *
-     * @param facts by name, in their order
-     */
-    static String of(Map<String, String> facts, List<Line> lines) {
+    /** Returns the facts in their map order, followed by the table. */
+    static String of(Map<String, String> facts, List<ResultRow> lines) {
         var text = new StringBuilder();
         facts.forEach(
                 (name, fact) -> text.append(name).append(": ").append(fact).append('\n'));
@@ -25,9 +21,9 @@ final class TextReport {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("", "", "Quorate", "peer", "", "ratio", "target", ""));
         String heading = "";
-        for (Line line : lines) {
-            if (!line.row().heading().equals(heading)) {
-                heading = line.row().heading();
+        for (ResultRow line : lines) {
+            if (!line.metric().heading().equals(heading)) {
+                heading = line.metric().heading();
                 rows.add(List.of(heading));
             }
             rows.add(cells(line));
@@ -37,18 +33,18 @@ final class TextReport {
         return text.toString();
     }
 
-    private static List<String> cells(Line line) {
-        Row row = line.row();
+    private static List<String> cells(ResultRow line) {
+        Metric row = line.metric();
         return List.of(
                 INDENT + row.text(),
                 row.unit(),
-                line.ours().isPresent()
-                        ? number(line.ours(), row.digits())
+                line.quorate().isPresent()
+                        ? number(line.quorate(), row.digits())
                         : line.note().orElse("-"),
                 number(line.peer(), row.digits()),
                 line.peer().isEmpty() ? "" : line.origin().name().toLowerCase(Locale.ROOT),
                 number(line.ratio(), 2),
-                row.aim().text(),
+                row.target().text(),
                 line.met().map(met -> met ? "met" : "missed").orElse(""));
     }
 
@@ -66,7 +62,7 @@ final class TextReport {
         return widths;
     }
 
-    /** Figures end below each other. */
+    /** Joins the cells, with numbers aligned right. */
     private static String joined(List<String> row, int[] widths) {
         var text = new StringBuilder();
         for (int i = 0; i < row.size(); i++) {

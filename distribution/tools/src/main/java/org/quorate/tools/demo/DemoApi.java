@@ -16,16 +16,16 @@ import org.quorate.cli.client.CommandClient;
 import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
 
-/** The REST API of a demo: gives {@code root@pam} a password, and says where the nodes listen. */
+/** Sets the password of {@code root@pam} and reports the REST addresses of the nodes. */
 final class DemoApi {
     private static final String FILE = "etc/demo-password";
     private static final int SECRET_BYTES = 12;
-    private static final Duration BOUND = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final long POLL_MILLIS = 200;
 
     private DemoApi() {}
 
-    /** What the user should know; nothing of it keeps the demo from going on. */
+    /** Returns the lines to print. Failures are reported in them and do not stop the demo. */
     static List<String> open(DemoCluster cluster) throws StartException, InterruptedException {
         var lines = new ArrayList<String>();
         var first = cluster.nodes().getFirst().home();
@@ -41,7 +41,7 @@ final class DemoApi {
         } catch (IOException e) {
             return List.of("Cannot set the password for the REST API: " + Reason.of(e));
         }
-        long end = System.nanoTime() + BOUND.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         for (var node : cluster.nodes()) {
             var port = CommandClient.ask(node.home(), "rest:port");
             while (port.exitCode() != 0 && System.nanoTime() < end) {
@@ -56,7 +56,7 @@ final class DemoApi {
         return lines;
     }
 
-    /** That of an earlier start, if there is one. */
+    /** Reuses the password of an earlier start, or generates one. */
     private static String password(DemoCluster cluster) throws IOException {
         var first = cluster.nodes().getFirst().home().resolve(FILE);
         byte[] random = new byte[SECRET_BYTES];

@@ -20,49 +20,49 @@ import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
 
 /**
- * The nodes of a demo as they are on disk and among the processes.
+ * The directories and processes of a demo.
  *
- * @param net words for the addresses
- * @param fresh whether the configuration was written now
+ * @param net a description of the addresses
+ * @param fresh whether this start created the configuration
  */
-record DemoCluster(Path folder, List<DemoNode> nodes, String net, boolean fresh) {
-    /** A node ends sooner by itself, also if it has to stop its services first. */
+record DemoCluster(Path directory, List<DemoNode> nodes, String net, boolean fresh) {
+    /** Longer than a node needs to stop its services and exit. */
     private static final int STOP_SECONDS = 110;
 
-    /** The demo in that folder, made if there is none. */
+    /** Loads the demo in the directory, or creates it. */
     static DemoCluster prepare(DemoOptions options) throws StartException {
-        Path folder = options.folder();
-        for (DemoNode node : found(folder).nodes()) {
+        Path directory = options.directory();
+        for (DemoNode node : found(directory).nodes()) {
             if (node.process().isPresent()) {
                 throw StartException.environment(
-                        "a demo is already running in " + folder + " (" + node.name() + " is process "
-                                + node.process().get().pid() + "); stop it with 'quorate demo --stop --dir " + folder
+                        "a demo is already running in " + directory + " (" + node.name() + " is process "
+                                + node.process().get().pid() + "); stop it with 'quorate demo --stop --dir " + directory
                                 + "', or choose another --dir");
             }
         }
-        return Files.exists(new DemoNode(folder, 1).config()) ? again(options) : anew(options);
+        return Files.exists(new DemoNode(directory, 1).config()) ? reuse(options) : create(options);
     }
 
-    /** Whatever nodes there are. */
-    static DemoCluster found(Path folder) {
+    /** Finds the existing nodes. */
+    static DemoCluster found(Path directory) {
         int count = 0;
-        while (Files.isDirectory(new DemoNode(folder, count + 1).home())) {
+        while (Files.isDirectory(new DemoNode(directory, count + 1).home())) {
             count++;
         }
-        return new DemoCluster(folder, nodes(folder, count), "", false);
+        return new DemoCluster(directory, nodes(directory, count), "", false);
     }
 
-    private static DemoCluster anew(DemoOptions options) throws StartException {
-        int count = options.nodes().orElse(DemoOptions.USUAL_NODES);
+    private static DemoCluster create(DemoOptions options) throws StartException {
+        int count = options.nodes().orElse(DemoOptions.DEFAULT_NODES);
         DemoNet net = DemoNet.free(count, RandomGenerator.getDefault());
         var cluster = new DemoCluster(
-                options.folder(),
-                nodes(options.folder(), count),
+                options.directory(),
+                nodes(options.directory(), count),
                 net.address(1) + " to " + net.address(count) + ", UDP port " + DemoNet.PORT,
                 true);
         String text = DemoConfig.text(count, options.transport(), net);
         try {
-            Files.createDirectories(options.folder());
+            Files.createDirectories(options.directory());
             Files.writeString(cluster.config(), text);
             for (DemoNode node : cluster.nodes()) {
                 Files.createDirectories(node.config().getParent());
@@ -70,16 +70,16 @@ record DemoCluster(Path folder, List<DemoNode> nodes, String net, boolean fresh)
             }
         } catch (IOException e) {
             throw StartException.environment(
-                    options.folder() + " cannot be written (" + Reason.of(e) + "); choose another --dir");
+                    options.directory() + " cannot be written (" + Reason.of(e) + "); choose another --dir");
         }
         return cluster;
     }
 
-    /** With the configuration and the data it had: what was in the tree is there again. */
-    private static DemoCluster again(DemoOptions options) throws StartException {
+    /** Reuses the existing configuration and data. */
+    private static DemoCluster reuse(DemoOptions options) throws StartException {
         ClusterConfig config;
         try {
-            config = ClusterConfig.load(new DemoNode(options.folder(), 1).config());
+            config = ClusterConfig.load(new DemoNode(options.directory(), 1).config());
         } catch (ConfigurationException e) {
             throw new StartException(
                     StartException.CONFIGURATION,
@@ -87,27 +87,28 @@ record DemoCluster(Path folder, List<DemoNode> nodes, String net, boolean fresh)
         }
         int count = config.nodes().size();
         if (options.nodes().isPresent() && options.nodes().getAsInt() != count) {
-            throw StartException.usage("the demo in " + options.folder() + " has " + count
+            throw StartException.usage("the demo in " + options.directory() + " has " + count
                     + " nodes; omit --nodes, or choose another --dir");
         }
         List<String> addresses = config.nodes().stream()
                 .map(NodeEntry::ringAddresses)
                 .map(rings -> String.join(" ", rings.values()))
                 .toList();
-        return new DemoCluster(options.folder(), nodes(options.folder(), count), String.join(", ", addresses), false);
+        return new DemoCluster(
+                options.directory(), nodes(options.directory(), count), String.join(", ", addresses), false);
     }
 
-    private static List<DemoNode> nodes(Path folder, int count) {
+    private static List<DemoNode> nodes(Path directory, int count) {
         return IntStream.rangeClosed(1, count)
-                .mapToObj(number -> new DemoNode(folder, number))
+                .mapToObj(number -> new DemoNode(directory, number))
                 .toList();
     }
 
     Path config() {
-        return folder.resolve("corosync.conf");
+        return directory.resolve("corosync.conf");
     }
 
-    /** Stops all that runs, unmounts what was left; the lines say what could not be done. */
+    /** Stops all nodes, removes stale mounts and returns any problems. */
     List<String> stop() throws InterruptedException {
         var running = new ArrayList<ProcessHandle>();
         nodes.forEach(node -> node.process().ifPresent(running::add));

@@ -1,6 +1,6 @@
 package org.quorate.tools.demo;
 
-/** The demo's {@code corosync.conf}: nothing in it is special to the demo but the addresses. */
+/** Generates the demo's {@code corosync.conf}. */
 final class DemoConfig {
     private DemoConfig() {}
 

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** What to try next, as commands that can be copied. */
+/** Prints example commands for a running demo. */
 final class DemoHints {
     private final DemoCluster cluster;
     private final String program;
@@ -14,11 +14,11 @@ final class DemoHints {
     private final PrintStream out;
 
     /**
-     * For one demo.
+     * Creates the hints for one demo.
      *
-     * @param script {@code bin/quorate}; what the user called counts more
+     * @param script the path of {@code bin/quorate}, used unless {@code QUORATE_PROGRAM} is set
      * @param mounts whether nodes are started with {@code --mount}
-     * @param rest whether they are started with {@code --rest}
+     * @param rest whether nodes are started with {@code --rest}
      */
     DemoHints(DemoCluster cluster, Path script, boolean mounts, boolean rest, PrintStream out) {
         this.cluster = cluster;
@@ -28,7 +28,7 @@ final class DemoHints {
         this.out = out;
     }
 
-    /** The command that starts a node by hand. */
+    /** Returns the command that starts a node manually. */
     String start(DemoNode node) {
         return String.join(" ", node.command(program, mounts, rest));
     }
@@ -54,7 +54,7 @@ final class DemoHints {
         }
         out.println(
                 detached
-                        ? "Stop all nodes:\n  " + program + " demo --stop --dir " + cluster.folder()
+                        ? "Stop all nodes:\n  " + program + " demo --stop --dir " + cluster.directory()
                         : "Ctrl-C stops all nodes.");
     }
 }

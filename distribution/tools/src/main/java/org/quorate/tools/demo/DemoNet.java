@@ -7,20 +7,15 @@ import java.net.InetSocketAddress;
 import java.util.random.RandomGenerator;
 import org.quorate.launcher.StartException;
 
-/**
- * A loopback network for one demo: {@code 127.x.y.0}, where node 1 has address 1.
- *
- * @param x second number
- * @param y third number
- */
+/** The loopback network {@code 127.x.y.0/24} of one demo. Node 1 has host number 1. */
 public record DemoNet(int x, int y) {
-    /** Corosync's. */
+    /** The default port of corosync. */
     public static final int PORT = 5405;
 
-    /** Of the 64000 networks hardly any is in use; so many attempts fail only if something else is wrong. */
+    /** Few of the 64000 networks are ever in use, so this many failures indicate another problem. */
     private static final int ATTEMPTS = 50;
 
-    /** Picks one at random on which nobody listens, so that demos that start together differ. */
+    /** Selects a free network at random, so that concurrent demos do not collide. */
     public static DemoNet free(int nodes, RandomGenerator random) throws StartException {
         String last = "";
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
@@ -36,7 +31,7 @@ public record DemoNet(int x, int y) {
                 + "); check that the interface lo is up");
     }
 
-    /** Of a node, from 1. */
+    /** Returns the address of a node, numbered from 1. */
     public String address(int node) {
         return "127." + x + "." + y + "." + node;
     }

@@ -12,30 +12,30 @@ import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
 
 /**
- * One node of a demo: its folders and, if it runs, its process.
+ * The directories and the process of one demo node.
  *
- * @param folder of the demo; the home is in it
- * @param number from 1
+ * @param directory the demo directory, which contains the home directory
+ * @param number the node number, starting at 1
  */
-public record DemoNode(Path folder, int number) {
+public record DemoNode(Path directory, int number) {
     private static final Path SETSID = Path.of("/usr/bin/setsid");
 
-    /** As in the nodelist. */
+    /** Returns the name in the nodelist. */
     public String name() {
         return "n" + number;
     }
 
-    /** Everything of the node is there. */
+    /** Returns the home directory. */
     public Path home() {
-        return folder.resolve(name());
+        return directory.resolve(name());
     }
 
-    /** Where its tree is mounted, if it is. */
+    /** Returns the mount point of the cluster file system. */
     public Path mount() {
         return home().resolve("pve");
     }
 
-    /** Its {@code corosync.conf}. */
+    /** Returns the path of {@code corosync.conf}. */
     public Path config() {
         return home().resolve("etc/corosync.conf");
     }
@@ -44,16 +44,16 @@ public record DemoNode(Path folder, int number) {
         return home().resolve("log/console.log");
     }
 
-    /** The words that start it by hand. */
+    /** Returns the command that starts the node. */
     List<String> command(String program, boolean mounts, boolean rest) {
-        var words = new ArrayList<>(List.of(program, "node", "--home", home().toString(), "--name", name()));
+        var argv = new ArrayList<>(List.of(program, "node", "--home", home().toString(), "--name", name()));
         if (mounts) {
-            words.addAll(List.of("--mount", mount().toString()));
+            argv.addAll(List.of("--mount", mount().toString()));
         }
         if (rest) {
-            words.addAll(List.of("--rest", "127.0.0.1:0"));
+            argv.addAll(List.of("--rest", "127.0.0.1:0"));
         }
-        return words;
+        return argv;
     }
 
     Process start(Path program, boolean mounts, boolean rest) throws StartException {
@@ -65,28 +65,28 @@ public record DemoNode(Path folder, int number) {
     }
 
     /**
-     * Its process, ready to be started in a session of its own, so that neither Ctrl-C nor the end of the terminal
-     * reaches it. What it says on its way is in a file.
+     * Prepares the process in its own session, so that neither Ctrl-C nor a terminal hangup reaches it. Its output
+     * goes to a file.
      *
-     * @param before words that end with {@code exec}, in the sense that the process they start becomes the node
-     * @param program {@code bin/quorate}
-     * @throws StartException if its folders cannot be made
+     * @param before a command prefix, which must {@code exec} the node
+     * @param program the path of {@code bin/quorate}
+     * @throws StartException if the directories cannot be created
      */
     public ProcessBuilder builder(List<String> before, Path program, boolean mounts, boolean rest)
             throws StartException {
-        var words = new ArrayList<String>();
+        var argv = new ArrayList<String>();
         if (Files.isExecutable(SETSID)) {
-            words.add(SETSID.toString());
+            argv.add(SETSID.toString());
         }
-        words.addAll(before);
-        words.addAll(command(program.toString(), mounts, rest));
+        argv.addAll(before);
+        argv.addAll(command(program.toString(), mounts, rest));
         try {
             Files.createDirectories(mount());
             Files.createDirectories(console().getParent());
         } catch (IOException e) {
             throw notStarted(program, e);
         }
-        return new ProcessBuilder(words)
+        return new ProcessBuilder(argv)
                 .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.to(console().toFile()));
@@ -97,7 +97,7 @@ public record DemoNode(Path folder, int number) {
                 name() + " cannot be started: " + Reason.of(e) + "; check that " + program + " exists");
     }
 
-    /** Its process, whoever started it. A process id that now belongs to something else does not count. */
+    /** Returns the running process, even if it was started manually. A reused process ID is ignored. */
     Optional<ProcessHandle> process() {
         try {
             long pid = Long.parseLong(
@@ -108,25 +108,25 @@ public record DemoNode(Path folder, int number) {
         }
     }
 
-    /** Whether that process runs a node in this home; its words may be relative to where it was started. */
+    /** Checks whether the process runs a node in this home. Its arguments may be relative to its working directory. */
     private boolean isOurs(long pid) {
         Path process = Path.of("/proc", Long.toString(pid));
         try {
-            List<String> words =
+            List<String> argv =
                     Arrays.asList(Files.readString(process.resolve("cmdline")).split("\0"));
             Path started = Files.readSymbolicLink(process.resolve("cwd"));
-            int option = words.indexOf("--home");
-            return words.stream().anyMatch(word -> word.endsWith("/org.quorate.cli.jar"))
+            int option = argv.indexOf("--home");
+            return argv.stream().anyMatch(word -> word.endsWith("/org.quorate.cli.jar"))
                     && option > 0
-                    && option + 1 < words.size()
-                    && started.resolve(words.get(option + 1)).normalize().equals(home());
+                    && option + 1 < argv.size()
+                    && started.resolve(argv.get(option + 1)).normalize().equals(home());
         } catch (IOException _) {
-            return false; // it has just ended, or belongs to somebody else
+            return false; // The process has exited or belongs to another user.
         }
     }
 
-    /** What it said on its way out, at most some lines. */
-    public List<String> lastWords() {
+    /** Returns the last lines of the process output. */
+    public List<String> lastOutput() {
         try {
             List<String> lines = Files.readAllLines(console());
             return lines.subList(Math.max(0, lines.size() - 5), lines.size());

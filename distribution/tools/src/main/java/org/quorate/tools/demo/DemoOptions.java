@@ -10,6 +10,12 @@ import java.util.OptionalInt;
  * @param transport the transport of a new demo
  */
 record DemoOptions(
-        OptionalInt nodes, String transport, Path folder, boolean mount, boolean rest, boolean detach, boolean stop) {
-    static final int USUAL_NODES = 3;
+        OptionalInt nodes,
+        String transport,
+        Path directory,
+        boolean mount,
+        boolean rest,
+        boolean detach,
+        boolean stop) {
+    static final int DEFAULT_NODES = 3;
 }

@@ -16,10 +16,10 @@ import org.quorate.launcher.StartException;
 
 /** Starts, watches and stops the nodes of a demo. */
 final class DemoProgram {
-    private static final Duration JOIN_BOUND = Duration.ofSeconds(90);
+    private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(90);
 
-    /** The tree works without the mount, so that is not waited for as long. */
-    private static final Duration MOUNT_BOUND = Duration.ofSeconds(30);
+    /** Shorter, because the cluster file system also works without the mount. */
+    private static final Duration MOUNT_TIMEOUT = Duration.ofSeconds(30);
 
     private static final long POLL_MILLIS = 100;
 
@@ -40,15 +40,11 @@ final class DemoProgram {
         this.out = out;
     }
 
-    /**
-     * {@code quorate demo}.
-     *
-     * @param distribution where {@code bin/quorate} is
-     */
+    /** Runs {@code quorate demo} and returns the exit code. */
     static int run(Path distribution, DemoOptions options) throws StartException {
         try {
             if (options.stop()) {
-                return stop(options.folder(), System.out);
+                return stop(options.directory(), System.out);
             }
             boolean mounts = options.mount() && Mounts.possible();
             var demo = new DemoProgram(
@@ -64,15 +60,15 @@ final class DemoProgram {
         }
     }
 
-    private static int stop(Path folder, PrintStream out) throws StartException, InterruptedException {
-        DemoCluster cluster = DemoCluster.found(folder);
+    private static int stop(Path directory, PrintStream out) throws StartException, InterruptedException {
+        DemoCluster cluster = DemoCluster.found(directory);
         if (cluster.nodes().isEmpty()) {
-            throw StartException.environment("there is no demo in " + folder + "; specify its directory with --dir");
+            throw StartException.environment("there is no demo in " + directory + "; specify its directory with --dir");
         }
         long running = cluster.nodes().stream()
                 .filter(node -> node.process().isPresent())
                 .count();
-        out.println(running == 0 ? "No node of " + folder + " was running." : "Stopping " + nodes(running) + " ...");
+        out.println(running == 0 ? "No node of " + directory + " was running." : "Stopping " + nodes(running) + " ...");
         List<String> problems = cluster.stop();
         problems.forEach(out::println);
         return problems.isEmpty() ? 0 : StartException.ENVIRONMENT;
@@ -129,9 +125,9 @@ final class DemoProgram {
                 out.println("Joined and quorate: " + nodes(count) + " after " + elapsed() + ".");
                 return;
             }
-            if (System.nanoTime() - startNanos > JOIN_BOUND.toNanos()) {
-                throw StartException.environment("the nodes did not all join within " + JOIN_BOUND.toSeconds()
-                        + " s; see " + cluster.folder() + "/n*/log/quorate.log");
+            if (System.nanoTime() - startNanos > JOIN_TIMEOUT.toNanos()) {
+                throw StartException.environment("the nodes did not all join within " + JOIN_TIMEOUT.toSeconds()
+                        + " s; see " + cluster.directory() + "/n*/log/quorate.log");
             }
             Thread.sleep(POLL_MILLIS);
         }
@@ -141,7 +137,7 @@ final class DemoProgram {
         long began = System.nanoTime();
         var missing = new ArrayList<>(mounts ? cluster.nodes() : List.<DemoNode>of());
         missing.removeIf(node -> Mounts.mounted(node.mount()));
-        while (!missing.isEmpty() && System.nanoTime() - began < MOUNT_BOUND.toNanos()) {
+        while (!missing.isEmpty() && System.nanoTime() - began < MOUNT_TIMEOUT.toNanos()) {
             Thread.sleep(POLL_MILLIS);
             missing.removeIf(node -> Mounts.mounted(node.mount()));
         }
@@ -163,12 +159,12 @@ final class DemoProgram {
         Process process = children.get(node);
         if (process != null && !process.isAlive()) {
             var lines = new ArrayList<>(List.of(node.name() + " exited with code " + process.exitValue()));
-            lines.addAll(node.lastWords());
+            lines.addAll(node.lastOutput());
             throw new StartException(StartException.ENVIRONMENT, lines);
         }
     }
 
-    /** Until all nodes have ended, or a signal comes. */
+    /** Waits until all nodes have exited or a signal arrives. */
     private void watch() throws InterruptedException {
         var running = new HashMap<>(children);
         while (!running.isEmpty()) {
@@ -186,13 +182,13 @@ final class DemoProgram {
         }
     }
 
-    /** In the shutdown hook: after a signal, after a failure, and when the last node has ended. */
+    /** Runs in the shutdown hook: after a signal, a failure, or the exit of the last node. */
     private void stopAll() {
         stopping = true;
         try {
             out.println("Stopping all nodes ...");
             for (Process process : children.values()) {
-                process.destroy(); // also those that have no process id in their home yet
+                process.destroy(); // Includes nodes that have not written a PID file yet.
             }
             cluster.stop().forEach(out::println);
         } catch (InterruptedException _) {

@@ -9,20 +9,20 @@ import org.quorate.cli.client.CommandClient;
 import org.quorate.launcher.StartException;
 
 /**
- * What a node says of itself with {@code node:state}.
+ * The parsed output of {@code node:state}.
  *
- * @param members node ids
- * @param tree {@code synced}, or what the replica waits for
+ * @param members the node IDs
+ * @param tree the state of the file system replica, such as {@code synced}
  */
 public record DemoState(String ring, List<String> members, boolean quorate, String tree, boolean mounted) {
-    /** Empty while the node is not up, or is on its way down. */
+    /** Queries a node; empty while it is starting, stopping or stopped. */
     public static Optional<DemoState> of(DemoNode node) {
         if (!Files.exists(node.home().resolve("run/quorate.pid"))) {
             return Optional.empty();
         }
         try {
-            var answer = CommandClient.ask(node.home(), "node:state");
-            return answer.exitCode() == 0 ? Optional.of(parse(answer.output())) : Optional.empty();
+            var reply = CommandClient.ask(node.home(), "node:state");
+            return reply.exitCode() == 0 ? Optional.of(parse(reply.output())) : Optional.empty();
         } catch (StartException _) {
             return Optional.empty();
         }

@@ -1,9 +1,8 @@
 /**
- * {@code quorate demo}: a cluster on one machine, each node a process of its own with a loopback address of its own.
+ * {@code quorate demo}: a cluster on one machine, with one process and one loopback address per node.
  *
- * <p>The nodes are ordinary ones, started by the same script and with the same kind of {@code corosync.conf} as any
- * other; nothing is shared between them but the network. What is known of them comes from their process ids and from
- * their shells, so a node that was started again by hand belongs to the demo like the others.
+ * <p>The nodes are ordinary nodes that share only the network. The demo finds them through their PID files and shells,
+ * so a manually restarted node still belongs to it.
  */
 @NullMarked
 package org.quorate.tools.demo;

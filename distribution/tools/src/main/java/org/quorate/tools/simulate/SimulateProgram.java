@@ -9,15 +9,15 @@ import org.quorate.simulator.Reproduction;
 import org.quorate.simulator.Simulator;
 import org.quorate.simulator.Tally;
 
-/** Runs seeds; the table on standard output, the progress on standard error. */
+/** Runs the ring simulation. Results go to standard output and progress to standard error. */
 final class SimulateProgram {
-    /** An invariant was violated. */
+    /** The exit code for a violated invariant. */
     static final int VIOLATED = 3;
 
     private static final int BAR = 30;
     private static final boolean TERMINAL = Boolean.getBoolean("quorate.terminal");
 
-    /** A bar that moves, or a line now and then in a log. */
+    /** The progress interval: short on a terminal, long in a log. */
     private static final long EVERY_NANOS = TERMINAL ? 250_000_000 : 60_000_000_000L;
 
     private static final int LAST_LINES = 60;
@@ -29,11 +29,7 @@ final class SimulateProgram {
         this.options = options;
     }
 
-    /**
-     * Simulates.
-     *
-     * @return 0 if all invariants held, 3 if not
-     */
+    /** Returns 0 if all invariants held, and 3 otherwise. */
     static int run(SimulateOptions options) {
         var program = new SimulateProgram(options);
         try {

@@ -8,7 +8,7 @@ import org.quorate.simulator.Outcome;
 import org.quorate.simulator.Tally;
 import org.quorate.tools.JsonOutput;
 
-/** Tables for people, and the same for programs. */
+/** Formats simulation results as text or JSON. */
 final class SimulateReport {
     private SimulateReport() {}
 

@@ -1,4 +1,4 @@
-/** {@code quorate simulate}: thin, all that it shows comes from the simulator. */
+/** {@code quorate simulate}: the command line and the reports of the simulator. */
 @NullMarked
 package org.quorate.tools.simulate;
 

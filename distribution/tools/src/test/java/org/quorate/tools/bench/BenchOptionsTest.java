@@ -20,20 +20,20 @@ class BenchOptionsTest {
         assertThat(options.losses()).isEmpty();
         assertThat(options.seconds()).isEqualTo(4);
         assertThat(options.namespaces()).isFalse();
-        assertThat(options.wire()).isEqualTo(new Wire("udpu", "none", "none"));
-        assertThat(options.wire().text()).isEqualTo("udpu, not encrypted");
+        assertThat(options.transportSettings()).isEqualTo(new TransportSettings("udpu", "none", "none"));
+        assertThat(options.transportSettings().text()).isEqualTo("udpu, not encrypted");
     }
 
     @Test
     void withKnetThereMayBeEncryption() throws StartException {
-        var plain = TestOptions.of(List.of("--transport", "knet")).wire();
-        assertThat(plain).isEqualTo(new Wire("knet", "none", "none"));
+        var plain = TestOptions.of(List.of("--transport", "knet")).transportSettings();
+        assertThat(plain).isEqualTo(new TransportSettings("knet", "none", "none"));
         assertThat(plain.encrypted()).isFalse();
         assertThat(TestOptions.of(List.of("--transport", "knet", "--crypto", "none"))
-                        .wire())
+                        .transportSettings())
                 .isEqualTo(plain);
         var encrypted = TestOptions.of(List.of("--transport=knet", "--crypto=aes256/sha256"))
-                .wire();
+                .transportSettings();
         assertThat(encrypted.encrypted()).isTrue();
         assertThat(encrypted.text()).isEqualTo("knet, aes256/sha256");
     }
@@ -103,8 +103,8 @@ class BenchOptionsTest {
                     --peer-scripts x --in-namespaces --on-loopback | mutually exclusive
                     ring                                 | unexpected ring
                     """)
-    void whatCannotBeUnderstoodIsNamed(String words, String message) {
-        assertThatThrownBy(() -> TestOptions.of(List.of(words.split(" "))))
+    void whatCannotBeUnderstoodIsNamed(String argv, String message) {
+        assertThatThrownBy(() -> TestOptions.of(List.of(argv.split(" "))))
                 .isInstanceOfSatisfying(
                         StartException.class, e -> assertThat(e.exitCode()).isEqualTo(StartException.CONFIGURATION))
                 .hasMessageContaining(message);

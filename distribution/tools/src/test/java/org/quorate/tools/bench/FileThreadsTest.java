@@ -16,12 +16,12 @@ class FileThreadsTest {
     private static final Duration TIME = Duration.ofMillis(50);
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void aCreateIsAFileOfItsOwnEachTime() throws Exception {
-        var result = new FileThreads().run(List.of(folder.resolve("c")), Operation.CREATE, 2, TIME);
-        try (var files = Files.list(folder.resolve("c"))) {
+        var result = new FileThreads().run(List.of(directory.resolve("c")), Operation.CREATE, 2, TIME);
+        try (var files = Files.list(directory.resolve("c"))) {
             assertThat(files.count()).isEqualTo(result.operations());
         }
         assertThat(result.p99()).isGreaterThanOrEqualTo(result.p50()).isPositive();
@@ -29,14 +29,14 @@ class FileThreadsTest {
 
     @Test
     void anOverwriteLeavesOneFileForEachWriter() throws Exception {
-        new FileThreads().run(List.of(folder), Operation.OVERWRITE, 4, TIME);
+        new FileThreads().run(List.of(directory), Operation.OVERWRITE, 4, TIME);
         assertThat(files()).hasSize(4).allSatisfy(file -> assertThat(file).hasSize(Operation.SMALL_BYTES));
     }
 
     @Test
     void aWriterThatBeginsWhenTheTimeIsOverMakesOneOperation() throws Exception {
         assertThat(new FileThreads()
-                        .run(List.of(folder), Operation.OVERWRITE, 4, Duration.ZERO)
+                        .run(List.of(directory), Operation.OVERWRITE, 4, Duration.ZERO)
                         .operations())
                 .isEqualTo(4);
         assertThat(files()).hasSize(4);
@@ -44,35 +44,35 @@ class FileThreadsTest {
 
     @Test
     void theWritersAreSpreadOverTheFolders() throws Exception {
-        var folders = List.of(folder.resolve("n1"), folder.resolve("n2"));
-        new FileThreads().run(folders, Operation.OVERWRITE, 3, TIME);
-        assertThat(folders.getFirst()).isDirectoryContaining("glob:**0").isDirectoryContaining("glob:**2");
-        assertThat(folders.getLast()).isDirectoryContaining("glob:**1");
+        var directories = List.of(directory.resolve("n1"), directory.resolve("n2"));
+        new FileThreads().run(directories, Operation.OVERWRITE, 3, TIME);
+        assertThat(directories.getFirst()).isDirectoryContaining("glob:**0").isDirectoryContaining("glob:**2");
+        assertThat(directories.getLast()).isDirectoryContaining("glob:**1");
     }
 
     @Test
     void aLargeOverwriteHas128KiB() throws Exception {
-        new FileThreads().run(List.of(folder), Operation.OVERWRITE_LARGE, 1, Duration.ZERO);
+        new FileThreads().run(List.of(directory), Operation.OVERWRITE_LARGE, 1, Duration.ZERO);
         assertThat(files()).singleElement().satisfies(file -> assertThat(file).hasSize(131_072));
     }
 
     @Test
     void aReplaceLeavesNoTemporaryFile() throws Exception {
-        new FileThreads().run(List.of(folder), Operation.REPLACE, 1, TIME);
+        new FileThreads().run(List.of(directory), Operation.REPLACE, 1, TIME);
         assertThat(files()).hasSize(1);
     }
 
     @Test
     void readersFindTheirFilesAndAddNone() throws Exception {
         for (var operation : List.of(Operation.READ, Operation.LIST, Operation.LIST_ATTRIBUTES)) {
-            new FileThreads().run(List.of(folder), operation, 2, TIME);
-            assertThat(files()).hasSize(Operation.STOCK);
+            new FileThreads().run(List.of(directory), operation, 2, TIME);
+            assertThat(files()).hasSize(Operation.PREPARED_FILES);
         }
     }
 
     @Test
     void whatFailsIsNamed() throws Exception {
-        Path file = Files.createFile(folder.resolve("file"));
+        Path file = Files.createFile(directory.resolve("file"));
         assertThatThrownBy(() -> new FileThreads().run(List.of(file), Operation.CREATE, 1, TIME))
                 .isInstanceOf(StartException.class)
                 .hasMessageContaining(file.toString());
@@ -80,14 +80,14 @@ class FileThreadsTest {
 
     @Test
     void theFloorOfTheDiskLeavesNothingBehind() throws Exception {
-        var floor = DiskFloor.of(folder);
-        assertThat(floor.millis()).isSorted().isNotEmpty();
-        assertThat(floor.toString()).startsWith(floor.fileSystem() + ", a 4 KiB write with fsync takes p50 ");
+        var baseline = DiskBaseline.of(directory);
+        assertThat(baseline.millis()).isSorted().isNotEmpty();
+        assertThat(baseline.toString()).startsWith(baseline.fileSystem() + ", a 4 KiB write with fsync takes p50 ");
         assertThat(files()).isEmpty();
     }
 
     private List<Path> files() throws Exception {
-        try (var files = Files.list(folder)) {
+        try (var files = Files.list(directory)) {
             return files.toList();
         }
     }

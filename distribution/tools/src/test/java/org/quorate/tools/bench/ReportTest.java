@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.quorate.tools.bench.FileLoad.Operation;
 
 class ReportTest {
-    private final Figures figures = new Figures();
-    private final Recorded recorded = Recorded.of(3, Wire.USUAL);
+    private final Measurements measurements = new Measurements();
+    private final RecordedResults recorded = RecordedResults.of(3, TransportSettings.DEFAULT);
 
     @Test
     void theMedianOfAnEvenNumberLiesBetween() {
@@ -25,16 +25,16 @@ class ReportTest {
     }
 
     @Test
-    void theTableHasOursThePeersTheRatioAndWhetherTheAimIsMet() throws Exception {
+    void tableShowsBothResultsTheRatioAndTheTarget() throws Exception {
         for (double value : new double[] {900, 1100, 1000}) {
-            figures.add(Side.OURS, Ids.messages(64, 1), value);
+            measurements.add(Series.QUORATE, MetricIds.messages(64, 1), value);
         }
-        figures.add(Side.PEER, Ids.messages(64, 1), 2000);
-        figures.add(Side.OURS, Ids.cpu(64, 1), 600.24);
-        figures.add(Side.PEER, Ids.cpu(64, 1), 300.12);
-        figures.add(Side.OURS, Ids.LATENCY_P50, 60.5);
-        figures.note("ring.latency.p99", "not measured");
-        figures.add(Side.OURS, Ids.MEMORY_PEAK, 180);
+        measurements.add(Series.PEER, MetricIds.messages(64, 1), 2000);
+        measurements.add(Series.QUORATE, MetricIds.cpu(64, 1), 600.24);
+        measurements.add(Series.PEER, MetricIds.cpu(64, 1), 300.12);
+        measurements.add(Series.QUORATE, MetricIds.LATENCY_P50, 60.5);
+        measurements.note("ring.latency.p99", "not measured");
+        measurements.add(Series.QUORATE, MetricIds.MEMORY_PEAK, 180);
         assertThat(table("--only", "ring", "--sizes", "64")).isEqualTo("""
                 machine: 2 cores
 
@@ -65,9 +65,10 @@ class ReportTest {
 
     @Test
     void programsGetTheSamplesAndNullForWhatIsNotKnown() throws Exception {
-        figures.add(Side.OURS, Ids.START_ALL, 2.5);
+        measurements.add(Series.QUORATE, MetricIds.START_ALL, 2.5);
         var options = TestOptions.of(List.of("--only", "failure"));
-        String json = JsonReport.of(Map.of("machine", "a \"b\"\n"), Line.of(Row.of(options), figures, recorded));
+        String json =
+                JsonReport.of(Map.of("machine", "a \"b\"\n"), ResultRow.of(Metric.of(options), measurements, recorded));
         var report = Json.createReader(new StringReader(json)).readObject();
         assertThat(report.keySet()).containsExactly("facts", "rows");
         assertThat(report.getJsonObject("facts").getString("machine")).isEqualTo("a \"b\"\n");
@@ -81,11 +82,11 @@ class ReportTest {
 
     @Test
     void eachRecordedFigureBelongsToARowOrIsAFloor() throws Exception {
-        var rows = Row.of(TestOptions.of(List.of("--sizes", "64,1024,4096,16384,65536")));
-        assertThat(rows).extracting(Row::id).doesNotHaveDuplicates();
-        var floors = Stream.of(Operation.values()).map(FuseFloor::id).distinct();
-        assertThat(Stream.concat(rows.stream().map(Row::id), floors)
-                        .map(recorded::figure)
+        var rows = Metric.of(TestOptions.of(List.of("--sizes", "64,1024,4096,16384,65536")));
+        assertThat(rows).extracting(Metric::id).doesNotHaveDuplicates();
+        var floors = Stream.of(Operation.values()).map(FuseBaseline::id).distinct();
+        assertThat(Stream.concat(rows.stream().map(Metric::id), floors)
+                        .map(recorded::value)
                         .filter(OptionalDouble::isPresent))
                 .hasSize(recorded.count());
         assertThat(recorded.source()).contains("corosync", "pmxcfs");
@@ -94,7 +95,7 @@ class ReportTest {
     @Test
     void whereFuseIsTwiceAsFastPmxcfsIsTakenToBeSoToo() throws Exception {
         var step = new FilesPart.Step(Operation.CREATE, 4, false, 3);
-        FilesPart.scale(figures, step, new FileLoad.Result(4672, 1, 0.8, 2), 2 * 3396);
+        FilesPart.scale(measurements, step, new FileLoad.Result(4672, 1, 0.8, 2), 2 * 3396);
         assertThat(table("--only", "files", "--peer-scripts", "x").replaceAll(" +", " "))
                 .contains("create, 4 writers op/s 4672 2336 scaled 2.00 >= 3.0 peer missed")
                 .contains("create, 4 writers, p50 ms 0.80 1.60 scaled 0.50 <= peer met");
@@ -102,28 +103,30 @@ class ReportTest {
 
     @Test
     void overAnotherTransportNothingIsRecorded() throws Exception {
-        assertThat(Recorded.of(3, Wire.of("bench", "knet", "none", true)).count())
+        assertThat(RecordedResults.of(3, TransportSettings.of("bench", "knet", "none", true))
+                        .count())
                 .isZero();
-        assertThat(Recorded.of(3, Wire.of("bench", "knet", "none", true)).figure(Ids.LATENCY_P50))
+        assertThat(RecordedResults.of(3, TransportSettings.of("bench", "knet", "none", true))
+                        .value(MetricIds.LATENCY_P50))
                 .isEmpty();
     }
 
     @Test
     void aPeerThatIsNotThereIsNeitherMetNorMissed() {
-        assertThat(new Aim.AtLeastOfPeer(1).met(1, OptionalDouble.empty())).isEmpty();
-        assertThat(new Aim.AtLeastOfPeer(3).met(299, OptionalDouble.of(100))).contains(false);
-        assertThat(new Aim.AtMostPeer().met(1, OptionalDouble.of(1))).contains(true);
-        assertThat(new Aim.AtMost(3).met(4, OptionalDouble.empty())).contains(false);
-        assertThat(new Aim.AtLeast(50).met(50, OptionalDouble.empty())).contains(true);
-        assertThat(new Aim.AtMostOfPeer(0.5).met(51, OptionalDouble.of(100))).contains(false);
+        assertThat(new Target.AtLeastOfPeer(1).met(1, OptionalDouble.empty())).isEmpty();
+        assertThat(new Target.AtLeastOfPeer(3).met(299, OptionalDouble.of(100))).contains(false);
+        assertThat(new Target.AtMostPeer().met(1, OptionalDouble.of(1))).contains(true);
+        assertThat(new Target.AtMost(3).met(4, OptionalDouble.empty())).contains(false);
+        assertThat(new Target.AtLeast(50).met(50, OptionalDouble.empty())).contains(true);
+        assertThat(new Target.AtMostOfPeer(0.5).met(51, OptionalDouble.of(100))).contains(false);
     }
 
     @Test
     void whatIsKeptUnderLossIsMeasuredAgainstOurOwn() throws Exception {
-        var rows = Row.of(TestOptions.of(List.of("--only", "start", "--peer-scripts", "x", "--loss", "1,5,10")));
+        var rows = Metric.of(TestOptions.of(List.of("--only", "start", "--peer-scripts", "x", "--loss", "1,5,10")));
         assertThat(rows)
-                .filteredOn(row -> row.id().contains(".kept."))
-                .extracting(row -> row.id() + " " + row.aim().text())
+                .filteredOn(metric -> metric.id().contains(".kept."))
+                .extracting(metric -> metric.id() + " " + metric.target().text())
                 .containsExactly(
                         "loss.1.kept.1 >= 50",
                         "loss.1.kept.3 >= 50",
@@ -133,8 +136,9 @@ class ReportTest {
                         "loss.10.kept.3 ");
     }
 
-    private String table(String... words) throws Exception {
+    private String table(String... argv) throws Exception {
         return TextReport.of(
-                Map.of("machine", "2 cores"), Line.of(Row.of(TestOptions.of(List.of(words))), figures, recorded));
+                Map.of("machine", "2 cores"),
+                ResultRow.of(Metric.of(TestOptions.of(List.of(argv))), measurements, recorded));
     }
 }

@@ -18,13 +18,13 @@ import org.quorate.launcher.Transports;
 
 class DemoClusterTest {
     @TempDir
-    Path folder;
+    Path directory;
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 32})
     void theConfigurationIsAnOrdinaryOneWithoutAWarning(int nodes) throws Exception {
-        Path file =
-                Files.writeString(folder.resolve("corosync.conf"), DemoConfig.text(nodes, "udpu", new DemoNet(44, 7)));
+        Path file = Files.writeString(
+                directory.resolve("corosync.conf"), DemoConfig.text(nodes, "udpu", new DemoNet(44, 7)));
         var config = ClusterConfig.load(file);
         assertThat(config.warnings()).isEmpty();
         assertThat(config.nodes()).hasSize(nodes);
@@ -92,9 +92,9 @@ class DemoClusterTest {
                 .isFalse();
     }
 
-    private DemoOptions options(String... words) throws StartException {
-        var all = new java.util.ArrayList<>(List.of("--dir", folder.toString()));
-        all.addAll(List.of(words));
+    private DemoOptions options(String... argv) throws StartException {
+        var all = new java.util.ArrayList<>(List.of("--dir", directory.toString()));
+        all.addAll(List.of(argv));
         return Commands.parse("quorate demo", new DemoCommand(Path.of(".")), all)
                 .options();
     }

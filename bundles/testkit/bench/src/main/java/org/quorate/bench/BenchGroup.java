@@ -18,18 +18,18 @@ import org.quorate.group.ProcessGroup;
 import org.quorate.group.ProcessGroups;
 
 /**
- * This node in the group of one run. The first byte of a message says whether it is load or a member's last word; the
- * run is over when all who are still there have said theirs, which the order of the group makes the same moment for
- * all. Counters have one writer, the delivery thread.
+ * This node's membership in the process group of one run. The first byte of a message marks it as load or as a
+ * member's end marker. The run ends when all remaining members have sent their markers; total order makes that the
+ * same point on every node. Only the delivery thread writes the counters.
  */
-final class Meeting implements GroupListener, AutoCloseable {
-    /** The first byte is the kind. */
+final class BenchGroup implements GroupListener, AutoCloseable {
+    /** The first byte is the message type. */
     static final int MIN_SIZE_BYTES = 1;
 
     private static final byte LOAD = 1;
-    private static final byte LAST_WORD = 2;
-    private static final Duration TO_GATHER = Duration.ofSeconds(30);
-    private static final Duration TO_SAY = Duration.ofSeconds(30);
+    private static final byte END_MARKER = 2;
+    private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration SEND_TIMEOUT = Duration.ofSeconds(30);
 
     private final int wanted;
     private final Runnable whenOwn;
@@ -38,21 +38,21 @@ final class Meeting implements GroupListener, AutoCloseable {
     private final CountDownLatch over = new CountDownLatch(1);
     private final AtomicLong messages = new AtomicLong();
     private final AtomicLong own = new AtomicLong();
-    private final Set<GroupMember> silent = new HashSet<>();
+    private final Set<GroupMember> finished = new HashSet<>();
 
-    /** Others may be heard before it is known; we ourselves send later. */
+    /** Null until the join returns. Only messages of other members can arrive before then. */
     private volatile @Nullable GroupMember self;
 
     private volatile List<GroupMember> present = List.of();
     private volatile String expelled = "";
 
     /**
-     * Joins.
+     * Joins the group.
      *
-     * @param wanted how many take part
-     * @param whenOwn called on the delivery thread for each message of our own
+     * @param wanted the number of participants
+     * @param whenOwn called on the delivery thread for each message that this node sent
      */
-    Meeting(ProcessGroups groups, String name, int wanted, Runnable whenOwn) {
+    BenchGroup(ProcessGroups groups, String name, int wanted, Runnable whenOwn) {
         this.wanted = wanted;
         this.whenOwn = whenOwn;
         this.group = groups.join(name, this);
@@ -63,7 +63,7 @@ final class Meeting implements GroupListener, AutoCloseable {
         return group.self().nodeId();
     }
 
-    /** A message of that size, to be sent as often as wanted. */
+    /** Returns a reusable load message of the given size. */
     ByteBuffer load(int sizeBytes) throws BenchException {
         if (sizeBytes < MIN_SIZE_BYTES || sizeBytes > group.maxMessageBytes()) {
             throw new BenchException(
@@ -73,15 +73,15 @@ final class Meeting implements GroupListener, AutoCloseable {
     }
 
     void awaitComplete() throws BenchException, InterruptedException {
-        if (!complete.await(TO_GATHER.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (!complete.await(JOIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
             throw new BenchException("group " + group.name() + " has " + present.size() + " of " + wanted
-                    + " members after " + TO_GATHER.toSeconds() + " s; run the command on each node");
+                    + " members after " + JOIN_TIMEOUT.toSeconds() + " s; run the command on each node");
         }
     }
 
-    /** Answers false if there was no room in time. */
+    /** Returns false if flow control blocked the message until the deadline. */
     boolean send(ByteBuffer message, Duration deadline) throws BenchException, InterruptedException {
-        stillIn();
+        checkNotExpelled();
         try {
             group.send(deadline, message.duplicate());
             return true;
@@ -93,17 +93,17 @@ final class Meeting implements GroupListener, AutoCloseable {
         }
     }
 
-    /** Says the last word and waits for those of the others. */
-    void end(Duration bound) throws BenchException, InterruptedException {
-        if (!send(ByteBuffer.wrap(new byte[] {LAST_WORD}), TO_SAY)
-                || !over.await(bound.toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new BenchException("group " + group.name() + ": not all members finished within " + bound.toSeconds()
-                    + " s; check ring:status");
+    /** Sends the end marker and waits for those of the other members. */
+    void end(Duration timeout) throws BenchException, InterruptedException {
+        if (!send(ByteBuffer.wrap(new byte[] {END_MARKER}), SEND_TIMEOUT)
+                || !over.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+            throw new BenchException("group " + group.name() + ": not all members finished within "
+                    + timeout.toSeconds() + " s; check ring:status");
         }
-        stillIn();
+        checkNotExpelled();
     }
 
-    private void stillIn() throws BenchException {
+    private void checkNotExpelled() throws BenchException {
         if (!expelled.isEmpty()) {
             throw new BenchException("expelled from group " + group.name() + ": " + expelled);
         }
@@ -126,9 +126,9 @@ final class Meeting implements GroupListener, AutoCloseable {
 
     @Override
     public void delivered(GroupMember sender, ByteBuffer message) {
-        if (message.get(message.position()) == LAST_WORD) {
-            silent.add(sender);
-            endIfAllAreSilent();
+        if (message.get(message.position()) == END_MARKER) {
+            finished.add(sender);
+            endIfAllFinished();
             return;
         }
         messages.setRelease(messages.getPlain() + 1);
@@ -144,11 +144,11 @@ final class Meeting implements GroupListener, AutoCloseable {
         if (present.size() >= wanted) {
             complete.countDown();
         }
-        endIfAllAreSilent(); // whoever died says nothing any more
+        endIfAllFinished(); // A failed member sends no end marker.
     }
 
-    private void endIfAllAreSilent() {
-        if (complete.getCount() == 0 && silent.containsAll(present)) {
+    private void endIfAllFinished() {
+        if (complete.getCount() == 0 && finished.containsAll(present)) {
             over.countDown();
         }
     }

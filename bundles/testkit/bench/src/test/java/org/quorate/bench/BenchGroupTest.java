@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class MeetingTest {
-    private static final Duration BOUND = Duration.ofSeconds(30);
+class BenchGroupTest {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** Of a clock that moves on whenever it is read. */
     private static final Duration STEP = Duration.ofMillis(1);
@@ -31,7 +31,7 @@ class MeetingTest {
     }
 
     @Test
-    void nobodyLeavesBeforeAllHaveSaidTheirLastWordAndItIsNotCounted() throws Exception {
+    void waitsForAllEndMarkersWithoutCountingThem() throws Exception {
         var runs = new ArrayList<Future<Long>>();
         for (int node = 1; node <= 3; node++) {
             runs.add(nodes.submit(member(node, 10 * node)));
@@ -43,44 +43,44 @@ class MeetingTest {
 
     private Callable<Long> member(int node, int messages) {
         return () -> {
-            try (var meeting = new Meeting(groups.of(node), "g", 3, () -> {})) {
-                meeting.awaitComplete();
+            try (var benchGroup = new BenchGroup(groups.of(node), "g", 3, () -> {})) {
+                benchGroup.awaitComplete();
                 for (int i = 0; i < messages; i++) {
-                    meeting.send(meeting.load(64), BOUND);
+                    benchGroup.send(benchGroup.load(64), TIMEOUT);
                 }
-                meeting.end(BOUND);
-                assertThat(meeting.own()).isEqualTo(messages);
-                return meeting.messages();
+                benchGroup.end(TIMEOUT);
+                assertThat(benchGroup.own()).isEqualTo(messages);
+                return benchGroup.messages();
             }
         };
     }
 
     @Test
     void aMemberThatDiesIsNotWaitedFor() throws Exception {
-        try (var meeting = new Meeting(groups.of(1), "g", 2, () -> {});
-                var other = new Meeting(groups.of(2), "g", 2, () -> {})) {
+        try (var benchGroup = new BenchGroup(groups.of(1), "g", 2, () -> {});
+                var other = new BenchGroup(groups.of(2), "g", 2, () -> {})) {
             other.awaitComplete();
-            meeting.awaitComplete();
+            benchGroup.awaitComplete();
             groups.kill(2);
-            meeting.end(BOUND);
-            assertThat(meeting.messages()).isZero();
+            benchGroup.end(TIMEOUT);
+            assertThat(benchGroup.messages()).isZero();
         }
     }
 
     @Test
-    void whoeverIsExpelledEndsAtOnceAndSaysWhy() throws Exception {
-        try (var meeting = new Meeting(groups.of(1), "g", 1, () -> {})) {
-            meeting.awaitComplete();
-            meeting.expelled("the ring is going");
-            assertThatThrownBy(() -> meeting.end(BOUND)).hasMessageContaining("the ring is going");
+    void anExpelledMemberFailsWithTheReason() throws Exception {
+        try (var benchGroup = new BenchGroup(groups.of(1), "g", 1, () -> {})) {
+            benchGroup.awaitComplete();
+            benchGroup.expelled("the ring is going");
+            assertThatThrownBy(() -> benchGroup.end(TIMEOUT)).hasMessageContaining("the ring is going");
         }
     }
 
     @Test
-    void aMessageThatNoGroupCarriesIsRefused() {
-        try (var meeting = new Meeting(groups.of(1), "g", 1, () -> {})) {
+    void rejectsAnInvalidMessageSize() {
+        try (var benchGroup = new BenchGroup(groups.of(1), "g", 1, () -> {})) {
             for (int size : new int[] {0, (1 << 20) + 1}) {
-                assertThatThrownBy(() -> meeting.load(size))
+                assertThatThrownBy(() -> benchGroup.load(size))
                         .isInstanceOf(BenchException.class)
                         .hasMessageContaining("SIZE: found " + size);
             }
@@ -92,13 +92,13 @@ class MeetingTest {
         var runs = new ArrayList<Future<BenchResult.Throughput>>();
         for (int node : List.of(1, 2)) {
             runs.add(nodes.submit(() -> {
-                try (var meeting = new Meeting(groups.of(node), "g", 2, () -> {})) {
+                try (var benchGroup = new BenchGroup(groups.of(node), "g", 2, () -> {})) {
                     var clock = new AtomicLong();
                     var result = new ThroughputRun(
-                                    meeting, 100, node == 1, () -> 0, () -> clock.addAndGet(STEP.toNanos()))
+                                    benchGroup, 100, node == 1, () -> 0, () -> clock.addAndGet(STEP.toNanos()))
                             .run(Duration.ZERO, STEP.multipliedBy(10));
-                    assertThat(meeting.own()).isEqualTo(node == 1 ? meeting.messages() : 0);
-                    assertThat(result.own()).isEqualTo(meeting.own());
+                    assertThat(benchGroup.own()).isEqualTo(node == 1 ? benchGroup.messages() : 0);
+                    assertThat(result.own()).isEqualTo(benchGroup.own());
                     return result;
                 }
             }));

@@ -13,24 +13,24 @@ import org.quorate.launcher.StartException;
 import org.quorate.tools.bench.FileLoad.Operation;
 
 /**
- * What FUSE costs with no work behind it: {@code bindfs} over a folder. It was recorded together with pmxcfs, so it tells by how much
- * this machine, in this minute, is faster than that one.
+ * Measures the overhead of FUSE alone with {@code bindfs}. The same baseline was recorded with pmxcfs, so the ratio
+ * scales those results to this machine.
  */
-final class FuseFloor {
+final class FuseBaseline {
     private static final int SECONDS = 60;
 
     private final Path source;
     private final Path mount;
-    private final Children children;
+    private final ChildProcesses children;
 
-    /** Below the folder of the run; nothing is mounted yet. */
-    FuseFloor(Path folder, Children children) {
-        this.source = folder.resolve("floor-files");
-        this.mount = folder.resolve("floor");
+    /** Chooses paths in the work directory without mounting. */
+    FuseBaseline(Path directory, ChildProcesses children) {
+        this.source = directory.resolve("floor-files");
+        this.mount = directory.resolve("floor");
         this.children = children;
     }
 
-    /** Of those for which a floor was recorded, the one that is most like it. */
+    /** Returns the most similar operation that has a recorded baseline. */
     static Operation like(Operation operation) {
         return switch (operation) {
             case CREATE -> Operation.CREATE;
@@ -40,12 +40,12 @@ final class FuseFloor {
         };
     }
 
-    /** Of the floor for an operation, among the recorded figures. */
+    /** Returns the ID of the recorded baseline for an operation. */
     static String id(Operation operation) {
         return "floor." + like(operation).name().toLowerCase(Locale.ROOT);
     }
 
-    /** Mounts; {@code bindfs} ends when it is unmounted. */
+    /** Mounts {@code bindfs}, which exits when it is unmounted. */
     void up() throws StartException {
         try {
             Files.createDirectories(source);
@@ -53,14 +53,14 @@ final class FuseFloor {
         } catch (IOException e) {
             throw StartException.environment(mount + ": " + Reason.of(e) + "; choose another --dir");
         }
-        var answer = children.run(List.of("bindfs", source.toString(), mount.toString()), SECONDS);
-        if (answer.exitCode() != 0) {
+        var reply = children.run(List.of("bindfs", source.toString(), mount.toString()), SECONDS);
+        if (reply.exitCode() != 0) {
             throw StartException.environment(
-                    "bindfs cannot mount " + mount + ": " + answer.text().strip() + "; it requires /dev/fuse");
+                    "bindfs cannot mount " + mount + ": " + reply.text().strip() + "; it requires /dev/fuse");
         }
     }
 
-    /** Operations in a second, of one thread, in a new folder. */
+    /** Returns the operations per second of one thread in a new directory. */
     double measure(FileLoad load, Operation operation, Duration time) throws StartException, InterruptedException {
         return load.run(List.of(mount.resolve(UUID.randomUUID().toString())), like(operation), 1, time)
                 .perSecond();
@@ -70,7 +70,7 @@ final class FuseFloor {
         try {
             Mounts.unmount(mount.toRealPath());
         } catch (IOException _) {
-            Mounts.unmount(mount); // never made, or bindfs is dead
+            Mounts.unmount(mount); // Never created, or bindfs has died.
         }
     }
 }

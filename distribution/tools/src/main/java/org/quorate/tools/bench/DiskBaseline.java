@@ -13,17 +13,17 @@ import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
 
 /**
- * What the disk under the homes costs: no change of a file that is forced to disk before it is answered can be faster.
+ * The fsync latency of the work directory's disk, a lower bound for any durable write.
  *
- * @param fileSystem its type, {@code ext4}
- * @param millis of each forced write of 4 KiB to a file that grows, as a journal does; ascending
+ * @param fileSystem the type, such as {@code ext4}
+ * @param millis the duration of each 4 KiB append with fsync, ascending
  */
-record DiskFloor(String fileSystem, List<Double> millis) {
+record DiskBaseline(String fileSystem, List<Double> millis) {
     private static final int WRITES = 100;
     private static final int WRITE_BYTES = 4096;
 
-    static DiskFloor of(Path folder) throws StartException {
-        Path file = folder.resolve("disk-floor");
+    static DiskBaseline of(Path directory) throws StartException {
+        Path file = directory.resolve("disk-floor");
         List<Double> millis = new ArrayList<>();
         try (var channel = FileChannel.open(
                 file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) {
@@ -33,8 +33,9 @@ record DiskFloor(String fileSystem, List<Double> millis) {
                 channel.force(true);
                 millis.add((System.nanoTime() - beganNanos) / 1e6);
             }
-            return new DiskFloor(
-                    Files.getFileStore(folder).type(), millis.stream().sorted().toList());
+            return new DiskBaseline(
+                    Files.getFileStore(directory).type(),
+                    millis.stream().sorted().toList());
         } catch (IOException e) {
             throw StartException.environment(file + ": " + Reason.of(e) + "; choose another --dir");
         }

@@ -13,9 +13,9 @@ import java.util.concurrent.TimeUnit;
 import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
 
-/** The processes of a run. All are started here, so that none is left when this is closed; thread safe. */
-final class Children {
-    /** A node ends within 10 seconds by itself. */
+/** Starts the processes of a run and stops those that remain when it is closed. Thread-safe. */
+final class ChildProcesses {
+    /** A node normally exits within 10 seconds. */
     private static final int STOP_SECONDS = 15;
 
     private static final Path SETSID = Path.of("/usr/bin/setsid");
@@ -23,10 +23,10 @@ final class Children {
     private final List<Process> started = new ArrayList<>();
     private boolean closed;
 
-    /** What a command answered; errors are part of the text. */
-    record Answer(int exitCode, String text) {}
+    /** The result of a command. The text includes standard error. */
+    record Output(int exitCode, String text) {}
 
-    /** Starts a process that runs on. */
+    /** Starts a process without waiting for it. */
     synchronized Process start(ProcessBuilder builder) throws StartException {
         if (closed) {
             throw StartException.environment("the benchmark is stopping");
@@ -42,32 +42,32 @@ final class Children {
         }
     }
 
-    /** Words for a process that Ctrl-C does not reach: its end is ours to choose. */
-    static ProcessBuilder builder(List<String> words) {
+    /** Prepares a process in its own session, so that Ctrl-C does not reach it and the run controls when it stops. */
+    static ProcessBuilder builder(List<String> argv) {
         var all = new ArrayList<String>();
         if (Files.isExecutable(SETSID)) {
             all.add(SETSID.toString());
         }
-        all.addAll(words);
+        all.addAll(argv);
         return new ProcessBuilder(all).redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
     }
 
-    /** Runs a command to its end; it is killed after a number of seconds. */
-    Answer run(List<String> words, int seconds) throws StartException {
-        Process process = start(builder(words).redirectErrorStream(true));
+    /** Runs a command to completion, or kills it after the timeout. */
+    Output run(List<String> argv, int seconds) throws StartException {
+        Process process = start(builder(argv).redirectErrorStream(true));
         CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS).execute(process::destroyForcibly);
         try (var output = process.getInputStream()) {
             String text = new String(output.readAllBytes(), StandardCharsets.UTF_8);
-            return new Answer(process.waitFor(), text);
+            return new Output(process.waitFor(), text);
         } catch (IOException e) {
-            throw StartException.environment(words + ": " + Reason.of(e));
+            throw StartException.environment(argv + ": " + Reason.of(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw StartException.environment("interrupted");
         }
     }
 
-    /** Asks them to end, and kills those that do not. */
+    /** Sends SIGTERM, then kills the processes that do not exit in time. */
     static void stop(Collection<Process> processes) throws InterruptedException {
         processes.forEach(Process::destroy);
         long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(STOP_SECONDS);
@@ -79,7 +79,7 @@ final class Children {
         }
     }
 
-    /** Ends all; nothing can be started any more. */
+    /** Stops all processes and rejects further starts. */
     void close() throws InterruptedException {
         List<Process> all;
         synchronized (this) {

@@ -12,39 +12,39 @@ import org.quorate.launcher.StartException;
 import org.quorate.tools.demo.DemoNode;
 
 /**
- * Where the homes of a run are.
+ * The directory that holds the home directories of a run.
  *
- * @param temporary whether it goes when the run was good
+ * @param temporary whether it is deleted after a successful run
  */
-record BenchFolder(Path path, boolean temporary) {
-    static BenchFolder of(BenchOptions options) throws StartException {
+record WorkDirectory(Path path, boolean temporary) {
+    static WorkDirectory of(BenchOptions options) throws StartException {
         try {
-            if (options.folder().isEmpty()) {
-                return new BenchFolder(Files.createTempDirectory("quorate-bench-"), true);
+            if (options.directory().isEmpty()) {
+                return new WorkDirectory(Files.createTempDirectory("quorate-bench-"), true);
             }
-            Path path = options.folder().get();
+            Path path = options.directory().get();
             if (Files.exists(new DemoNode(path, 1).home())) {
                 throw StartException.environment(
                         path + " already contains nodes; choose another --dir, or remove it if its nodes are stopped");
             }
-            return new BenchFolder(Files.createDirectories(path), false);
+            return new WorkDirectory(Files.createDirectories(path), false);
         } catch (IOException e) {
             throw StartException.environment(
                     "cannot create the work directory: " + Reason.of(e) + "; choose one with --dir");
         }
     }
 
-    /** Each repetition begins with empty homes. */
+    /** Returns a separate directory per repetition, so that each starts with empty homes. */
     Path homes(int repetition) {
         return repetition == 1 ? path : path.resolve("repeat" + repetition);
     }
 
-    /** Nothing may be mounted in it any more. */
+    /** Deletes the directory. All mounts below it must be unmounted first. */
     void delete() throws IOException {
         delete(path);
     }
 
-    /** Any folder, with all that is in it. */
+    /** Deletes a directory recursively. */
     static void delete(Path top) throws IOException {
         Files.walkFileTree(top, new SimpleFileVisitor<>() {
             @Override
@@ -54,8 +54,8 @@ record BenchFolder(Path path, boolean temporary) {
             }
 
             @Override
-            public FileVisitResult postVisitDirectory(Path folder, @Nullable IOException failed) throws IOException {
-                Files.delete(folder);
+            public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException failed) throws IOException {
+                Files.delete(directory);
                 return FileVisitResult.CONTINUE;
             }
         });

@@ -9,15 +9,15 @@ import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
 
 /**
- * etcd and ZooKeeper in the namespaces, one at a time, run by {@code stores.sh} and loaded by the Java programs beside it. Neither waits
- * for a disk, like our {@code synchronous} {@code NORMAL}.
+ * Runs etcd or ZooKeeper in the namespaces with {@code stores.sh} and its Java load generators. Both run without
+ * fsync, which is comparable to Quorate's {@code synchronous} setting {@code NORMAL}.
  */
-final class Stores {
+final class KeyValueStores {
     private static final String SCRIPT = "stores.sh";
     private static final Path ZOOKEEPER_JAR = Path.of("/usr/share/java/zookeeper.jar");
     private static final int SPARE_SECONDS = 90;
 
-    /** With what the scripts call it, its load program, and what that is to do. */
+    /** A store, with its name in the scripts, its load generator and the measured operation. */
     enum Store {
         ZOOKEEPER("ZooKeeper", "zk", "ZkBench.java", "create"),
         ETCD("etcd", "etcd", "EtcdBench.java", "put");
@@ -42,22 +42,22 @@ final class Stores {
     private final Path scripts;
     private final Path jars;
     private final Namespaces namespaces;
-    private final Children children;
+    private final ChildProcesses children;
     private final List<ProcessHandle> servers = new ArrayList<>();
 
     /**
-     * Nothing is started yet.
+     * Starts nothing.
      *
-     * @param jars folder with etcd's Java client and all that it needs
+     * @param jars the directory with etcd's Java client and its dependencies
      */
-    Stores(Path scripts, Path jars, Namespaces namespaces, Children children) {
+    KeyValueStores(Path scripts, Path jars, Namespaces namespaces, ChildProcesses children) {
         this.scripts = scripts;
         this.jars = jars;
         this.namespaces = namespaces;
         this.children = children;
     }
 
-    /** Says what is missing, before anything is measured. */
+    /** Checks the prerequisites before any measurement. */
     void check() throws StartException {
         if (!Files.isDirectory(jars)) {
             throw StartException.environment(
@@ -69,17 +69,17 @@ final class Stores {
         }
     }
 
-    /** With nothing in it. */
+    /** Starts an empty store. */
     synchronized void start(Store store) throws StartException {
-        var words = new ArrayList<>(List.of("env", "ZK_JAVA_OPTS=-Xmx512m -Dzookeeper.forceSync=no"));
-        words.addAll(namespaces.wordsOf(SCRIPT, store.word, "start", "--unsafe-no-fsync"));
-        var answer = children.run(words, SPARE_SECONDS);
-        if (answer.exitCode() != 0) {
+        var argv = new ArrayList<>(List.of("env", "ZK_JAVA_OPTS=-Xmx512m -Dzookeeper.forceSync=no"));
+        argv.addAll(namespaces.scriptArgv(SCRIPT, store.word, "start", "--unsafe-no-fsync"));
+        var reply = children.run(argv, SPARE_SECONDS);
+        if (reply.exitCode() != 0) {
             throw StartException.environment(
-                    scripts.resolve(SCRIPT) + ": " + answer.text().strip());
+                    scripts.resolve(SCRIPT) + ": " + reply.text().strip());
         }
-        for (int node = 1; node <= BenchOptions.USUAL_NODES; node++) {
-            Path file = namespaces.folder(node).resolve(store.word + ".pid");
+        for (int node = 1; node <= BenchOptions.DEFAULT_NODES; node++) {
+            Path file = namespaces.directory(node).resolve(store.word + ".pid");
             try {
                 ProcessHandle.of(Long.parseLong(Files.readString(file).strip())).ifPresent(servers::add);
             } catch (IOException e) {
@@ -88,33 +88,33 @@ final class Stores {
         }
     }
 
-    /** Operations in a second, of clients that are spread over the servers; they warm up for half as long before. */
+    /** Returns the operations per second of clients spread over the servers, after a warm-up of half the duration. */
     double load(Store store, int clients, int sizeBytes, int seconds) throws StartException {
-        var endpoints = children.run(namespaces.wordsOf(SCRIPT, store.word, "endpoints"), SPARE_SECONDS);
-        // Never both: each has a Netty that the other cannot use.
+        var endpoints = children.run(namespaces.scriptArgv(SCRIPT, store.word, "endpoints"), SPARE_SECONDS);
+        // The two clients need incompatible Netty versions.
         var classes = store == Store.ETCD ? jars + "/*" : ZOOKEEPER_JAR.toString();
-        var words = new ArrayList<>(namespaces.words("exec", "1"));
-        words.addAll(List.of(System.getProperty("java.home") + "/bin/java", "-cp", classes));
-        words.addAll(List.of(
+        var argv = new ArrayList<>(namespaces.argv("exec", "1"));
+        argv.addAll(List.of(System.getProperty("java.home") + "/bin/java", "-cp", classes));
+        argv.addAll(List.of(
                 scripts.resolve(store.program).toString(), endpoints.text().strip()));
-        words.addAll(List.of("" + clients, "" + seconds, "" + sizeBytes, store.operation));
-        var answer = children.run(words, SPARE_SECONDS + 2 * seconds);
-        // A client that fails prints a trace and does nothing more, while the program ends well.
-        if (answer.exitCode() != 0 || answer.text().contains("\tat ")) {
-            throw StartException.environment(store.program + " failed: " + reason(answer));
+        argv.addAll(List.of("" + clients, "" + seconds, "" + sizeBytes, store.operation));
+        var reply = children.run(argv, SPARE_SECONDS + 2 * seconds);
+        // A failed client prints a stack trace, but the program still exits with code 0.
+        if (reply.exitCode() != 0 || reply.text().contains("\tat ")) {
+            throw StartException.environment(store.program + " failed: " + reason(reply));
         }
-        return KeyValues.parse(answer.text()).number("ops_s");
+        return KeyValues.parse(reply.text()).number("ops_s");
     }
 
-    private static String reason(Children.Answer answer) {
-        return answer.text()
+    private static String reason(ChildProcesses.Output reply) {
+        return reply.text()
                 .lines()
                 .filter(line -> line.contains("Exception") || line.contains("error"))
                 .findFirst()
-                .orElse("exit code " + answer.exitCode());
+                .orElse("exit code " + reply.exitCode());
     }
 
-    /** Kills the servers that run; asked to end, the last of etcd's would wait for the others. */
+    /** Kills the servers. After SIGTERM, the last etcd server would wait for the others. */
     synchronized void stop() {
         servers.forEach(ProcessHandle::destroyForcibly);
         servers.forEach(server -> server.onExit().join());

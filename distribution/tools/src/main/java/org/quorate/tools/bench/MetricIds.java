@@ -2,8 +2,8 @@ package org.quorate.tools.bench;
 
 import java.util.Locale;
 
-/** Ids of figures; they stand in the JSON and in the recorded figures. */
-final class Ids {
+/** The IDs of metrics, as used in the JSON report and the recorded results. */
+final class MetricIds {
     static final String LATENCY_P50 = "ring.latency.p50";
     static final String LATENCY_P99 = "ring.latency.p99";
     static final String IDLE_P50 = "ring.idle.p50";
@@ -25,10 +25,10 @@ final class Ids {
     static final String FETCH = RECOVERY + "fetch";
     static final String FETCH_FROM_START = RECOVERY + "fetch.start";
 
-    private Ids() {}
+    private MetricIds() {}
 
-    /** Files that clients in Java make, and what as many do with that store. */
-    static String beside(Stores.Store store) {
+    /** Returns the ID of the comparison with a key-value store. */
+    static String beside(KeyValueStores.Store store) {
         return "stores." + store.name().toLowerCase(Locale.ROOT);
     }
 
@@ -40,7 +40,7 @@ final class Ids {
         return "ring.megabytes." + size + "." + senders;
     }
 
-    /** Of all nodes, for what each delivers. */
+    /** Returns the ID of the CPU time of all nodes per delivered gigabyte. */
     static String cpu(int size, int senders) {
         return "ring.cpu." + size + "." + senders;
     }
@@ -49,22 +49,22 @@ final class Ids {
         return "loss." + percent + ".messages." + senders;
     }
 
-    /** Of what is delivered without loss, in percent. */
+    /** Returns the ID of the throughput as a percentage of the loss-free throughput. */
     static String lossKept(int percent, int senders) {
         return "loss." + percent + ".kept." + senders;
     }
 
-    /** The longest interruption at any node, in seconds. */
+    /** Returns the ID of the longest interruption on any node, in seconds. */
     static String failover(FailoverPart.Fault fault, boolean back) {
         return "failover." + fault.name().toLowerCase(Locale.ROOT) + (back ? ".back" : "");
     }
 
-    /** Windows that ended in another ring than they began. */
+    /** Returns the ID of the number of windows with a membership change. */
     static String lossChanges(int percent) {
         return "loss." + percent + ".changes";
     }
 
-    /** The same figure in the row that holds it against pmxcfs. */
+    /** Returns the ID under which a metric is compared with pmxcfs. */
     static String scaled(String id) {
         return id + ".pmxcfs";
     }

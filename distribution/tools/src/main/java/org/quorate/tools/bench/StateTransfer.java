@@ -6,22 +6,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How long a node that came with nothing took until it had the tree of the others, in seconds.
+ * The seconds that an empty node took to receive the cluster file system.
  *
- * @param fromRing since it was in a ring of all
- * @param fromStart since its process was started
+ * @param fromRing measured from joining the full ring
+ * @param fromStart measured from the process start
  */
-record Fetch(double fromRing, double fromStart) {
+record StateTransfer(double fromRing, double fromStart) {
     private static final String TAKEN_OVER = "clusterfs: UPDATE -> SYNCED: took over version";
 
-    /** Of the lines of its log; absent if they do not tell of it yet. */
-    static Optional<Fetch> of(List<String> log, int members, LocalDateTime started) {
+    /** Parses a node's log; empty if the transfer is not complete. */
+    static Optional<StateTransfer> of(List<String> log, int members, LocalDateTime started) {
         return FormedRing.of(log, members)
                 .flatMap(ring -> log.stream()
                         .filter(line -> line.contains(TAKEN_OVER))
                         .findFirst()
                         .flatMap(FormedRing::time)
-                        .map(done -> new Fetch(seconds(ring.formed(), done), seconds(started, done))));
+                        .map(done -> new StateTransfer(seconds(ring.formed(), done), seconds(started, done))));
     }
 
     private static double seconds(LocalDateTime from, LocalDateTime to) {

@@ -5,37 +5,37 @@ import org.quorate.launcher.StartException;
 import org.quorate.launcher.Transports;
 
 /**
- * How the packets of all nodes go, ours and the peer's.
+ * The transport and encryption of both clusters.
  *
  * @param transport {@code totem.transport}
  * @param cipher {@code totem.crypto_cipher}
- * @param hash {@code totem.crypto_hash}; {@code none}: nothing is encrypted
+ * @param hash {@code totem.crypto_hash}; {@code none} disables encryption
  */
-record Wire(String transport, String cipher, String hash) {
-    /** Of cipher and hash. */
+record TransportSettings(String transport, String cipher, String hash) {
+    /** Disables the cipher or hash. */
     static final String NONE = "none";
 
     private static final String KNET = "knet";
     private static final List<String> CIPHERS = List.of("aes256", "aes192", "aes128", NONE);
     private static final List<String> HASHES = List.of("sha256", "sha384", "sha512", "sha1", "md5");
 
-    /** What is measured unless something else is asked for. */
-    static final Wire USUAL = new Wire(Transports.NAMES.getFirst(), NONE, NONE);
+    /** The default settings. */
+    static final TransportSettings DEFAULT = new TransportSettings(Transports.NAMES.getFirst(), NONE, NONE);
 
     /**
-     * As the options say it.
+     * Validates the options.
      *
-     * @param command for messages
-     * @param crypto {@code none}, or cipher and hash with a slash between
-     * @param peer whether corosync's go the same way
+     * @param command the command name for messages
+     * @param crypto {@code none} or {@code CIPHER/HASH}
+     * @param peer whether corosync must support the settings
      */
-    static Wire of(String command, String transport, String crypto, boolean peer) throws StartException {
+    static TransportSettings of(String command, String transport, String crypto, boolean peer) throws StartException {
         Transports.checked(command, transport);
         if (crypto.equals(NONE)) {
-            return new Wire(transport, NONE, NONE);
+            return new TransportSettings(transport, NONE, NONE);
         }
-        String[] words = crypto.split("/", -1);
-        if (words.length != 2 || !CIPHERS.contains(words[0]) || !HASHES.contains(words[1])) {
+        String[] argv = crypto.split("/", -1);
+        if (argv.length != 2 || !CIPHERS.contains(argv[0]) || !HASHES.contains(argv[1])) {
             throw StartException.usage(command + ": --crypto: found " + crypto
                     + ", must be none or CIPHER/HASH with one of " + String.join(", ", CIPHERS) + " and one of "
                     + String.join(", ", HASHES) + ", as in aes256/sha256");
@@ -44,20 +44,20 @@ record Wire(String transport, String cipher, String hash) {
             throw StartException.usage(command + ": --crypto " + crypto + " with a peer needs --transport knet:"
                     + " corosync does not encrypt over " + transport);
         }
-        return new Wire(transport, words[0], words[1]);
+        return new TransportSettings(transport, argv[0], argv[1]);
     }
 
-    /** Whether corosync can have more than one, too. */
+    /** Returns whether corosync supports redundant links with this transport. */
     boolean hasLinks() {
         return transport.equals(KNET);
     }
 
-    /** Whether there has to be a key. */
+    /** Returns whether a key is required. */
     boolean encrypted() {
         return !hash.equals(NONE);
     }
 
-    /** For people. */
+    /** Returns a description for the report. */
     String text() {
         return transport + (encrypted() ? ", " + cipher + "/" + hash : ", not encrypted");
     }

@@ -14,9 +14,9 @@ import org.quorate.config.AuthKey;
 import org.quorate.config.ClusterConfig;
 import org.quorate.launcher.StartException;
 
-class AnswersTest {
+class OutputParsingTest {
     @Test
-    void filesAreMadeAmongTheMountsOfTheirNode() {
+    void runsFsbenchInTheMountNamespaceOfTheNode() {
         var program = Path.of("/run/fsbench");
         assertThat(FileProgram.in(Path.of("/proc/42/root/n1/pve/a"), program))
                 .containsExactly("nsenter", "--mount", "--target=42", "/run/fsbench", "/n1/pve/a");
@@ -24,7 +24,7 @@ class AnswersTest {
     }
 
     @Test
-    void whatTheHostTookIsToldAsAShare() {
+    void reportsStealTimeAsAPercentage() {
         var began = ProcessorTime.of("cpu  100 0 50 800 0 0 0 50 7 7");
         assertThat(ProcessorTime.of("cpu  200 0 100 825 0 0 0 75 9 9").stolenSince(began))
                 .isEqualTo("; CPU steal time 12.5%");
@@ -34,11 +34,11 @@ class AnswersTest {
 
     @Test
     void theLastLineOfPairsCounts() throws StartException {
-        var answer = KeyValues.parse("note: a=1\nnode=2 msgs_s=1500 mb_s=1.5 gc_ms=1,2\n\ndone\n");
-        assertThat(answer.number("msgs_s")).isEqualTo(1500);
-        assertThat(answer.numbers("gc_ms")).containsExactly(1.0, 2.0);
-        assertThat(answer.numbers("other")).isEmpty();
-        assertThatThrownBy(() -> answer.number("p50_us"))
+        var reply = KeyValues.parse("note: a=1\nnode=2 msgs_s=1500 mb_s=1.5 gc_ms=1,2\n\ndone\n");
+        assertThat(reply.number("msgs_s")).isEqualTo(1500);
+        assertThat(reply.numbers("gc_ms")).containsExactly(1.0, 2.0);
+        assertThat(reply.numbers("other")).isEmpty();
+        assertThatThrownBy(() -> reply.number("p50_us"))
                 .hasMessageContaining("p50_us=NUMBER")
                 .hasMessageContaining("msgs_s=1500");
     }
@@ -59,13 +59,13 @@ class AnswersTest {
     }
 
     @Test
-    void whereNothingIsDeliveredItHasNoPrice() throws StartException {
+    void omitsCpuCostWithoutDeliveries() throws StartException {
         var result = QuorateNodes.throughput(List.of(KeyValues.parse("msgs_s=0 mb_s=0 daemon_cpu=0.1")), "daemon_cpu");
         assertThat(result.cpuSecondsPerGigabyte()).isEmpty();
     }
 
     @Test
-    void ofSeveralWritersTheSlowestHasTheTimesOfAll() throws StartException {
+    void usesTheTimesOfTheSlowestWriter() throws StartException {
         var result = FileProgram.result(List.of(
                 KeyValues.parse("secs=4.00 ops=400 p50_us=1000.0 p99_us=9000.0 errors=0"),
                 KeyValues.parse("secs=4.01 ops=200 p50_us=2000.0 p99_us=3000.0 errors=0")));
@@ -73,7 +73,7 @@ class AnswersTest {
     }
 
     @Test
-    void aWriterThatFailedIsNoFigure() {
+    void rejectsTheResultOfAFailedWriter() {
         var failed =
                 KeyValues.parse("secs=4.00 ops=400 p50_us=1000.0 p99_us=9000.0 errors=1 last_error=Permission denied");
         assertThatThrownBy(() -> FileProgram.result(List.of(failed)))
@@ -82,7 +82,7 @@ class AnswersTest {
     }
 
     @Test
-    void theMemoryOfAProcessIsWhatTheKernelSays() throws StartException {
+    void parsesMemoryFromProcStatus() throws StartException {
         var memory = Memory.parse(List.of("Name:\tjava", "VmHWM:\t  250000 kB", "VmRSS:\t  125000 kB"));
         assertThat(memory.now()).isEqualTo(128);
         assertThat(memory.peak()).isEqualTo(256);
@@ -90,7 +90,7 @@ class AnswersTest {
     }
 
     @Test
-    void corosyncIsUpWhenItsToolSaysSo() throws StartException {
+    void parsesQuorumtoolOutput() throws StartException {
         String text = """
                 Quorum information
                 ------------------
@@ -111,7 +111,8 @@ class AnswersTest {
     void ourConfigurationIsAnOrdinaryOneWithTheTokenTimeoutOfThePeer() throws Exception {
         var network = Network.Loopback.free(4);
         var config = ClusterConfig.parse(
-                BenchConfig.text(network, Wire.USUAL, 1500, List.of(1, 2, 3, 4), Optional.empty()), "corosync.conf");
+                BenchConfig.text(network, TransportSettings.DEFAULT, 1500, List.of(1, 2, 3, 4), Optional.empty()),
+                "corosync.conf");
         assertThat(config.warnings()).isEmpty();
         assertThat(config.nodes()).hasSize(4);
         assertThat(config.totem().tokenMillis()).isEqualTo(1500 + 2 * 650);
@@ -120,14 +121,14 @@ class AnswersTest {
     }
 
     @Test
-    void anEncryptedRunHasAKeyBesideEachConfiguration(@TempDir Path folder) throws Exception {
-        var wire = Wire.of("bench", "knet", "aes256/sha256", true);
-        Path file = folder.resolve("corosync.conf");
-        Path other = Files.createDirectories(folder.resolve("n1/etc")).resolve("corosync.conf");
-        var key = ClusterKey.make(folder);
+    void anEncryptedRunHasAKeyBesideEachConfiguration(@TempDir Path directory) throws Exception {
+        var transportSettings = TransportSettings.of("bench", "knet", "aes256/sha256", true);
+        Path file = directory.resolve("corosync.conf");
+        Path other = Files.createDirectories(directory.resolve("n1/etc")).resolve("corosync.conf");
+        var key = ClusterKey.create(directory);
         key.copyBeside(other);
         var config = ClusterConfig.parse(
-                BenchConfig.text(Network.Loopback.free(3), wire, 1000, List.of(1, 2, 3), Optional.empty()),
+                BenchConfig.text(Network.Loopback.free(3), transportSettings, 1000, List.of(1, 2, 3), Optional.empty()),
                 "corosync.conf");
         assertThat(config.totem().transport()).isEqualTo("knet");
         assertThat(config.totem().encrypted()).isTrue();
