@@ -64,6 +64,8 @@ class LayeringTest {
             "org.quorate.compression.zstd..",
             "org.quorate.rest..",
             "org.quorate.console..",
+            "org.quorate.tasks.service..",
+            "org.quorate.inventory.service..",
             "org.quorate.shell..");
 
     /** The mechanism itself, and libraries that do not run in a node. */
@@ -241,6 +243,8 @@ class LayeringTest {
                         "org.quorate.netcheck",
                         "org.quorate.tree..",
                         "org.quorate.history",
+                        "org.quorate.tasks",
+                        "org.quorate.inventory",
                         "org.quorate.fence",
                         "org.quorate.access",
                         "org.quorate.status",
