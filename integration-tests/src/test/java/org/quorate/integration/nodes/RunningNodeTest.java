@@ -78,6 +78,21 @@ class RunningNodeTest {
     }
 
     @Test
+    void theFirstBenchCommandStartsTheLoadGenerator() throws Exception {
+        try (var node = start()) {
+            var state = "bundle:list | grep org.quorate.bench";
+            Await.until(
+                    "the load generator is waiting",
+                    () -> node.shell(state).output().contains("STARTING"));
+            assertThat(node.shell("bench:await 1 60").output())
+                    .hasLineCount(1)
+                    .startsWith("ring=")
+                    .contains("members=1 ");
+            assertThat(node.shell(state).output()).contains("ACTIVE");
+        }
+    }
+
+    @Test
     void aHomeInUseIsNamedWithTheProcessThatUsesIt() throws Exception {
         try (var node = start()) {
             var result = node.program()
