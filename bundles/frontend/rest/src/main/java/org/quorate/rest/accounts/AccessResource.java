@@ -48,7 +48,7 @@ public final class AccessResource {
     private final Accounts accounts;
     private final ClusterTree tree;
 
-    /** Over the tree of this node. */
+    /** Creates the resource. */
     @Activate
     public AccessResource(@Reference AccessControl access, @Reference Accounts accounts, @Reference ClusterTree tree) {
         this.access = access;
@@ -56,7 +56,7 @@ public final class AccessResource {
         this.tree = tree;
     }
 
-    /** What there is below. */
+    /** Lists the paths below this one. */
     @GET
     @Allowed(Allowed.USERS)
     public List<Child> index() {
@@ -65,7 +65,7 @@ public final class AccessResource {
                 .toList();
     }
 
-    /** Where users can be from; who logs in chooses one. */
+    /** Lists the realms that a user can choose at login. */
     @GET
     @Path("domains")
     @Allowed(Allowed.WORLD)

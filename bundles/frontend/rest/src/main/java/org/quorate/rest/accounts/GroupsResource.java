@@ -27,7 +27,7 @@ import org.quorate.rest.response.Refused;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 
-/** {@code /access/groups}. Users come and go with {@code /access/users/USER}. */
+/** {@code /access/groups}. Membership is changed through {@code /access/users/USER}. */
 @Component(service = GroupsResource.class)
 @JakartarsResource
 @Path("access/groups")
@@ -36,7 +36,7 @@ public final class GroupsResource {
 
     private final Accounts accounts;
 
-    /** Changes these. */
+    /** Creates the resource. */
     @Activate
     public GroupsResource(@Reference Accounts accounts) {
         this.accounts = accounts;
@@ -56,7 +56,7 @@ public final class GroupsResource {
         return groups;
     }
 
-    /** A new one, without members. */
+    /** Creates an empty group. */
     @POST
     @Allowed(value = ALLOCATE, path = Rights.GROUPS)
     public void add(
@@ -81,7 +81,7 @@ public final class GroupsResource {
         return fields;
     }
 
-    /** One. */
+    /** Returns a group. */
     @GET
     @Path("{groupid}")
     @Allowed(Allowed.USERS)
@@ -96,7 +96,7 @@ public final class GroupsResource {
         return new GroupDetails(UserConfig.words(fields.getOrDefault("users", "")), fields.getOrDefault("comment", ""));
     }
 
-    /** Another comment. */
+    /** Changes the comment. */
     @PUT
     @Path("{groupid}")
     @Allowed(value = ALLOCATE, path = Rights.GROUPS)
@@ -113,7 +113,7 @@ public final class GroupsResource {
         });
     }
 
-    /** With its rules; its members stay. */
+    /** Deletes a group and its ACL entries, but not its members. */
     @DELETE
     @Path("{groupid}")
     @Allowed(value = ALLOCATE, path = Rights.GROUPS)

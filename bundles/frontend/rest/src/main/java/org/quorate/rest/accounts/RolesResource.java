@@ -27,7 +27,7 @@ import org.quorate.rest.response.Refused;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 
-/** {@code /access/roles}: names for what one may. */
+/** {@code /access/roles}: named sets of privileges. */
 @Component(service = RolesResource.class)
 @JakartarsResource
 @Path("access/roles")
@@ -37,13 +37,13 @@ public final class RolesResource {
 
     private final Accounts accounts;
 
-    /** Changes these. */
+    /** Creates the resource. */
     @Activate
     public RolesResource(@Reference Accounts accounts) {
         this.accounts = accounts;
     }
 
-    /** Those that are always there are special. */
+    /** Lists the built-in and custom roles. */
     @GET
     @Allowed(Allowed.USERS)
     public List<Role> list() {
@@ -57,7 +57,7 @@ public final class RolesResource {
         return roles;
     }
 
-    /** A new one. */
+    /** Creates a role. */
     @POST
     @Allowed(value = "Sys.Modify", path = Edits.PLACE)
     public void add(
@@ -85,7 +85,7 @@ public final class RolesResource {
         return file;
     }
 
-    /** Its privileges. */
+    /** Returns the privileges of a role. */
     @GET
     @Path("{roleid}")
     @Allowed(Allowed.USERS)
@@ -104,7 +104,7 @@ public final class RolesResource {
         return shown;
     }
 
-    /** In the place of those of before, or beside them. */
+    /** Replaces or extends the privileges of a role. */
     @PUT
     @Path("{roleid}")
     @Allowed(value = "Sys.Modify", path = Edits.PLACE)
@@ -129,7 +129,7 @@ public final class RolesResource {
         });
     }
 
-    /** With the rules that give it to somebody. */
+    /** Deletes a role and the ACL entries that grant it. */
     @DELETE
     @Path("{roleid}")
     @Allowed(value = "Sys.Modify", path = Edits.PLACE)

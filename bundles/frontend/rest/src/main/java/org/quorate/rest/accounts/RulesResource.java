@@ -25,7 +25,7 @@ import org.quorate.rest.response.Refused;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 
-/** {@code /access/acl}: who has which role where. */
+/** {@code /access/acl}: the access control list. */
 @Component(service = RulesResource.class)
 @JakartarsResource
 @Path("access/acl")
@@ -38,13 +38,13 @@ public final class RulesResource {
 
     private final Accounts accounts;
 
-    /** Changes these. */
+    /** Creates the resource. */
     @Activate
     public RulesResource(@Reference Accounts accounts) {
         this.accounts = accounts;
     }
 
-    /** One entry for each role of each. */
+    /** Lists one entry per path, subject and role. */
     @GET
     @Allowed(value = "Sys.Audit", path = Edits.PLACE)
     public List<AclEntry> list() {
@@ -62,7 +62,7 @@ public final class RulesResource {
                 rule.propagates());
     }
 
-    /** Gives all these roles to all of those, or takes them away. */
+    /** Grants or revokes each role for each user, group and token. */
     @PUT
     @Allowed(Allowed.USERS)
     public void change(

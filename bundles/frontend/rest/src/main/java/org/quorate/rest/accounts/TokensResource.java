@@ -27,20 +27,20 @@ import org.quorate.rest.response.Refused;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 
-/** {@code /access/users/USER/token}: with which programs come in. Each user has its own. */
+/** {@code /access/users/USER/token}: the API tokens of a user. */
 @Component(service = TokensResource.class)
 @JakartarsResource
 @Path("access/users/{userid}/token")
 public final class TokensResource {
     private final Accounts accounts;
 
-    /** Changes these. */
+    /** Creates the resource. */
     @Activate
     public TokensResource(@Reference Accounts accounts) {
         this.accounts = accounts;
     }
 
-    /** Those of one user, without their secrets. */
+    /** Lists the tokens of a user, without their secrets. */
     @GET
     @Allowed(Allowed.USERS)
     public List<ListedToken> list(
@@ -67,7 +67,7 @@ public final class TokensResource {
         return fields;
     }
 
-    /** One, without its secret. */
+    /** Returns a token without its secret. */
     @GET
     @Path("{tokenid}")
     @Allowed(Allowed.USERS)
@@ -82,7 +82,7 @@ public final class TokensResource {
         return Token.of(fields(accounts.present(), user + UserConfig.TOKEN + token));
     }
 
-    /** A new one. The answer has its secret, which is shown only this once. */
+    /** Creates a token. Only this reply contains its secret. */
     @POST
     @Path("{tokenid}")
     @Allowed(Allowed.USERS)
@@ -116,7 +116,7 @@ public final class TokensResource {
         }
     }
 
-    /** What is not given stays as it is, and so does the secret. */
+    /** Updates a token. Omitted fields and the secret are unchanged. */
     @PUT
     @Path("{tokenid}")
     @Allowed(Allowed.USERS)
@@ -138,7 +138,7 @@ public final class TokensResource {
         return Token.of(fields(accounts.present(), id));
     }
 
-    /** It is good for nothing any more. */
+    /** Revokes a token. */
     @DELETE
     @Path("{tokenid}")
     @Allowed(Allowed.USERS)

@@ -45,7 +45,7 @@ public final class UsersResource {
     private final Accounts accounts;
     private final AccessControl access;
 
-    /** Changes these. */
+    /** Creates the resource. */
     @Activate
     public UsersResource(@Reference Accounts accounts, @Reference AccessControl access) {
         this.accounts = accounts;
@@ -84,7 +84,7 @@ public final class UsersResource {
         return new ListedUser(id, user, Optional.of(String.join(",", Edits.groupsOf(file, id))), Optional.of(tokens));
     }
 
-    /** A new one. */
+    /** Creates a user. */
     @POST
     @Allowed(Allowed.USERS)
     public void add(
@@ -150,7 +150,7 @@ public final class UsersResource {
         return fields;
     }
 
-    /** One, with its groups and tokens. */
+    /** Returns a user with its groups and tokens. */
     @GET
     @Path("{userid}")
     @Allowed(Allowed.USERS)
@@ -164,7 +164,7 @@ public final class UsersResource {
         return new UserDetails(User.of(fields(file, user)), Edits.groupsOf(file, user), tokensOf(file, user));
     }
 
-    /** By their names. */
+    /** Returns the tokens of a user by name. */
     private static Map<String, Token> tokensOf(UserConfig file, String user) {
         var tokens = new TreeMap<String, Token>();
         file.entries(Kind.TOKEN).forEach((id, fields) -> {
@@ -175,7 +175,7 @@ public final class UsersResource {
         return tokens;
     }
 
-    /** What is not given stays as it is. */
+    /** Updates a user. Omitted fields are unchanged. */
     @PUT
     @Path("{userid}")
     @Allowed(Allowed.USERS)
@@ -225,7 +225,7 @@ public final class UsersResource {
         }
     }
 
-    /** With its tokens, rules and password. */
+    /** Deletes a user with its tokens, ACL entries and password. */
     @DELETE
     @Path("{userid}")
     @Allowed(Allowed.USERS)

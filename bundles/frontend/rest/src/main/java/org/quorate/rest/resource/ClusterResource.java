@@ -33,7 +33,7 @@ import org.quorate.status.LogRecord;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeProblem;
 
-/** {@code /cluster}: how it is. */
+/** {@code /cluster}: status, quorum and log. */
 @Component(service = ClusterResource.class)
 @JakartarsResource
 @Path("cluster")
@@ -45,7 +45,7 @@ public final class ClusterResource {
     private final Quorum quorum;
     private final ClusterLog log;
 
-    /** Absent in no cluster. */
+    /** Null on a standalone node. */
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
             policy = ReferencePolicy.DYNAMIC,
@@ -58,7 +58,7 @@ public final class ClusterResource {
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable ClusterTree tree;
 
-    /** Shows what these know. */
+    /** Creates the resource. */
     @Activate
     public ClusterResource(
             @Reference NodeDirectory nodes,
@@ -71,7 +71,7 @@ public final class ClusterResource {
         this.log = log;
     }
 
-    /** What there is below. */
+    /** Lists the paths below this one. */
     @GET
     @Allowed(Allowed.USERS)
     public List<IndexEntry> index() {
@@ -90,7 +90,7 @@ public final class ClusterResource {
                 "tasks");
     }
 
-    /** The cluster, if this node is in one, then its nodes. */
+    /** Lists the cluster, unless this node is standalone, and then its nodes. */
     @GET
     @Path("status")
     @Allowed(AUDIT)
@@ -111,7 +111,7 @@ public final class ClusterResource {
         return status;
     }
 
-    /** Why the cluster may act or not, and what would change that. */
+    /** Explains why the cluster is quorate or not, and what would change that. */
     @GET
     @Path("quorum/explain")
     @Allowed(AUDIT)
@@ -139,7 +139,7 @@ public final class ClusterResource {
                 .orElseThrow(() -> Refused.wrong("without", "there is no node " + name));
     }
 
-    /** The newest entries; who may not see the log of the system sees only what they caused. */
+    /** Lists the newest log entries. Without {@code Sys.Syslog}, callers see only their own. */
     @GET
     @Path("log")
     @Allowed(Allowed.USERS)

@@ -10,20 +10,20 @@ import org.quorate.rest.request.ApiDocument;
 import org.quorate.rest.response.UnwrappedBody;
 import org.quorate.spi.rest.Allowed;
 
-/** {@code /openapi}: what there is. */
+/** {@code /openapi}: the OpenAPI document. */
 @Component(service = DocumentResource.class)
 @JakartarsResource
 @Path("openapi")
 public final class DocumentResource {
     private final ApiDocument document;
 
-    /** Shows it. */
+    /** Creates the resource. */
     @Activate
     public DocumentResource(@Reference ApiDocument document) {
         this.document = document;
     }
 
-    /** For programs that make clients or tests of it. */
+    /** Returns the document, from which clients and tests can be generated. */
     @GET
     @Allowed(Allowed.WORLD)
     public UnwrappedBody document() {

@@ -32,7 +32,7 @@ import org.quorate.rest.response.Reply;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 
-/** {@code /cluster/ha}: services that run on one node, and on another when that dies. */
+/** {@code /cluster/ha}: services that are recovered on another node when their node fails. */
 @Component(service = HaResource.class)
 @JakartarsResource
 @Path("cluster/ha")
@@ -88,14 +88,14 @@ public final class HaResource {
         }
     }
 
-    /** What there is below. */
+    /** Lists the paths below this one. */
     @GET
     @Allowed(AUDIT)
     public List<Child> index() {
         return Stream.of("maintenance", "resources", "status").map(Child::new).toList();
     }
 
-    /** All in one list: the quorum, the master, the nodes, the services. */
+    /** Lists the state of the quorum, the master, the nodes and the services. */
     @GET
     @Path("status/current")
     @Allowed(AUDIT)
@@ -111,7 +111,7 @@ public final class HaResource {
         return all;
     }
 
-    /** What is configured. */
+    /** Lists the configured services. */
     @GET
     @Path("resources")
     @Allowed(AUDIT)
@@ -125,7 +125,7 @@ public final class HaResource {
         return new Resource(service, service.substring(0, service.indexOf(':')), values);
     }
 
-    /** One of them. */
+    /** Returns the configuration of a service. */
     @GET
     @Path("resources/{sid}")
     @Allowed(AUDIT)
@@ -138,7 +138,7 @@ public final class HaResource {
         return resource(service, values);
     }
 
-    /** A new one. */
+    /** Adds a service. */
     @POST
     @Path("resources")
     @Allowed(CONSOLE)
@@ -151,7 +151,7 @@ public final class HaResource {
         order(present -> present.configure(service, values.given(), true));
     }
 
-    /** What is not given stays as it is. */
+    /** Updates a service. Omitted fields are unchanged. */
     @PUT
     @Path("resources/{sid}")
     @Allowed(CONSOLE)
@@ -172,7 +172,7 @@ public final class HaResource {
         order(present -> present.configure(service, next, false));
     }
 
-    /** It is stopped then. */
+    /** Removes a service, which stops it. */
     @DELETE
     @Path("resources/{sid}")
     @Allowed(CONSOLE)
@@ -182,7 +182,7 @@ public final class HaResource {
         order(present -> present.remove(service));
     }
 
-    /** It is stopped where it is, and started on that node. */
+    /** Stops a service and starts it on the target node. */
     @POST
     @Path("resources/{sid}/relocate")
     @Allowed(CONSOLE)
@@ -194,7 +194,7 @@ public final class HaResource {
         order(present -> present.relocate(service, node));
     }
 
-    /** Takes all services from a node, or lets it have some again. Not in the original, which has a command for it. */
+    /** Starts or ends the maintenance of a node. Proxmox VE has only a command for this. */
     @POST
     @Path("maintenance")
     @Allowed(CONSOLE)
