@@ -107,6 +107,7 @@ class LayeringTest {
                 "org.quorate.clusterfs.tree..",
                 "org.quorate.clusterfs.wire..",
                 "org.quorate.clusterfs.replica..",
+                "org.quorate.clusterfs.commit..",
                 "org.quorate.clusterfs.merge..",
                 "org.quorate.status.log..",
                 "org.quorate.status.wire..",
@@ -124,6 +125,7 @@ class LayeringTest {
                         "org.quorate.clusterfs.tree..",
                         "org.quorate.clusterfs.wire..",
                         "org.quorate.clusterfs.replica..",
+                        "org.quorate.clusterfs.commit..",
                         "org.quorate.clusterfs.merge..");
             case "status" ->
                 List.of("org.quorate.status.log..", "org.quorate.status.wire..", "org.quorate.status.exchange..");
@@ -211,6 +213,7 @@ class LayeringTest {
                                 "org.quorate.clusterfs.tree..",
                                 "org.quorate.clusterfs.wire..",
                                 "org.quorate.clusterfs.replica..",
+                                "org.quorate.clusterfs.commit..",
                                 "org.quorate.clusterfs.merge..",
                                 "org.quorate.ha",
                                 "org.quorate.ha.control..",

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -30,6 +31,7 @@ class PageTest {
 
     @Test
     @Timeout(60)
+    @Tag("system")
     void logic() throws Exception {
         boolean installed = isInstalled("node");
         if (!installed) {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +63,7 @@ class TreeMountTest {
     }
 
     @Test
+    @Tag("system")
     void theTreeIsMountedWhenItComesAndUnmountedWhenTheComponentGoes() throws IOException {
         Mounted.assumeMountable();
         var path = folder.resolve("mount");
@@ -82,6 +84,7 @@ class TreeMountTest {
     }
 
     @Test
+    @Tag("system")
     void aTreeThatComesFirstIsMountedWhenTheComponentIsActive() throws IOException {
         Mounted.assumeMountable();
         var path = folder.resolve("mount");
@@ -118,6 +121,7 @@ class TreeMountTest {
 
     @ParameterizedTest
     @CsvSource({"-f, false", "-f, true", "-l, false", "-l, true"})
+    @Tag("system")
     void theMountReturnsAfterItWasUnmounted(String option, boolean inUse) throws Exception {
         Mounted.assumeMountable();
         var path = folder.resolve("mount");
@@ -139,6 +143,7 @@ class TreeMountTest {
     }
 
     @Test
+    @Tag("system")
     void theMountAppearsWhenTheFilesInItsWayAreMoved() throws IOException {
         Mounted.assumeMountable();
         var path = Files.createDirectory(folder.resolve("mount"));

@@ -52,7 +52,7 @@ sealed interface Phase {
                     .map(id -> "node " + Integer.toUnsignedString(id))
                     .toList();
             return "waiting for the file system of " + String.join(", ", names)
-                    + ": too few of those who vote have the tree; see the log there";
+                    + ": too few voting nodes have a usable copy; see their logs";
         }
     }
 
@@ -64,7 +64,7 @@ sealed interface Phase {
 
         @Override
         public String text() {
-            return "waiting for the tree of " + round.leader();
+            return "waiting for the copy of " + round.leader();
         }
     }
 

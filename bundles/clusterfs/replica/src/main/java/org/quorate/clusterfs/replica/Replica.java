@@ -217,7 +217,7 @@ public final class Replica {
         members.addAll(changed.members());
         synced.clear();
         if (!member) {
-            leave("the group went on without this node", effects);
+            leave("the group continued without this node", effects);
             return;
         }
         if (members.size() == 1) {
@@ -319,7 +319,7 @@ public final class Replica {
             return; // not a member
         }
         if (!members.contains(sender)) {
-            leave("a message came from " + sender + ", which is not a member", effects);
+            leave("received a message from " + sender + ", which is not a member", effects);
             return;
         }
         Frame frame;
@@ -329,7 +329,7 @@ public final class Replica {
             if (FrameCodec.isNormal(message)) {
                 leave("a change of " + sender + " cannot be read: " + e.getMessage(), effects);
             } else {
-                effects.add(new ReplicaEffect.Report("message of " + sender + " passed over: " + e.getMessage()));
+                effects.add(new ReplicaEffect.Report("message of " + sender + " ignored: " + e.getMessage()));
             }
             return;
         }
@@ -354,10 +354,10 @@ public final class Replica {
     private void foreign(Member sender, int protocol, Effects effects) {
         var version = "protocol version " + Integer.toUnsignedString(protocol);
         if (Integer.compareUnsigned(protocol, Frame.PROTOCOL) < 0) {
-            effects.add(new ReplicaEffect.Report("message of " + sender + " passed over: " + version + " is too old"));
+            effects.add(new ReplicaEffect.Report("message of " + sender + " ignored: " + version + " is too old"));
             return;
         }
-        var why = sender + " speaks " + version + ", this node " + Frame.PROTOCOL + "; update this node";
+        var why = sender + " uses protocol " + version + ", this node " + Frame.PROTOCOL + "; update this node";
         move(new Phase.Left(why), why, effects);
         effects.add(new ReplicaEffect.Leave(why, true));
     }
@@ -375,14 +375,14 @@ public final class Replica {
     private void hold(WaitingChanges queue, Member sender, Frame.Normal frame, Effects effects) {
         queue.add(sender, frame);
         if (waiting.bytes() + afterUpdate.bytes() > MAX_WAITING_BYTES) {
-            leave("too many changes wait for the synchronisation", effects);
+            leave("too many changes are waiting for the synchronisation", effects);
         }
     }
 
     private void make(Member sender, Frame.Normal frame, Effects effects) {
         if (!votes.quorate()) {
             drop(sender, frame, Errno.EACCES, effects);
-            move(new Phase.Behind(), "a change of " + sender + " came without quorum", effects);
+            move(new Phase.Behind(), "a change of " + sender + " was received without quorum", effects);
             return;
         }
         Operation operation;
@@ -430,13 +430,13 @@ public final class Replica {
             return; // the round is over here
         }
         if (sender.nodeId() != members.first().nodeId()) {
-            effects.add(new ReplicaEffect.Report("synchronisation begun by " + sender + ", not by the lowest node"));
+            effects.add(new ReplicaEffect.Report("synchronisation started by " + sender + ", not by the lowest node"));
         }
         round.begin(start.epoch());
         epoch = start.epoch();
         if (!round.silent().isEmpty()) {
             effects.add(new ReplicaEffect.Report(
-                    "synchronisation goes on without " + round.silent() + ", which sent no state; look there"));
+                    "synchronisation continues without " + round.silent() + ", which sent no state; see its log"));
         }
         var summary = tree.index().summary();
         effects.add(
@@ -471,7 +471,7 @@ public final class Replica {
 
     private void decide(StateRound round, Effects effects) {
         if (!round.present().contains(self)) {
-            leave("the others went on without waiting for this node's state", effects);
+            leave("the other members continued without waiting for this node's state", effects);
             return;
         }
         Verdict verdict;
@@ -521,7 +521,7 @@ public final class Replica {
             return; // for others, or of another round
         }
         if (!synced.contains(self) && !round.addAll(entries)) {
-            effects.add(new ReplicaEffect.Report("update of " + sender + " passed over: not in its index"));
+            effects.add(new ReplicaEffect.Report("update of " + sender + " ignored: not in its index"));
         }
         if (effects.now().nanos() - syncArmedNanos > SYNC_NANOS / 10) { // there are thousands
             armSync(effects);
@@ -550,14 +550,14 @@ public final class Replica {
         if (synced.contains(self)) {
             synced.addAll(members);
             raise(tree.atLeast(round.minimumVersion()), effects);
-            becomeSynced("the others took over version " + tree.version(), effects);
+            becomeSynced("the other members adopted version " + tree.version(), effects);
             return;
         }
         ReplicaEffect.Replaced replaced;
         try {
             replaced = round.finish(tree);
         } catch (DamagedTreeException e) {
-            leave("the tree of " + round.leader() + " cannot be taken over: " + e.getMessage(), effects);
+            leave("the copy of " + round.leader() + " cannot be adopted: " + e.getMessage(), effects);
             return;
         }
         divergence.replaced(tree, replaced.after(), self.nodeId(), synced, effects);
@@ -567,7 +567,7 @@ public final class Replica {
         divergence.takenOver();
         merger.restart();
         synced.addAll(members);
-        becomeSynced("took over version " + tree.version() + " of " + round.leader(), tree, effects);
+        becomeSynced("adopted version " + tree.version() + " of " + round.leader(), tree, effects);
     }
 
     private void becomeSynced(String why, Effects effects) {
@@ -612,7 +612,7 @@ public final class Replica {
 
     private void verify(Member sender, Frame.Verify verify, Effects effects) {
         if (phase instanceof Phase.Synced && verification.differs(verify)) {
-            leave("the tree is not that of " + sender + " although both are synced", effects);
+            leave("the local copy differs from that of " + sender + " although both are synced", effects);
         }
     }
 
@@ -637,13 +637,13 @@ public final class Replica {
         switch (phase) {
             case Phase.StartSync(var round) -> {
                 effects.add(new ReplicaEffect.Report(
-                        "no state for too long from " + round.missing() + "; begins the synchronisation again"));
+                        "timeout waiting for the state of " + round.missing() + "; restarting the synchronisation"));
                 effects.add(
                         new ReplicaEffect.Send(new Frame.SyncStart(effects.now().seconds(), nextEpoch(effects))));
                 armSync(effects);
             }
-            case Phase.Updating(var round) -> leave("no update for too long from " + round.leader(), effects);
-            case Phase.Behind _ when votes.quorate() -> leave("quorum came back, and changes were missed", effects);
+            case Phase.Updating(var round) -> leave("timeout waiting for updates from " + round.leader(), effects);
+            case Phase.Behind _ when votes.quorate() -> leave("quorum has returned, and changes were missed", effects);
             case Phase.Start _, Phase.Synced _, Phase.Behind _, Phase.Left _ -> {} // armed in an earlier phase
         }
     }

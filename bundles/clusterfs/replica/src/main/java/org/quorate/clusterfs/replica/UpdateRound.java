@@ -77,7 +77,7 @@ final class UpdateRound {
         var tree = TreeLoader.load(rows, own.guests());
         var index = tree.index();
         if (!index.summary().equals(summary)) {
-            throw new DamagedTreeException("the entries do not give the leader's index");
+            throw new DamagedTreeException("the entries do not match the leader's index");
         }
         var put = new ArrayList<Entry>();
         int at = 0; // of the root

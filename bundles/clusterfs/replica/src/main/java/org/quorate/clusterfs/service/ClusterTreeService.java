@@ -80,28 +80,28 @@ public final class ClusterTreeService implements ClusterTree {
                 min = "1",
                 max = "3200000",
                 description =
-                        "Entries of the tree, directories included. Checked on the node where one is made. More than"
-                                + " 3200000 are not possible: members could not tell each other what they have.")
+                        "Maximum number of entries, including directories. Checked on the node that creates one. More than"
+                                + " 3200000 are not possible, because the index would not fit into a message.")
         int max_entries() default 262144;
 
         @AttributeDefinition(
                 name = "Most bytes",
                 min = "1",
-                description = "Content of all files together. Checked on the node where it is written.")
+                description = "Maximum total size of all files. Checked on the writing node.")
         long max_bytes() default 134217728;
 
         @AttributeDefinition(
-                name = "Most bytes of a file",
+                name = "Maximum file size in bytes",
                 min = "1",
                 max = "1048576",
-                description = "Checked on the node where it is written. More than 1 MiB is not possible: other members"
+                description = "Checked on the writing node. More than 1 MiB is not possible: other members"
                         + " would refuse it.")
         int max_file_bytes() default 1048576;
 
         @AttributeDefinition(
                 name = "Deadline",
                 min = "100",
-                description = "Milliseconds after which a change that was not decided is answered with EBUSY.")
+                description = "Timeout in milliseconds after which an undecided change fails with EBUSY.")
         int deadline_ms() default 10000;
     }
 
@@ -119,7 +119,7 @@ public final class ClusterTreeService implements ClusterTree {
     private final HealthMonitor monitor;
     private final QuorumEvents quorumEvents;
     private final Bound services = new Bound();
-    private final PastFolder past = new PastFolder();
+    private final HistoryDirectory past = new HistoryDirectory();
     private volatile VirtualEntries virtual = new VirtualEntries(null, Map.of(), past);
     private volatile @Nullable Quorum quorum;
     private volatile RingVotes votes = RingVotes.NONE;
@@ -168,7 +168,7 @@ public final class ClusterTreeService implements ClusterTree {
                 tree,
                 damage,
                 mark,
-                new Fullness(admission),
+                new CapacityWarning(admission),
                 health,
                 errors,
                 () -> votes,
@@ -188,7 +188,7 @@ public final class ClusterTreeService implements ClusterTree {
     @Deactivate
     void close() {
         quorumEvents.tellNobody();
-        host.attendance().leave("the service ends");
+        host.membership().leave("the service is stopping");
         timer.shutdownNow();
         host.close();
     }
@@ -197,11 +197,11 @@ public final class ClusterTreeService implements ClusterTree {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     void bindGroups(ProcessGroups groups) {
-        host.attendance().use(groups);
+        host.membership().use(groups);
     }
 
     void unbindGroups(ProcessGroups groups) {
-        host.attendance().forget(groups);
+        host.membership().forget(groups);
     }
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)

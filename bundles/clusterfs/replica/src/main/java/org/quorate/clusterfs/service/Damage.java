@@ -9,7 +9,7 @@ import org.quorate.spi.store.StoreException;
 /** A store from which no tree could be read. It waits for others that have the tree, and is not replaced by an empty one. Not thread safe. */
 final class Damage {
     /** With those others. */
-    static final long PATIENCE_SECONDS = 30;
+    static final long TIMEOUT_SECONDS = 30;
 
     private static final System.Logger LOG = System.getLogger(Damage.class.getName());
 
@@ -44,9 +44,9 @@ final class Damage {
             told = true;
             LOG.log(
                     Level.WARNING,
-                    "clusterfs: {0}. Waits {1} s for others that have the tree",
+                    "clusterfs: {0}. Waiting {1} s for nodes that have a copy",
                     cause.getMessage(),
-                    PATIENCE_SECONDS);
+                    TIMEOUT_SECONDS);
         }
     }
 
@@ -58,7 +58,7 @@ final class Damage {
     }
 
     /** The tree of others is there. Answers what had been damaged. */
-    StoreException mended() {
+    StoreException repaired() {
         var before = Objects.requireNonNull(cause);
         cause = null;
         return before;

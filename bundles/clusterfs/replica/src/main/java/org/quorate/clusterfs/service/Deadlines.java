@@ -48,6 +48,6 @@ final class Deadlines {
             }
             arm();
         }
-        expired.forEach(request -> request.refuse(Errno.EBUSY, "no answer in time"));
+        expired.forEach(request -> request.refuse(Errno.EBUSY, "timed out"));
     }
 }

@@ -29,16 +29,15 @@ final class Errors {
             case EPERM -> "not allowed";
             case ENOENT -> "no such entry";
             case EIO -> "this node cannot write its database; tree:status shows the cause";
-            case EACCES -> "not allowed here";
+            case EACCES -> "operation not permitted on this path";
             case EBUSY -> "the group is being re-formed; try again";
             case EEXIST -> "the entry, or a guest with this id, exists";
-            case ENOTDIR -> "is or is in something that is no directory";
+            case ENOTDIR -> "the path or one of its parents is not a directory";
             case EISDIR -> "is a directory";
             case EINVAL ->
                 "a name is empty, '.', '..' or has a NUL, an offset is negative, or it would be moved into itself";
             case EFBIG -> "the file would be too large";
-            case ENOSPC ->
-                "the tree is full, by its entries, its bytes or the length of all its paths; remove something";
+            case ENOSPC -> "the cluster file system is full (entries, bytes or total path length); remove files";
             case ENAMETOOLONG -> "the name is too long";
             case ENOTEMPTY -> "the directory is not empty";
         };

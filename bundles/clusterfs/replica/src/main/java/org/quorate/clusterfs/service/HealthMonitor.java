@@ -79,7 +79,8 @@ final class HealthMonitor {
         }
         var damage = host.damage();
         if (damage == null) {
-            health.resolve(TreeProblem.STORE_DAMAGED, "the damaged database is replaced by a copy from the others");
+            health.resolve(
+                    TreeProblem.STORE_DAMAGED, "the damaged database was replaced with a copy from the other nodes");
         } else {
             health.report(TreeProblem.STORE_DAMAGED, damage, true);
         }

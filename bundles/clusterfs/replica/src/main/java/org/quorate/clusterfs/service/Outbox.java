@@ -14,7 +14,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
-import org.quorate.clusterfs.replica.Sharing;
+import org.quorate.clusterfs.commit.Acknowledgements;
+import org.quorate.clusterfs.commit.Acknowledgements.Pending;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.wire.Operation;
@@ -35,13 +36,13 @@ final class Outbox {
     private final IntSupplier seconds;
     private final BooleanSupplier quorate;
     private final Consumer<String> leftOvers;
-    private final Executor telling;
+    private final Executor replies;
     private final ReentrantLock sending = new ReentrantLock();
     private final ArrayDeque<Request> held = new ArrayDeque<>();
     private final Map<Long, Request> pending = new ConcurrentHashMap<>();
 
     /** Guarded by itself. */
-    private final Sharing<Request> sharing = new Sharing<>();
+    private final Acknowledgements<Request> acknowledgements = new Acknowledgements<>();
 
     private long heldBytes;
     private long count;
@@ -52,13 +53,13 @@ final class Outbox {
      * Nothing is open yet.
      *
      * @param leftOvers told of temporary files to be removed
-     * @param telling calls who has promised nothing
+     * @param replies completes the requests whose callers may block
      */
-    Outbox(IntSupplier seconds, BooleanSupplier quorate, Consumer<String> leftOvers, Executor telling) {
+    Outbox(IntSupplier seconds, BooleanSupplier quorate, Consumer<String> leftOvers, Executor replies) {
         this.seconds = seconds;
         this.quorate = quorate;
         this.leftOvers = leftOvers;
-        this.telling = telling;
+        this.replies = replies;
     }
 
     /**
@@ -85,10 +86,10 @@ final class Outbox {
     /** Answers false if others are sending, and it may not wait for them. */
     private boolean submit(Request request, boolean mayWait) {
         try {
-            long patience = mayWait ? request.deadlineNanos() - System.nanoTime() : 0;
-            if (!sending.tryLock(patience, TimeUnit.NANOSECONDS)) {
+            long timeout = mayWait ? request.deadlineNanos() - System.nanoTime() : 0;
+            if (!sending.tryLock(timeout, TimeUnit.NANOSECONDS)) {
                 if (mayWait) {
-                    request.refuse(Errno.EBUSY, "no room to send in time");
+                    request.refuse(Errno.EBUSY, "timed out waiting for the send queue");
                 }
                 return mayWait;
             }
@@ -121,7 +122,7 @@ final class Outbox {
 
     private void hold(Request request) {
         if (held.size() >= MAX_HELD || heldBytes + request.bytes() > MAX_HELD_BYTES) {
-            request.refuse(Errno.EBUSY, "too many changes wait for the group");
+            request.refuse(Errno.EBUSY, "too many changes are waiting for the group");
             return;
         }
         held.add(request);
@@ -170,9 +171,9 @@ final class Outbox {
     private @Nullable Errno trySend(
             ProcessGroup group, Operation operation, long number, Urgency urgency, long deadlineNanos) {
         try {
-            var patience = Duration.ofNanos(Math.max(deadlineNanos - System.nanoTime(), 0));
+            var timeout = Duration.ofNanos(Math.max(deadlineNanos - System.nanoTime(), 0));
             var message = OperationCodec.encode(operation, seconds.getAsInt(), number);
-            group.send(urgency, patience, message);
+            group.send(urgency, timeout, message);
             return null;
         } catch (GroupException e) {
             if (e.reason() == GroupException.Cause.LEFT) {
@@ -197,12 +198,12 @@ final class Outbox {
     }
 
     /** Sends a change that nobody waits for. */
-    void sendUnasked(Operation operation, Duration patience) {
+    void sendUnasked(Operation operation, Duration timeout) {
         sending.lock();
         try {
             var group = open;
             if (group != null) {
-                trySend(group, operation, ++count, Urgency.USUAL, System.nanoTime() + patience.toNanos());
+                trySend(group, operation, ++count, Urgency.USUAL, System.nanoTime() + timeout.toNanos());
             }
         } finally {
             sending.unlock();
@@ -261,75 +262,83 @@ final class Outbox {
     }
 
     /**
-     * What was promised must outlive this node: before it is answered, the other members have it, too. It takes a rotation of
-     * the token, while the store commits. A node that has lost the others without knowing it finds out here.
+     * Begins to wait until the other members have received a change. That takes one token rotation, during which the store commits.
      */
-    void awaitHolders(ProcessGroup group, Request request) {
-        synchronized (sharing) {
-            sharing.made(request);
+    Pending<Request> replicate(ProcessGroup group, Request request) {
+        Pending<Request> applied;
+        synchronized (acknowledgements) {
+            applied = acknowledgements.applied(request);
         }
-        request.awaitOneMore();
-        group.whenHeldByAll(() -> shared(request));
+        group.whenHeldByAll(() -> received(applied));
+        return applied;
+    }
+
+    /** Notes that a change is on the local disk. Runs on the store thread. */
+    void stored(Pending<Request> applied) {
+        boolean acknowledged;
+        synchronized (acknowledgements) {
+            acknowledged = acknowledgements.stored(applied);
+        }
+        if (acknowledged) {
+            applied.request().complete();
+        }
     }
 
     /** Returns the tree before the oldest change that the other members are not known to have, or null. */
     @Nullable
-    Tree beforeUnshared() {
+    Tree beforeUnreplicated() {
         Optional<Request> oldest;
-        synchronized (sharing) {
-            oldest = sharing.oldest();
+        synchronized (acknowledgements) {
+            oldest = acknowledgements.oldestUnreplicated();
         }
         return oldest.map(Request::before).orElse(null);
     }
 
-    /** All members of the ring have it. After a change of the ring it still has to be seen whose tree counts. */
-    private void shared(Request request) {
-        synchronized (sharing) {
-            sharing.received(request);
+    /** After a ring change, the decision waits until the synchronisation has shown whose copy wins. */
+    private void received(Pending<Request> applied) {
+        synchronized (acknowledgements) {
+            acknowledgements.received(applied);
         }
         if (open != null) {
-            decide(request.isPrompt());
+            decide(applied.request().isPrompt());
         }
     }
 
     /**
-     * The tree of this node is that of all, and with it what was made in it.
+     * Ends the requests that all members have received. The local copy must be the group's.
      *
-     * @param onRing whether this may be the thread of the ring
+     * @param onRing whether this may be the ring thread
      */
     void decide(boolean onRing) {
-        List<Request> shared;
-        synchronized (sharing) {
-            shared = sharing.shared();
+        Acknowledgements.Decision<Request> decision;
+        synchronized (acknowledgements) {
+            decision = acknowledgements.decide(quorate.getAsBoolean());
         }
-        for (var request : shared) {
-            if (onRing && !request.isPrompt()) {
-                telling.execute(() -> decide(request));
-            } else {
-                decide(request);
-            }
+        decision.acknowledged().forEach(request -> reply(request, onRing, request::complete));
+        decision.inquorate()
+                .forEach(request -> reply(request, onRing, () -> request.refuse(Errno.EBUSY, "quorum is lost")));
+    }
+
+    private void reply(Request request, boolean onRing, Runnable reply) {
+        if (onRing && !request.isPrompt()) {
+            replies.execute(reply);
+        } else {
+            reply.run();
         }
     }
 
-    private void decide(Request request) {
-        if (!quorate.getAsBoolean()) {
-            request.refuse(Errno.EBUSY, "quorum is lost");
-        }
-        request.confirm();
-    }
-
-    /** Nobody will know of what was made here whether others have it: their tree counts, or this node is out of the group. */
-    void endUnshared(Errno errno) {
+    /** Fails the changes that the other members are not known to have: another copy has won, or this node has left the group. */
+    void failUnreplicated(Errno errno) {
         List<Request> lost;
-        synchronized (sharing) {
-            lost = sharing.lost();
+        synchronized (acknowledgements) {
+            lost = acknowledgements.abandon();
         }
         lost.forEach(request -> request.refuse(errno));
     }
 
     /** The group is lost, and with it the answers to what was sent. */
     void endPending(Errno errno) {
-        endUnshared(errno);
+        failUnreplicated(errno);
         for (var number : List.copyOf(pending.keySet())) {
             var request = pending.remove(number);
             if (request != null) {

@@ -98,7 +98,7 @@ final class Promises {
         slow.add(listener);
         LOG.log(
                 Level.WARNING,
-                "clusterfs: {0} holds up the ring, although its bundle promises that it is prompt. Another thread calls it from now on, which makes"
+                "clusterfs: {0} blocks the ring thread although it is registered as non-blocking. It now runs on another thread, which makes"
                         + " each change slower; report it to its author",
                 listener.getClass().getName());
     }

@@ -162,7 +162,7 @@ final class Recorders {
         } catch (RuntimeException | LinkageError e) { // the latter of a bundle that goes
             LOG.log(
                     Level.WARNING,
-                    "recorder of the tree {0} failed: {1}",
+                    "recorder {0} failed: {1}",
                     recorder.getClass().getName(),
                     e.toString());
         }

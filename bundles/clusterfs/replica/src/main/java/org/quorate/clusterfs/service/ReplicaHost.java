@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.commit.WriteGate;
 import org.quorate.clusterfs.merge.Lineage;
 import org.quorate.clusterfs.merge.Replay;
 import org.quorate.clusterfs.replica.Completeness;
@@ -52,13 +53,10 @@ final class ReplicaHost {
     private static final System.Logger LOG = System.getLogger(ReplicaHost.class.getName());
 
     /** How long a message of a synchronisation may wait for room. Longer, and this node only holds up the others. */
-    private static final Duration SYNC_PATIENCE = Duration.ofSeconds(30);
+    private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(30);
 
     /** How long a temporary file may wait for its removal. After a restart it is found again. */
-    private static final Duration LEFT_OVER_PATIENCE = Duration.ofHours(1);
-
-    /** How long a fresh node waits, before it makes changes, for nodes that are in the ring and not in the group yet. */
-    private static final long COMPANY_SECONDS = 5;
+    private static final Duration LEFT_OVER_TIMEOUT = Duration.ofHours(1);
 
     /** Largest message that is made at once: its bytes are copied some times, which takes less than a tenth of a millisecond. */
     private static final int MAX_AT_ONCE_BYTES = 256 << 10;
@@ -76,12 +74,12 @@ final class ReplicaHost {
     private final Outbox outbox;
     private final Replica replica;
     private final VersionMark mark;
-    private final Fullness fullness;
+    private final CapacityWarning capacity;
     private final Health health;
     private final Completeness completeness;
     private final ScheduledExecutorService timer;
-    private final Chores chores;
-    private final Attendance attendance;
+    private final BackgroundTasks background;
+    private final GroupMembership membership;
     private final Resubmission resubmission;
 
     /** Their callers hear of it as soon as the guard is free. */
@@ -92,8 +90,7 @@ final class ReplicaHost {
     private volatile String text = "not in the group";
     private volatile List<Member> members = List.of();
     private RingVotes counted = RingVotes.NONE;
-    private boolean wasOpen;
-    private boolean lacksTrees;
+    private final WriteGate gate = new WriteGate();
     private boolean swept;
     private boolean merging;
 
@@ -117,7 +114,7 @@ final class ReplicaHost {
             Tree tree,
             @Nullable StoreException damage,
             VersionMark mark,
-            Fullness fullness,
+            CapacityWarning capacity,
             Health health,
             FatalErrors errors,
             Supplier<RingVotes> votes,
@@ -129,7 +126,7 @@ final class ReplicaHost {
             ScheduledExecutorService timer) {
         this.damage = new Damage(damage, errors);
         this.mark = mark;
-        this.fullness = fullness;
+        this.capacity = capacity;
         this.health = health;
         this.errors = errors;
         this.votes = votes;
@@ -140,16 +137,17 @@ final class ReplicaHost {
         this.temporaryNames = temporaryNames;
         this.timer = timer;
         this.tree = tree;
-        this.chores = new Chores(timer);
-        this.attendance = new Attendance(this, guard, chores);
-        this.outbox = new Outbox(ReplicaHost::seconds, () -> votes.get().quorate(), this::removeLeftOver, chores);
-        this.writer = new StoreWriter(store, tree, mark::stored, this::storeFailed, this::storeRecovered);
+        this.background = new BackgroundTasks(timer);
+        this.membership = new GroupMembership(this, guard, background);
+        this.outbox = new Outbox(ReplicaHost::seconds, () -> votes.get().quorate(), this::removeLeftOver, background);
+        this.writer =
+                new StoreWriter(store, tree, mark::stored, outbox::stored, this::storeFailed, this::storeRecovered);
         this.resubmission = new Resubmission(outbox, new Deadlines(timer));
         var stored = mark.lineage().load(message -> health.log(ClusterLog.ERROR, message));
         var origin = new Replica.Origin(
                 Lineage.resume(stored, mark.version(), tree),
                 damage == null && mark.lineage().isStandalone(tree),
-                outbox::beforeUnshared,
+                outbox::beforeUnreplicated,
                 foreign);
         this.replica = new Replica(tree, origin, now());
         this.completeness = new Completeness(mark.version(), tree.version());
@@ -157,18 +155,18 @@ final class ReplicaHost {
             mark.incomplete(tree.version());
         }
         writer.start();
-        tellFullness(tree);
+        checkCapacity(tree);
         if (damage != null) {
-            chores.later(Damage.PATIENCE_SECONDS, this::refuseDamage);
+            background.later(Damage.TIMEOUT_SECONDS, this::refuseDamage);
         }
     }
 
     /** Whether other nodes could have the tree. Called on the ring thread, which must not wait here. */
     void others(boolean any) {
-        chores.execute(any ? this::tellDamage : this::refuseDamage);
+        background.execute(any ? this::reportDamage : this::refuseDamage);
     }
 
-    private void tellDamage() {
+    private void reportDamage() {
         try (var _ = guard.enter()) {
             damage.tell();
         }
@@ -183,7 +181,7 @@ final class ReplicaHost {
     /** What a majority without this node has is all that was kept. */
     private void replaceDamaged(Session of) {
         if (damage.isThere() && replica.mode() == Mode.SYNCED && counted.ringOfMajority(replica.members()) > 0) {
-            writer.replace(tree, damage.mended());
+            writer.replace(tree, damage.repaired());
             if (unsaved != null) {
                 save(unsaved);
             }
@@ -236,7 +234,7 @@ final class ReplicaHost {
     }
 
     void record(TreeRecorder recorder, boolean prompt) {
-        recorder.attached(() -> chores.execute(() -> {
+        recorder.attached(() -> background.execute(() -> {
             try (var _ = guard.enter()) {
                 recorders.resend(recorder, tree);
             }
@@ -257,13 +255,13 @@ final class ReplicaHost {
     }
 
     /** By which the group is joined and left. */
-    Attendance attendance() {
-        return attendance;
+    GroupMembership membership() {
+        return membership;
     }
 
     /** Commits what is pending and ends all threads. The group is to be left before. */
     void close() {
-        chores.close();
+        background.close();
         outbox.refuseAll(Errno.EBUSY);
         writer.close();
     }
@@ -274,13 +272,13 @@ final class ReplicaHost {
     private void storeFailed(String message) {
         stopWriting();
         health.report(TreeProblem.STORE_FAILED, message + ". The node retries and resumes without a restart", true);
-        chores.execute(() -> {
+        background.execute(() -> {
             stopWriting(); // an earlier recovery may have run meanwhile
             var others = members.stream()
                     .map(Member::nodeId)
                     .filter(id -> id != replica.self().nodeId())
                     .collect(Collectors.toSet());
-            attendance.suspend("the store failed");
+            membership.suspend("the store failed");
             try (var _ = guard.enter()) {
                 completeness.storeFailed(tree.version(), others);
                 text = "stopped: " + message;
@@ -297,7 +295,7 @@ final class ReplicaHost {
     /** Runs on the store thread. */
     private void storeRecovered() {
         health.resolve(TreeProblem.STORE_FAILED, "the database can be written again");
-        chores.execute(() -> {
+        background.execute(() -> {
             try (var _ = guard.enter()) {
                 text = replica.text();
                 recovering = !completeness.isComplete();
@@ -310,7 +308,7 @@ final class ReplicaHost {
                 swept = false;
                 outbox.acceptAgain();
             }
-            attendance.resume();
+            membership.resume();
         });
     }
 
@@ -336,7 +334,7 @@ final class ReplicaHost {
     void on(Session from, ReplicaEvent event) {
         try {
             try (var _ = guard.enter()) {
-                if (from == attendance.session()) {
+                if (from == membership.session()) {
                     followVotes();
                     handle(from, event);
                 }
@@ -362,7 +360,7 @@ final class ReplicaHost {
         }
         try {
             try (held) {
-                if (from != attendance.session() || !isSettled() || !replica.makesNow(event) || !isPrompt(event)) {
+                if (from != membership.session() || !isSettled() || !replica.makesNow(event) || !isPrompt(event)) {
                     return false;
                 }
                 promises.begin();
@@ -400,7 +398,7 @@ final class ReplicaHost {
 
     private void failed(Throwable e) {
         LOG.log(Level.DEBUG, "clusterfs failed", e);
-        errors.stopNode("clusterfs: cannot go on after " + e + "; report this, and start the node again", 1);
+        errors.stopNode("clusterfs: fatal error: " + e + "; report this, and restart the node", 1);
     }
 
     void awaitRoom() {
@@ -409,7 +407,7 @@ final class ReplicaHost {
 
     /** They were counted anew, and that may have changed who may write. */
     void votesChanged(boolean rights) {
-        chores.atOnce(() -> {
+        background.immediately(() -> {
             try (var _ = guard.enter()) {
                 followVotes();
                 followCompleteness();
@@ -425,7 +423,7 @@ final class ReplicaHost {
     private void answer(boolean promptOnly) {
         for (var request = answered.poll(); request != null; request = answered.poll()) {
             if (promptOnly && !request.isPrompt()) {
-                chores.execute(request::complete);
+                background.execute(request::complete);
             } else {
                 request.complete();
             }
@@ -437,7 +435,7 @@ final class ReplicaHost {
             mark.complete();
         }
         if (!damage.isThere() && completeness.follow(replica, votes.get())) {
-            LOG.log(Level.INFO, "clusterfs: this node has the tree of the others, and votes again");
+            LOG.log(Level.INFO, "clusterfs: this node is synchronised and votes again");
             if (recovering) {
                 recovering = false;
                 markComplete();
@@ -452,7 +450,7 @@ final class ReplicaHost {
     }
 
     private void followVotes() {
-        var current = attendance.session();
+        var current = membership.session();
         var count = damage.isThere()
                 ? votes.get().without(replica.self().nodeId())
                 : completeness.countFor(replica, votes.get());
@@ -470,21 +468,21 @@ final class ReplicaHost {
         }
         if (merging != replica.isMerging()) {
             merging = !merging;
-            text = wasOpen ? replica.text() : text;
+            text = gate.hasPassed() ? replica.text() : text;
         }
     }
 
     private void perform(Session of, ReplicaEffect effect) {
         switch (effect) {
-            case ReplicaEffect.Send(var frame) -> chores.execute(() -> send(of, frame));
+            case ReplicaEffect.Send(var frame) -> background.execute(() -> send(of, frame));
             case ReplicaEffect.Submit(var operation) ->
-                chores.execute(() -> outbox.sendUnasked(operation, SYNC_PATIENCE));
+                background.execute(() -> outbox.sendUnasked(operation, SYNC_TIMEOUT));
             case ReplicaEffect.Made made -> made(of, made);
             // Whatever kept this node from making it, others that were told of it may have made it.
             case ReplicaEffect.Dropped(long count, var _) -> outbox.dropped(count, Errno.EBUSY);
             case ReplicaEffect.Replaced replaced -> {
                 tree = replaced.after();
-                outbox.endUnshared(Errno.EBUSY);
+                outbox.failUnreplicated(Errno.EBUSY);
                 listeners.replaced();
                 store(tree, replaced.put(), replaced.removed());
                 recorders.takenOver(replaced);
@@ -501,11 +499,11 @@ final class ReplicaHost {
                 }
             }
             case ReplicaEffect.Save(var lineage) -> save(lineage);
-            case ReplicaEffect.Resubmit(long batch, var steps) -> chores.execute(() -> resubmit(of, batch, steps));
+            case ReplicaEffect.Resubmit(long batch, var steps) -> background.execute(() -> resubmit(of, batch, steps));
             case ReplicaEffect.Merged(var id, int paths, int conflicts) ->
                 ConflictReminder.merged(health, id, paths, conflicts);
             case ReplicaEffect.Moved moved -> moved(of, moved);
-            case ReplicaEffect.Leave(var why, boolean forGood) -> left(of, why, forGood);
+            case ReplicaEffect.Leave(var why, boolean permanently) -> left(of, why, permanently);
             case ReplicaEffect.Report(var report) -> LOG.log(Level.WARNING, "clusterfs: {0}", report);
         }
     }
@@ -519,10 +517,10 @@ final class ReplicaHost {
         }
         var request = made.own() ? outbox.delivered(made.count()) : null;
         if (request != null && request.made(applied)) {
-            if (request.isForced()) {
-                outbox.awaitHolders(of.group(), request);
-                // One commit for all who write together.
-                of.group().whenSent(() -> writer.answer(request));
+            if (request.isDurable()) {
+                var pending = outbox.replicate(of.group(), request);
+                // Concurrent writers share one commit.
+                of.group().whenSent(() -> writer.awaitCommit(pending));
             } else {
                 answered.add(request);
             }
@@ -538,7 +536,7 @@ final class ReplicaHost {
         if (!damage.isThere()) {
             writer.write(after, put, removed);
         }
-        tellFullness(after);
+        checkCapacity(after);
     }
 
     private void save(Lineage lineage) {
@@ -552,18 +550,18 @@ final class ReplicaHost {
     private void resubmit(Session of, long batch, List<Replay.Step> steps) {
         resubmission.submit(
                 steps,
-                acknowledged -> chores.later(
+                acknowledged -> background.later(
                         acknowledged ? 0 : 1, () -> on(of, new ReplicaEvent.Resubmitted(batch, acknowledged))));
     }
 
-    private void tellFullness(Tree of) {
-        fullness.news(of).ifPresent(news -> chores.execute(() -> LOG.log(Level.WARNING, "clusterfs: {0}", news)));
+    private void checkCapacity(Tree of) {
+        capacity.news(of).ifPresent(news -> background.execute(() -> LOG.log(Level.WARNING, "clusterfs: {0}", news)));
     }
 
     private void removeLeftOver(String path) {
         List<Operation> delete = List.of(new Operation.Make(new Change.Delete(path)));
-        long deadline = System.nanoTime() + LEFT_OVER_PATIENCE.toNanos();
-        chores.execute(() -> outbox.submit(new Request("clean up " + path, delete, null, deadline)));
+        long deadline = System.nanoTime() + LEFT_OVER_TIMEOUT.toNanos();
+        background.execute(() -> outbox.submit(new Request("clean up " + path, delete, null, deadline)));
     }
 
     private Future<?> arm(Session of, ReplicaTimer which, long token, long delayNanos) {
@@ -573,12 +571,12 @@ final class ReplicaHost {
 
     private void send(Session of, Frame frame) {
         try (var _ = guard.enter()) {
-            if (of != attendance.session()) {
+            if (of != membership.session()) {
                 return; // of a life that is over
             }
         }
         try {
-            of.group().send(SYNC_PATIENCE, FrameCodec.encode(frame));
+            of.group().send(SYNC_TIMEOUT, FrameCodec.encode(frame));
         } catch (GroupException e) {
             on(of, new ReplicaEvent.Expelled("a message could not be sent: " + e.getMessage()));
         } catch (InterruptedException e) {
@@ -587,7 +585,7 @@ final class ReplicaHost {
     }
 
     private void moved(Session of, ReplicaEffect.Moved moved) {
-        if (moved.to() != Mode.SYNCED || replica.lacksTrees()) {
+        if (WriteGate.closes(moved.to(), replica.lacksTrees())) {
             outbox.close();
         }
         text = replica.text();
@@ -596,12 +594,12 @@ final class ReplicaHost {
         if (moved.to() != Mode.SYNCED) {
             return;
         }
-        attendance.synced();
+        membership.synced();
         shared();
         if (!damage.isThere()) {
             opened(of);
         } else {
-            text = "waiting for a majority that has the tree: the store is damaged";
+            text = "waiting for a majority that has a copy: the store is damaged";
         }
     }
 
@@ -613,40 +611,40 @@ final class ReplicaHost {
     }
 
     private void opened(Session of) {
-        if (wasOpen || complete.test(members)) {
-            open(of);
-        } else {
-            text = "waiting for other nodes of the ring to join the group";
-            chores.later(COMPANY_SECONDS, () -> openAlone(of));
-        }
+        follow(of, gate.synced(complete.test(members), replica.lacksTrees()));
     }
 
-    private void openAlone(Session of) {
+    private void memberTimeout(Session of) {
         try (var _ = guard.enter()) {
-            if (of == attendance.session() && replica.mode() == Mode.SYNCED && !wasOpen) {
-                open(of);
+            if (of == membership.session() && replica.mode() == Mode.SYNCED && !gate.hasPassed()) {
+                follow(of, gate.timedOut(complete.test(members), replica.lacksTrees()));
             }
         }
     }
 
-    private void open(Session of) {
-        wasOpen = true;
+    private void follow(Session of, WriteGate.Step step) {
         text = replica.text();
-        boolean lacked = lacksTrees;
-        lacksTrees = replica.lacksTrees();
-        if (lacksTrees) {
-            LOG.log(Level.INFO, "clusterfs: changes are {0}", text);
-            return;
+        switch (step) {
+            case WAIT_FOR_MEMBERS -> {
+                text = "waiting for other nodes of the ring to join the group";
+                background.later(WriteGate.MEMBER_TIMEOUT_SECONDS, () -> memberTimeout(of));
+            }
+            case HOLD -> LOG.log(Level.INFO, "clusterfs: changes are {0}", text);
+            case SEND -> open(of, false);
+            case ACKNOWLEDGE_AND_SEND -> open(of, true);
         }
+    }
+
+    private void open(Session of, boolean acknowledge) {
         outbox.open(of.group());
-        if (lacked || complete.test(members)) {
+        if (acknowledge) {
             outbox.decide(false);
         }
         if (!swept) {
             swept = true;
-            chores.execute(this::sweep);
+            background.execute(this::sweep);
         }
-        chores.execute(outbox::sendHeld);
+        background.execute(outbox::sendHeld);
     }
 
     /** Removes temporary files that an earlier process of this node, or a failure of the store, has left. */
@@ -659,14 +657,14 @@ final class ReplicaHost {
         }
     }
 
-    private void left(Session of, String why, boolean forGood) {
-        wasOpen = false;
+    private void left(Session of, String why, boolean permanently) {
+        gate.left();
         members = List.of();
         text = replica.text();
         armed.values().forEach(future -> future.cancel(false));
         armed.clear();
         outbox.close();
-        chores.execute(() -> outbox.endPending(Errno.EBUSY)); // this may be the thread of the ring
-        attendance.left(of, why, forGood);
+        background.execute(() -> outbox.endPending(Errno.EBUSY)); // this may be the thread of the ring
+        membership.left(of, why, permanently);
     }
 }

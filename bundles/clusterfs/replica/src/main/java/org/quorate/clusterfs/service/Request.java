@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.commit.Acknowledgements;
 import org.quorate.clusterfs.tree.Applied;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.Errno;
@@ -29,7 +30,6 @@ final class Request {
     private final boolean prompt = Prompt.isPromised();
     private int sent;
     private int unanswered;
-    private int unconfirmed = 1;
     private boolean temporaryExists;
     private long version;
     private @Nullable Tree before;
@@ -82,7 +82,7 @@ final class Request {
 
     /** Of the next message. */
     Urgency urgency() {
-        return isForced() && sent == operations.size() - 1 ? Urgency.AWAITED : Urgency.LATER;
+        return isDurable() && sent == operations.size() - 1 ? Urgency.AWAITED : Urgency.LATER;
     }
 
     Operation next() {
@@ -126,9 +126,11 @@ final class Request {
         return rest;
     }
 
-    /** Whether its answer says that nothing of it can be lost. To make an empty file says less, as in any file system. */
-    boolean isForced() {
-        return operations.size() != 1 || !(operations.getFirst() instanceof Operation.Make(Change.Create _));
+    /** Returns whether the acknowledgement waits for the disk and the other members. */
+    boolean isDurable() {
+        return operations.size() != 1
+                || !(operations.getFirst() instanceof Operation.Make(var change))
+                || Acknowledgements.isDurable(change);
     }
 
     CompletableFuture<Long> future() {
@@ -202,20 +204,6 @@ final class Request {
     /** The temporary file that is left over, or null. */
     synchronized @Nullable String leftOver() {
         return error != null && temporaryExists ? temporary : null;
-    }
-
-    /** One more than the store must say that it has the change, before the caller hears of it. */
-    synchronized void awaitOneMore() {
-        unconfirmed++;
-    }
-
-    void confirm() {
-        synchronized (this) {
-            if (--unconfirmed > 0) {
-                return;
-            }
-        }
-        complete();
     }
 
     /** Tells the caller the answer. */

@@ -35,7 +35,7 @@ public final class Rows {
         try {
             return TreeLoader.load(entries(rows), Guests.NONE);
         } catch (DamagedTreeException e) {
-            var next = "; restore a backup, or move the store away to take the tree from the other members";
+            var next = "; restore a backup, or move the store away to fetch a copy from the other members";
             throw StoreException.damaged(store + ": " + e.getMessage() + next, e);
         }
     }

@@ -3,9 +3,7 @@ package org.quorate.clusterfs.service;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,6 +14,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.commit.Acknowledgements.Pending;
+import org.quorate.clusterfs.commit.Batch;
+import org.quorate.clusterfs.commit.CommitQueue;
+import org.quorate.clusterfs.commit.SyncPolicy;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Tree;
@@ -26,29 +28,13 @@ import org.quorate.spi.store.TreeStore;
 import org.quorate.threads.Supervised;
 
 /**
- * The store thread: commits all that waits in one transaction, then answers who waited for it. While it commits, the
- * next batch collects. Of an entry that changed several times in a batch only the last state is written.
- *
- * <p>Who waits for a change hears of it when it is forced to the disk. A change that nobody waits for here was made
- * elsewhere, where it is on disk before it is acknowledged, or is an empty file. It waits a few milliseconds for others, as an empty
- * file does for its first content, then it is committed, and forced a moment later, so that a busy cluster forces one disk a change,
- * not all. A commit has all that came before it: the node with the highest version has everything that was acknowledged.
+ * The store thread. It commits the batches of a {@link CommitQueue}, syncs them as {@link SyncPolicy} decides, and reports the
+ * requests that waited for them. The next batch collects during a commit.
  *
  * <p>A batch that fails is kept and retried, together with later changes, until the store accepts it. Damage is not a failure:
  * the tree in memory is intact, so wrong rows are written again ({@link Scrub}), and a store that cannot be read is replaced.
  */
 final class StoreWriter {
-    /** Most bytes that wait for the store; beyond it the delivery thread waits, and so the group. */
-    private static final long MAX_WAITING_BYTES = 64L << 20;
-
-    /** How long changes of others may wait in memory, and how many bytes of them. */
-    private static final long MAX_IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-
-    private static final long MAX_IDLE_BYTES = 1 << 20;
-
-    /** How long a commit may be unforced. */
-    private static final long MAX_UNFORCED_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-
     /** The pause before a retry doubles from the minimum to the maximum. */
     private static final long MIN_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -57,7 +43,8 @@ final class StoreWriter {
     private static final System.Logger LOG = System.getLogger(StoreWriter.class.getName());
 
     private final TreeStore store;
-    private final LongConsumer forced;
+    private final LongConsumer synced;
+    private final Consumer<Pending<Request>> onDisk;
     private final Consumer<String> failed;
     private final Runnable recovered;
     private final Thread thread;
@@ -65,13 +52,10 @@ final class StoreWriter {
     private final Condition work = lock.newCondition();
     private final Condition room = lock.newCondition();
 
-    /** Batches that end with a barrier, oldest first. They precede {@link #waiting}. */
-    private final ArrayDeque<Batch> sealed = new ArrayDeque<>();
+    private final CommitQueue<Pending<Request>, Barrier> queue = new CommitQueue<>();
 
-    private Batch waiting = new Batch();
-
-    /** The thread looks by itself in a moment: what nobody waits for need not wake it. */
-    private boolean attentive;
+    /** The thread checks the queue soon, so a change that is not urgent need not wake it. */
+    private boolean polling;
 
     private boolean closing;
     private boolean broken;
@@ -80,12 +64,11 @@ final class StoreWriter {
     /** When the running commit began; null between commits. */
     private volatile @Nullable Long busySince;
 
-    // ---- of the thread
+    // ---- confined to the store thread
 
     private final Scrub scrub;
     private Tree stored;
-    private boolean unforced;
-    private long unforcedSince;
+    private final SyncPolicy syncs = new SyncPolicy();
     private long retryNanos;
 
     /** Damage that is still to be repaired. */
@@ -96,40 +79,25 @@ final class StoreWriter {
         void run() throws IOException;
     }
 
-    private static final class Batch {
-        final Map<Long, Optional<Entry>> rows = new LinkedHashMap<>();
-        final List<Request> requests = new ArrayList<>();
-
-        /** With all changes of the batch. */
-        @Nullable
-        Tree tree;
-
-        /** Runs when the batch is on disk; null once it has run. */
-        @Nullable
-        Barrier barrier;
-
-        long bytes;
-
-        boolean isEmpty() {
-            return tree == null && requests.isEmpty() && barrier == null;
-        }
-
-        boolean isUnasked() {
-            return tree != null && requests.isEmpty() && barrier == null;
-        }
-    }
-
     /**
-     * For a store that has this tree.
+     * Creates the writer of a store that contains {@code stored}.
      *
-     * @param forced is told each version that a loss of power cannot take back
+     * @param synced receives each version that a loss of power cannot roll back
+     * @param onDisk receives each request whose changes are synced
      * @param failed receives the cause when the store begins to fail
      * @param recovered runs when a failed store has all changes on disk again
      */
-    StoreWriter(TreeStore store, Tree stored, LongConsumer forced, Consumer<String> failed, Runnable recovered) {
+    StoreWriter(
+            TreeStore store,
+            Tree stored,
+            LongConsumer synced,
+            Consumer<Pending<Request>> onDisk,
+            Consumer<String> failed,
+            Runnable recovered) {
         this.recovered = recovered;
         this.store = store;
-        this.forced = forced;
+        this.synced = synced;
+        this.onDisk = onDisk;
         this.stored = stored;
         this.scrub = new Scrub(store, System.nanoTime());
         this.failed = failed;
@@ -141,20 +109,11 @@ final class StoreWriter {
         thread.start();
     }
 
-    /** A tree to be stored, by what is new and gone in it. */
+    /** Queues the difference that leads to a tree. */
     void write(Tree tree, List<Entry> put, List<Entry> removed) {
         lock.lock();
         try {
-            for (var entry : removed) {
-                waiting.rows.put(entry.inode(), Optional.empty());
-            }
-            for (var entry : put) {
-                waiting.rows.put(entry.inode(), Optional.of(entry));
-                waiting.bytes += entry.size();
-            }
-            boolean first = waiting.tree == null;
-            waiting.tree = tree;
-            if (first && !attentive || waiting.bytes > MAX_IDLE_BYTES) {
+            if (queue.add(tree, put, removed) && !polling || queue.isLarge()) {
                 work.signal();
             }
         } finally {
@@ -166,9 +125,7 @@ final class StoreWriter {
     void between(Barrier barrier) {
         lock.lock();
         try {
-            waiting.barrier = barrier;
-            sealed.add(waiting);
-            waiting = new Batch();
+            queue.barrier(barrier);
             work.signal();
             room.signalAll();
         } finally {
@@ -176,11 +133,11 @@ final class StoreWriter {
         }
     }
 
-    /** A tree for a store that is damaged. */
+    /** Replaces a damaged store with a tree. */
     void replace(Tree tree, StoreException why) {
         lock.lock();
         try {
-            waiting.tree = tree;
+            queue.add(tree, List.of(), List.of());
             damage = why;
             work.signal();
         } finally {
@@ -198,19 +155,19 @@ final class StoreWriter {
         }
     }
 
-    /** A request to be answered when all that was written before is committed; refused if this is closed. */
-    void answer(Request request) {
+    /** Reports a request when all earlier changes are on disk. Fails it if the writer is closed. */
+    void awaitCommit(Pending<Request> pending) {
         lock.lock();
         try {
             if (!closing) {
-                waiting.requests.add(request);
+                queue.await(pending);
                 work.signal();
                 return;
             }
         } finally {
             lock.unlock();
         }
-        request.refuse(Errno.EBUSY, "the service ends");
+        pending.request().refuse(Errno.EBUSY, "the service is stopping");
     }
 
     /** Returns how long the running commit has taken so far; zero between commits. */
@@ -223,17 +180,17 @@ final class StoreWriter {
     boolean hasRoom() {
         lock.lock();
         try {
-            return waiting.bytes <= MAX_WAITING_BYTES;
+            return queue.hasRoom();
         } finally {
             lock.unlock();
         }
     }
 
-    /** Waits while too much waits. */
+    /** Blocks while the queue is full. */
     void awaitRoom() {
         lock.lock();
         try {
-            while (waiting.bytes > MAX_WAITING_BYTES && !broken && !closing) {
+            while (!queue.hasRoom() && !broken && !closing) {
                 room.awaitUninterruptibly();
             }
         } finally {
@@ -241,7 +198,7 @@ final class StoreWriter {
         }
     }
 
-    /** Commits what waits and ends the thread. */
+    /** Commits the queued changes and stops the thread. */
     void close() {
         lock.lock();
         try {
@@ -265,7 +222,7 @@ final class StoreWriter {
     }
 
     private void run() {
-        for (var batch = next(); !batch.isEmpty() || unforced || !closing(); batch = next()) {
+        for (var batch = next(); !batch.isEmpty() || syncs.isPending() || !closing(); batch = next()) {
             commit(batch);
             if (!broken && scrub.dueNanos() - System.nanoTime() <= 0) {
                 scrub();
@@ -277,7 +234,7 @@ final class StoreWriter {
     }
 
     /** Commits a failed batch and all later changes. Returns false if the writer was closed first. */
-    private boolean retry(Batch failing) {
+    private boolean retry(Batch<Pending<Request>, Barrier> failing) {
         retryNanos = MIN_RETRY_NANOS;
         while (true) {
             pause();
@@ -300,41 +257,43 @@ final class StoreWriter {
     }
 
     /** Later changes join the failed batch, but never across a barrier. */
-    private void catchUp(Batch failing) throws StoreException, IOException {
+    private void catchUp(Batch<Pending<Request>, Barrier> failing) throws StoreException, IOException {
         boolean more;
         do {
-            if (failing.barrier == null) {
+            if (failing.barrier() == null) {
                 var later = take();
-                later.requests.forEach(request -> request.refuse(Errno.EIO));
-                failing.rows.putAll(later.rows);
-                failing.barrier = later.barrier;
-                stored = later.tree == null ? stored : later.tree;
+                refuse(later.waiters());
+                failing.absorb(later);
+                stored = Objects.requireNonNullElse(later.tree(), stored);
             }
-            more = failing.barrier != null;
-            failing.tree = stored;
-            store(failing, true);
+            more = failing.barrier() != null;
+            store(failing, true, true);
             pass(failing);
-            failing.rows.clear();
+            failing.rows().clear();
         } while (more);
     }
 
-    private static void pass(Batch batch) throws IOException {
-        if (batch.barrier != null) {
-            batch.barrier.run();
-            batch.barrier = null;
+    private static void pass(Batch<Pending<Request>, Barrier> batch) throws IOException {
+        var barrier = batch.barrier();
+        if (barrier != null) {
+            barrier.run();
+            batch.barrierPassed();
         }
     }
 
     private void refuseWaiting() {
-        var requests = new ArrayList<Request>();
+        List<Pending<Request>> waiters;
         lock.lock();
         try {
-            sealed.forEach(batch -> requests.addAll(batch.requests));
-            requests.addAll(waiting.requests);
+            waiters = queue.waiters();
         } finally {
             lock.unlock();
         }
-        requests.forEach(request -> request.refuse(Errno.EIO));
+        refuse(waiters);
+    }
+
+    private static void refuse(List<Pending<Request>> waiters) {
+        waiters.forEach(pending -> pending.request().refuse(Errno.EIO));
     }
 
     private void pause() {
@@ -344,20 +303,16 @@ final class StoreWriter {
                 left = work.awaitNanos(left);
             }
         } catch (InterruptedException e) {
-            throw new AssertionError("nobody interrupts the store thread", e);
+            throw new AssertionError("the store thread is never interrupted", e);
         } finally {
             lock.unlock();
         }
     }
 
-    private Batch take() {
+    private Batch<Pending<Request>, Barrier> take() {
         lock.lock();
         try {
-            if (!sealed.isEmpty()) {
-                return sealed.remove();
-            }
-            var batch = waiting;
-            waiting = new Batch();
+            var batch = queue.take();
             room.signalAll();
             return batch;
         } finally {
@@ -374,89 +329,79 @@ final class StoreWriter {
         }
     }
 
-    /** All that waits. It is empty when it is time for something else, and at the end. */
-    private Batch next() {
+    /** Returns the next batch. It is empty when an fsync or a scrub is due, and after closing. */
+    private Batch<Pending<Request>, Barrier> next() {
         lock.lock();
         try {
-            awaitRequest(); // who made one change makes the next one soon
-            if (waiting.isEmpty() && awaitWork()) {
+            awaitRequest(); // changes come in bursts
+            if (queue.isEmpty() && awaitWork()) {
                 awaitRequest();
             }
             return take();
         } catch (InterruptedException e) {
-            throw new AssertionError("nobody interrupts the store thread", e);
+            throw new AssertionError("the store thread is never interrupted", e);
         } finally {
             lock.unlock();
         }
     }
 
-    /** Answers whether there is any; else it is time for something else. */
+    /** Returns false if an fsync or a scrub is due first. */
     private boolean awaitWork() throws InterruptedException {
-        while (waiting.isEmpty() && sealed.isEmpty() && !closing && damage == null) {
+        while (queue.isEmpty() && !closing && damage == null) {
             long scrubbed = scrub.dueNanos() - System.nanoTime();
-            if (work.awaitNanos(unforced ? Math.min(untilForced(), scrubbed) : scrubbed) <= 0) {
+            if (work.awaitNanos(
+                            syncs.isPending() ? Math.min(syncs.nanosUntilDue(System.nanoTime()), scrubbed) : scrubbed)
+                    <= 0) {
                 return false;
             }
         }
         return true;
     }
 
-    private long untilForced() {
-        return unforcedSince + MAX_UNFORCED_NANOS - System.nanoTime();
-    }
-
-    /** Until somebody waits for the commit, or nothing else can wait for company any longer. */
+    /** Waits until the batch is urgent or has been delayed for the maximum time. */
     private void awaitRequest() throws InterruptedException {
-        attentive = true;
-        long left = MAX_IDLE_NANOS;
-        while (left > 0
-                && !closing
-                && damage == null
-                && sealed.isEmpty()
-                && waiting.requests.isEmpty()
-                && waiting.bytes <= MAX_IDLE_BYTES) {
+        polling = true;
+        long left = CommitQueue.MAX_DELAY_NANOS;
+        while (left > 0 && !closing && damage == null && !queue.isUrgent()) {
             left = work.awaitNanos(left);
         }
-        attentive = false;
+        polling = false;
     }
 
-    private void commit(Batch batch) {
-        boolean force = !batch.isUnasked() || unforced && untilForced() <= 0;
-        if (batch.tree != null) {
-            stored = batch.tree;
-        }
+    private void commit(Batch<Pending<Request>, Barrier> batch) {
+        boolean sync = syncs.mustSync(batch, System.nanoTime());
+        stored = Objects.requireNonNullElse(batch.tree(), stored);
         busySince = System.nanoTime();
         try {
-            store(batch, force);
+            store(batch, batch.tree() != null, sync);
             pass(batch);
         } catch (StoreException | IOException | RuntimeException e) {
             fail(Objects.toString(e.getMessage(), e.toString()));
         } finally {
             busySince = null;
         }
-        for (var request : batch.requests) {
-            if (broken) {
-                request.refuse(Errno.EIO);
-            } else {
-                request.confirm();
-            }
+        if (broken) {
+            refuse(batch.waiters());
+        } else {
+            batch.waiters().forEach(onDisk);
         }
     }
 
-    private void store(Batch batch, boolean force) throws StoreException {
+    private void store(Batch<Pending<Request>, Barrier> batch, boolean changed, boolean sync) throws StoreException {
         var found = unrepaired != null ? unrepaired : takeDamage();
-        if (found == null && batch.tree == null && !(unforced && force)) {
+        if (found == null && !changed && !(syncs.isPending() && sync)) {
             return;
         }
         try {
             if (found != null) {
                 throw found;
             }
-            store.commit(changes(batch), force ? Durability.POWER : Durability.PROCESS);
-            unforcedSince = unforced ? unforcedSince : System.nanoTime();
-            unforced = !force;
-            if (force) {
-                forced.accept(stored.version());
+            store.commit(changes(batch), sync ? Durability.POWER : Durability.PROCESS);
+            if (sync) {
+                syncs.clear();
+                synced.accept(stored.version());
+            } else {
+                syncs.committed(System.nanoTime());
             }
         } catch (StoreException e) {
             replaceAfter(e);
@@ -479,14 +424,14 @@ final class StoreWriter {
             throw e;
         }
         if (unrepaired == null) {
-            LOG.log(Level.WARNING, "clusterfs: {0}. The tree in memory is whole and takes its place", e.getMessage());
+            LOG.log(Level.WARNING, "clusterfs: {0}. Replacing it with the intact copy in memory", e.getMessage());
         }
         unrepaired = e;
         store.replace(Rows.all(stored));
         unrepaired = null;
-        unforced = false;
-        forced.accept(stored.version());
-        takeDamage(); // what was found in the one before
+        syncs.clear();
+        synced.accept(stored.version());
+        takeDamage(); // found in the replaced store
     }
 
     private void scrub() {
@@ -496,11 +441,7 @@ final class StoreWriter {
         try {
             var changes = scrub.next(stored, System.nanoTime());
             if (!changes.isEmpty()) {
-                LOG.log(
-                        Level.WARNING,
-                        "clusterfs: {0}: rows were not as written, and are written again: {1}",
-                        store,
-                        changes.size());
+                LOG.log(Level.WARNING, "clusterfs: {0}: rewriting corrupt rows: {1}", store, changes.size());
                 store.commit(changes, Durability.POWER);
             }
         } catch (StoreException | RuntimeException e) {
@@ -512,7 +453,7 @@ final class StoreWriter {
         }
     }
 
-    /** Beside the store thread, as it may take long. */
+    /** Runs on its own thread, because it may take long. */
     private void examine() {
         try {
             store.examine();
@@ -524,7 +465,7 @@ final class StoreWriter {
     }
 
     private void fail(String message) {
-        unforced = false;
+        syncs.clear();
         setBroken(true);
         failed.accept(message);
     }
@@ -539,9 +480,9 @@ final class StoreWriter {
         }
     }
 
-    private List<StoreChange> changes(Batch batch) {
+    private List<StoreChange> changes(Batch<Pending<Request>, Barrier> batch) {
         var version = new StoreChange.Put(Rows.version(stored));
-        var rows = new ArrayList<Map.Entry<Long, Optional<Entry>>>(batch.rows.entrySet());
+        var rows = new ArrayList<Map.Entry<Long, Optional<Entry>>>(batch.rows().entrySet());
         rows.add(Map.entry(0L, Optional.empty())); // inode 0 is the row of the version
         return new MappedList<>(rows, row -> {
             if (row.getKey() == 0) {

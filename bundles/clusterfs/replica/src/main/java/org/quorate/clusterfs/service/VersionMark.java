@@ -39,7 +39,7 @@ public final class VersionMark {
     private final LineageFile lineage;
     private final Function<Abstention, Runnable> abstain;
     private @Nullable FileChannel file;
-    private volatile String reason = "its tree is not with those of the others yet";
+    private volatile String reason = "its cluster file system is not synchronised yet";
     private volatile boolean complete;
     private @Nullable Runnable end;
 
@@ -93,7 +93,7 @@ public final class VersionMark {
         file = null;
         LOG.log(
                 Level.WARNING,
-                "clusterfs: {0} cannot be used ({1}); if the tree is ever restored from an old copy, nobody will know",
+                "clusterfs: {0} cannot be used ({1}); a database that is restored from an old copy will not be detected",
                 path,
                 e);
     }
@@ -110,9 +110,9 @@ public final class VersionMark {
 
     /** The tree that was read is not complete: this node goes on without votes. */
     synchronized void incomplete(long found) {
-        reason = "its tree is an old copy, of version " + found + " where this node had " + version
-                + "; it votes again when it has the tree of enough others. If there are none any more, delete " + path
-                + " and start the node again";
+        reason = "its database is an old copy, of version " + found + " where this node had " + version
+                + "; it votes again when it has synchronised with enough other nodes. If none are left, delete " + path
+                + " and restart the node";
         LOG.log(Level.WARNING, "clusterfs: this node does not vote: {0}", reason);
         if (end == null) {
             end = abstain.apply(() -> reason);
@@ -164,7 +164,7 @@ public final class VersionMark {
         try (var _ = file) {
             file = null;
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "the mark could not be closed", e);
+            LOG.log(Level.DEBUG, "the version mark could not be closed", e);
         }
     }
 }

@@ -20,7 +20,7 @@ final class VirtualEntries {
 
     private final Map<String, Virtual> byName;
     private final Map<Long, Virtual> byInode = new TreeMap<>();
-    private final PastFolder past;
+    private final HistoryDirectory past;
 
     private record Virtual(long inode, String name, Kind kind, Supplier<String> content) {
         TreeEntry entry(boolean quorate) {
@@ -46,7 +46,7 @@ final class VirtualEntries {
      * @param node name of this node, null while it is not known: then there are no links
      * @param files content by name
      */
-    VirtualEntries(@Nullable String node, Map<String, Supplier<String>> files, PastFolder past) {
+    VirtualEntries(@Nullable String node, Map<String, Supplier<String>> files, HistoryDirectory past) {
         this.past = past;
         byName = new TreeMap<>();
         if (node != null) {
@@ -78,7 +78,7 @@ final class VirtualEntries {
     boolean covers(String path) {
         int slash = path.indexOf('/');
         var first = slash < 0 ? path : path.substring(0, slash);
-        return byName.containsKey(first) || first.equals(PastFolder.NAME) && past.isThere();
+        return byName.containsKey(first) || first.equals(HistoryDirectory.NAME) && past.isThere();
     }
 
     @Nullable
@@ -87,14 +87,14 @@ final class VirtualEntries {
         if (virtual != null) {
             return virtual.entry(quorate);
         }
-        return path.startsWith(PastFolder.NAME) && covers(path)
+        return path.startsWith(HistoryDirectory.NAME) && covers(path)
                 ? past.entry(path).orElse(null)
                 : null;
     }
 
     @Nullable
     TreeEntry entry(long inode, boolean quorate) {
-        if (PastFolder.isPast(inode)) {
+        if (HistoryDirectory.isPast(inode)) {
             return past.entry(inode).orElse(null);
         }
         var virtual = byInode.get(inode);
@@ -103,7 +103,7 @@ final class VirtualEntries {
 
     @Nullable
     String path(long inode) {
-        if (PastFolder.isPast(inode)) {
+        if (HistoryDirectory.isPast(inode)) {
             return past.path(inode).orElse(null);
         }
         var virtual = byInode.get(inode);
@@ -111,7 +111,7 @@ final class VirtualEntries {
     }
 
     byte @Nullable [] content(long inode) {
-        if (PastFolder.isPast(inode)) {
+        if (HistoryDirectory.isPast(inode)) {
             return past.content(inode).orElse(null);
         }
         var virtual = byInode.get(inode);
@@ -119,7 +119,7 @@ final class VirtualEntries {
     }
 
     Optional<TreeEntry> child(long parent, String name) {
-        return PastFolder.isPast(parent) ? past.child(parent, name) : Optional.empty();
+        return HistoryDirectory.isPast(parent) ? past.child(parent, name) : Optional.empty();
     }
 
     /** The children of a directory that is one of them. */

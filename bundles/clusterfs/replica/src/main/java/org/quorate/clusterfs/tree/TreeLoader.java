@@ -109,7 +109,7 @@ public final class TreeLoader {
             }
         }
         if (byPlace.size() + 1 != rows.size()) {
-            throw new DamagedTreeException("directories are inside each other, out of reach of the root");
+            throw new DamagedTreeException("directories form a cycle that is not reachable from the root");
         }
         byPlace.sort(Comparator.comparingLong(Entry::parent)); // stable: the names of a directory stay in order
         var byInode = new ArrayList<>(byPlace);

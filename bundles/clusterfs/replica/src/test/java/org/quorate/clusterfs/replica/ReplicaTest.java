@@ -53,7 +53,7 @@ class ReplicaTest {
         group.node(3).start();
         group.settle();
         assertThat(group.agreed().entries()).isEqualTo(51);
-        assertThat(group.log).anyMatch(line -> line.startsWith("node 3") && line.contains("took over version 101"));
+        assertThat(group.log).anyMatch(line -> line.startsWith("node 3") && line.contains("adopted version 101"));
     }
 
     @Test
@@ -197,7 +197,7 @@ class ReplicaTest {
         group.node(1).outbox.removeIf(message -> message.get(0) >= 3);
         group.settle();
         assertThat(group.node(3).replica.mode()).isEqualTo(Mode.UPDATE);
-        assertThat(group.node(3).replica.text()).isEqualTo("waiting for the tree of node 1");
+        assertThat(group.node(3).replica.text()).isEqualTo("waiting for the copy of node 1");
         assertThat(group.pass(200).agreed().find("a")).isNotNull();
     }
 

@@ -97,7 +97,7 @@ class SummariesTest {
         group.order(group.node(2));
         group.order(group.node(1));
         assertThat(group.settle().agreed().index()).isEqualTo(NEWER.index());
-        assertThat(group.log).anyMatch(line -> line.contains("begins the synchronisation again"));
+        assertThat(group.log).anyMatch(line -> line.contains("restarting the synchronisation"));
         assertThat(group.log).noneMatch(line -> line.contains("goes on without"));
     }
 
@@ -111,7 +111,7 @@ class SummariesTest {
         group.inject(group.node(1), FrameCodec.encode(new Frame.Update(1, epoch, stale)));
         group.inject(group.node(1), complete);
         group.settle();
-        assertThat(group.node(2).reports).anyMatch(line -> line.contains("do not give the leader's index"));
+        assertThat(group.node(2).reports).anyMatch(line -> line.contains("do not match the leader's index"));
         assertThat(group.node(2).tree().index()).isEqualTo(OLDER.index());
         assertThat(group.pass(10).agreed().index()).isEqualTo(NEWER.index());
     }

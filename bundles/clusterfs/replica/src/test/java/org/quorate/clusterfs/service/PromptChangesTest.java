@@ -71,7 +71,7 @@ class PromptChangesTest {
         assertThat(Prompt.promise(() -> node.tree.create("b"))).isCompleted();
     }
 
-    /** The ring does not wait for the chores of a node that has just joined. The last of them is to confirm the ring. */
+    /** The ring does not wait for the background of a node that has just joined. The last of them is to confirm the ring. */
     private TestNode atRest() throws InterruptedException {
         var node = nodes.load(1, new FakeStore()).configured(1).quorate(true).join();
         node.until(TestNode::isOfMajority);

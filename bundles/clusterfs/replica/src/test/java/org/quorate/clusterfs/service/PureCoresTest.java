@@ -13,6 +13,7 @@ class PureCoresTest {
         "org.quorate.clusterfs.tree..",
         "org.quorate.clusterfs.wire..",
         "org.quorate.clusterfs.replica..",
+        "org.quorate.clusterfs.commit..",
         "org.quorate.clusterfs.merge.."
     };
 
@@ -31,6 +32,7 @@ class PureCoresTest {
                         "org.quorate.clusterfs.tree..",
                         "org.quorate.clusterfs.wire..",
                         "org.quorate.clusterfs.replica..",
+                        "org.quorate.clusterfs.commit..",
                         "org.quorate.clusterfs.merge..",
                         "java.lang..",
                         "java.util",

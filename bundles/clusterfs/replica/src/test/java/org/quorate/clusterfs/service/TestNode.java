@@ -34,7 +34,7 @@ final class TestNode implements AutoCloseable, Quorum {
     /** Of a listener that promises to be. */
     static final Map<String, ?> PROMPT = Map.of(Prompt.PROPERTY, true);
 
-    private static final int PATIENCE_SECONDS = 90;
+    private static final int TIMEOUT_SECONDS = 90;
 
     final int id;
     final FakeStore store;
@@ -142,13 +142,13 @@ final class TestNode implements AutoCloseable, Quorum {
 
     /** The result of a change that succeeds. */
     static long done(CompletableFuture<Long> future) throws Exception {
-        return future.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        return future.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Why a change was refused. */
     static TreeError error(CompletableFuture<Long> future) throws InterruptedException, TimeoutException {
         try {
-            future.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            future.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof TreeException refused) {
                 return refused.error();
@@ -182,7 +182,7 @@ final class TestNode implements AutoCloseable, Quorum {
 
     /** Waits until a listener is told of something after which the condition holds. */
     void until(Predicate<TestNode> condition) throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         synchronized (heard) {
             while (!condition.test(this)) {
                 long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());

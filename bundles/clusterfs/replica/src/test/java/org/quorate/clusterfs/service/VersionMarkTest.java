@@ -54,7 +54,7 @@ class VersionMarkTest {
                 .singleElement()
                 .extracting(Abstention::reason)
                 .asString()
-                .startsWith("its tree is an old copy, of version 3 where this node had 7");
+                .startsWith("its database is an old copy, of version 3 where this node had 7");
         mark.complete();
         assertThat(abstentions).isEmpty();
         mark.close();

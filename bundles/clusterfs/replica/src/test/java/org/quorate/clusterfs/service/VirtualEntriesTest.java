@@ -14,7 +14,7 @@ import org.quorate.tree.TreeEntry.Kind;
 import org.quorate.tree.TreeException;
 
 class VirtualEntriesTest {
-    private final PastFolder past = new PastFolder();
+    private final HistoryDirectory past = new HistoryDirectory();
     private final VirtualEntries virtual = new VirtualEntries("hp1", Map.of(".version", () -> "text\n"), past);
     private final TreeReader reader =
             new TreeReader(Trees.after(new Mkdir("nodes"), new Create("local"), new Create("x")), true, virtual);
@@ -59,7 +59,7 @@ class VirtualEntriesTest {
     @Test
     void nothingIsBelowThem() throws TreeException {
         assertThatThrownBy(() -> reader.entry("local/x")).isInstanceOf(TreeException.class);
-        assertThatThrownBy(() -> reader.list(reader.entry("local").inode())).hasMessageContaining("no directory");
+        assertThatThrownBy(() -> reader.list(reader.entry("local").inode())).hasMessageContaining("not a directory");
         assertThatThrownBy(() -> reader.content(0)).hasMessageContaining("is a directory");
         assertThat(virtual.covers("local/x")).isTrue();
         assertThat(virtual.covers("localhost")).isFalse();

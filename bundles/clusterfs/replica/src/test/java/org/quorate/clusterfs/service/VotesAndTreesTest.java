@@ -45,7 +45,7 @@ class VotesAndTreesTest {
                 .singleElement()
                 .extracting(Abstention::reason)
                 .asString()
-                .startsWith("its tree is an old copy, of version ");
+                .startsWith("its database is an old copy, of version ");
 
         nodes.load(1, first.store).join();
         again.until(node -> node.abstentions.isEmpty());

@@ -74,7 +74,7 @@ class TreeLoaderTest {
         refuses("inode 6 exists twice", row(6, 0, "x"));
         refuses("inode above the version of the tree", row(8, 0, "x"));
         refuses("configures guest 1 a second time", dir(7, 3, "qemu-server"), row(8, 7, "1.conf"), root(8));
-        refuses("inside each other", dir(7, 8, "x"), dir(8, 7, "y"), root(8));
+        refuses("form a cycle", dir(7, 8, "x"), dir(8, 7, "y"), root(8));
         refuses("is a directory with content", Entry.row(7, 0, 7, 1, 1, Kind.DIRECTORY, "x", new byte[1]));
         assertThatThrownBy(() -> TreeLoader.load(List.of(row(2, 0, "x")), Guests.NONE))
                 .isInstanceOf(DamagedTreeException.class)

@@ -80,11 +80,11 @@ public final class Disk {
         return List.copyOf(rows.values());
     }
 
-    void commit(Map<Long, Entry> put, Collection<Long> removed, Entry root) {
-        removed.forEach(this::beforeChange);
-        removed.forEach(rows::remove);
-        put.keySet().forEach(this::beforeChange);
-        rows.putAll(put);
+    void commit(Map<Long, Optional<Entry>> changes, Entry root) {
+        changes.forEach((inode, row) -> {
+            beforeChange(inode);
+            row.ifPresentOrElse(entry -> rows.put(inode, entry), () -> rows.remove(inode));
+        });
         beforeChange(0L);
         rows.put(0L, root);
     }

@@ -3,6 +3,7 @@ package org.quorate.simulator.node;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.clusterfs.merge.Lineage;
@@ -79,8 +80,8 @@ public final class LocalMode {
                 force();
                 disk.save(lineage);
             } else if (effect instanceof ReplicaEffect.Made(var _, var _, var applied)) {
-                var put = applied.put().stream().collect(Collectors.toMap(Entry::inode, entry -> entry));
-                disk.commit(put, List.of(), applied.after().versionRow());
+                var put = applied.put().stream().collect(Collectors.toMap(Entry::inode, Optional::of));
+                disk.commit(put, applied.after().versionRow());
                 force();
             }
         }

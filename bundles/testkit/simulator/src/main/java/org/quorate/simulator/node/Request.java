@@ -2,6 +2,7 @@ package org.quorate.simulator.node;
 
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.commit.Acknowledgements;
 import org.quorate.clusterfs.tree.Applied;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.Errno;
@@ -18,7 +19,6 @@ public final class Request {
     private @Nullable Errno error;
     private long version;
     private boolean inOrder;
-    private int unconfirmed = 1;
     private Consumer<Boolean> ended = _ -> {};
 
     /** The tree that the change was applied to; null before that. */
@@ -69,7 +69,7 @@ public final class Request {
 
     /** Whether its answer says that it survives a loss of power: all but an empty file do. */
     public boolean isForced() {
-        return !(change instanceof Change.Create);
+        return Acknowledgements.isDurable(change);
     }
 
     /** Whether nobody waits any more. */
@@ -109,16 +109,6 @@ public final class Request {
         error = applied.error();
         version = applied.after().version();
         inOrder = after < 0 || applied.before().find(Client.path(after)) != null;
-    }
-
-    /** One more than the disk must say that it has the change. */
-    void awaitOneMore() {
-        unconfirmed++;
-    }
-
-    /** Answers whether nothing is missing any more. */
-    boolean confirm() {
-        return --unconfirmed == 0;
     }
 
     /** Its answer, the first one counts. Answers whether that is a success in time. */

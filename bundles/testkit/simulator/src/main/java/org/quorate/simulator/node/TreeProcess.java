@@ -4,10 +4,15 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.commit.Acknowledgements;
+import org.quorate.clusterfs.commit.Acknowledgements.Pending;
+import org.quorate.clusterfs.commit.Batch;
+import org.quorate.clusterfs.commit.CommitQueue;
+import org.quorate.clusterfs.commit.SyncPolicy;
+import org.quorate.clusterfs.commit.WriteGate;
 import org.quorate.clusterfs.merge.Lineage;
 import org.quorate.clusterfs.merge.Replay;
 import org.quorate.clusterfs.replica.Completeness;
@@ -19,9 +24,7 @@ import org.quorate.clusterfs.replica.ReplicaEffect;
 import org.quorate.clusterfs.replica.ReplicaEvent;
 import org.quorate.clusterfs.replica.ReplicaTimer;
 import org.quorate.clusterfs.replica.RingVotes;
-import org.quorate.clusterfs.replica.Sharing;
 import org.quorate.clusterfs.tree.DamagedTreeException;
-import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Guests;
 import org.quorate.clusterfs.tree.Tree;
@@ -35,16 +38,16 @@ import org.quorate.totem.cpg.Cpg;
 import org.quorate.totem.cpg.CpgListener;
 import org.quorate.totem.cpg.CpgProcess;
 
-/** The replica of the tree on a node, run as {@code ReplicaHost}, {@code Outbox} and {@code StoreWriter} run it. */
+/**
+ * Hosts the cluster file system on a simulated node. It supplies time, network and disk to the cores that a real node runs: {@link
+ * Replica}, {@link WriteGate}, {@link Acknowledgements}, {@link CommitQueue} and {@link SyncPolicy}.
+ */
 public final class TreeProcess implements CpgListener {
     private static final String GROUP = "pve_dcdb_v1\0";
     private static final long DEADLINE_NANOS = 10 * World.SECOND;
     private static final long SLOW_READ_NANOS = 3 * World.SECOND;
     private static final long REJOIN_NANOS = 5 * World.SECOND;
     private static final long MAX_REJOIN_NANOS = 300 * World.SECOND;
-    private static final long COMPANY_NANOS = 5 * World.SECOND;
-    private static final long MAX_IDLE_NANOS = 5 * World.MILLISECOND;
-    private static final long MAX_UNFORCED_NANOS = 50 * World.MILLISECOND;
     private static final int MAX_HELD = 10_000;
 
     private final SimulatedNode node;
@@ -52,22 +55,19 @@ public final class TreeProcess implements CpgListener {
     private final ArrayDeque<Runnable> events = new ArrayDeque<>();
     private final ArrayDeque<Request> held = new ArrayDeque<>();
     private final Map<Long, Request> pending = new HashMap<>();
-    private final Sharing<Request> sharing = new Sharing<>();
+    private final Acknowledgements<Request> acknowledgements = new Acknowledgements<>();
     private final long[] tokens = new long[ReplicaTimer.values().length];
+    private final CommitQueue<Pending<Request>, Lineage> queue = new CommitQueue<>();
+    private final SyncPolicy syncs = new SyncPolicy();
+    private final WriteGate gate = new WriteGate();
 
-    /** Batches that a lineage separates from later changes. */
-    private final ArrayDeque<Batch> sealed = new ArrayDeque<>();
-
-    private Batch waiting = new Batch();
     private boolean tracksChanges;
     private boolean established;
-    private @Nullable Batch writing;
+    private @Nullable Batch<Pending<Request>, Lineage> writing;
     private @Nullable Replica replica;
     private Completeness completeness = new Completeness(0, 0);
     private boolean inGroup;
     private boolean open;
-    private boolean wasOpen;
-    private boolean lacksTrees;
     private RingVotes votes = RingVotes.NONE;
     private boolean broken;
     private int failures;
@@ -75,40 +75,6 @@ public final class TreeProcess implements CpgListener {
 
     /** Of the message that is being made. */
     private long place;
-
-    /** Rows that go to the disk together, and who waits for it. */
-    private static final class Batch {
-        final Map<Long, Entry> put = new LinkedHashMap<>();
-        final Map<Long, Entry> removed = new LinkedHashMap<>();
-        final List<Request> requests = new ArrayList<>();
-
-        @Nullable
-        Entry root;
-
-        /** Stored after all earlier rows are forced; such a batch has no rows. */
-        @Nullable
-        Lineage lineage;
-
-        boolean isEmpty() {
-            return root == null && requests.isEmpty() && lineage == null;
-        }
-
-        boolean isForced() {
-            return requests.stream().anyMatch(Request::isForced);
-        }
-
-        void add(Entry newRoot, List<Entry> newPut, List<Entry> newRemoved) {
-            for (var entry : newRemoved) {
-                put.remove(entry.inode());
-                removed.put(entry.inode(), entry);
-            }
-            for (var entry : newPut) {
-                removed.remove(entry.inode());
-                put.put(entry.inode(), entry);
-            }
-            root = newRoot;
-        }
-    }
 
     TreeProcess(SimulatedNode node) {
         this.node = node;
@@ -135,7 +101,7 @@ public final class TreeProcess implements CpgListener {
     }
 
     private @Nullable Tree beforeUnacknowledged() {
-        return sharing.oldest().map(Request::before).orElse(null);
+        return acknowledgements.oldestUnreplicated().map(Request::before).orElse(null);
     }
 
     /** Returns whether the node has been in a confirmed majority, so that it confirms one without absent nodes. */
@@ -252,7 +218,7 @@ public final class TreeProcess implements CpgListener {
             case Slot.WRITE -> beginToWrite();
             case Slot.FORCE -> force();
             case Slot.REJOIN -> join();
-            case Slot.COMPANY -> openAlone();
+            case Slot.COMPANY -> memberTimeout();
             case Slot.REPLICA_SYNC -> timer(ReplicaTimer.SYNC);
             case Slot.REPLICA_VERIFY -> timer(ReplicaTimer.VERIFY);
             default -> throw new AssertionError("no such timer: " + slot);
@@ -329,14 +295,14 @@ public final class TreeProcess implements CpgListener {
                 }
             }
             case ReplicaEffect.Replaced replaced -> {
-                endUnshared();
+                failUnreplicated();
                 node.world().judge().replaced(node, replaced);
-                waiting.add(replaced.after().versionRow(), replaced.put(), replaced.removed());
+                queue.add(replaced.after(), replaced.put(), replaced.removed());
                 write();
             }
             case ReplicaEffect.Raised raised -> {
                 node.world().judge().raised(node, raised);
-                waiting.add(raised.after().versionRow(), List.of(), List.of());
+                queue.add(raised.after(), List.of(), List.of());
                 write();
             }
             case ReplicaEffect.Arm(var which, long token, long delayNanos) -> {
@@ -353,13 +319,7 @@ public final class TreeProcess implements CpgListener {
     }
 
     private void save(Lineage lineage) {
-        var batch = new Batch();
-        batch.lineage = lineage;
-        if (!waiting.isEmpty()) {
-            sealed.add(waiting);
-            waiting = new Batch();
-        }
-        sealed.add(batch);
+        queue.barrier(lineage);
         write();
         established = lineage.standing() == Lineage.Standing.ESTABLISHED;
         boolean tracked = tracksChanges;
@@ -398,8 +358,8 @@ public final class TreeProcess implements CpgListener {
     private void made(ReplicaEffect.Made made) {
         var applied = made.applied();
         node.world().judge().made(node, made);
-        if (applied.error() == null) {
-            waiting.add(applied.after().versionRow(), applied.put(), applied.removed());
+        if (applied.isChange()) {
+            queue.add(applied.after(), applied.put(), applied.removed());
         }
         var request = made.own() ? pending.remove(made.count()) : null;
         if (request != null) {
@@ -408,37 +368,35 @@ public final class TreeProcess implements CpgListener {
                     hasConfirmedMajority(),
                     replica != null && replica.members().size() == 1);
             if (request.isForced()) {
-                sharing.made(request);
-                request.awaitOneMore();
-                node.awaitHolders(place, () -> later(() -> received(request)));
+                var durable = acknowledgements.applied(request);
+                node.awaitHolders(place, () -> later(() -> received(durable)));
+                queue.await(durable);
+            } else {
+                acknowledge(request);
             }
-            waiting.requests.add(request);
         }
         write();
     }
 
-    private void received(Request request) {
-        sharing.received(request);
+    private void received(Pending<Request> durable) {
+        acknowledgements.received(durable);
         if (open) {
             decide();
         }
     }
 
     private void decide() {
-        for (var request : sharing.shared()) {
-            if (!node.count().quorate()) {
-                request.answer(Errno.EBUSY, node.now());
-            }
-            confirm(request);
-        }
+        var decision = acknowledgements.decide(node.count().quorate());
+        decision.acknowledged().forEach(this::acknowledge);
+        decision.inquorate().forEach(request -> request.answer(Errno.EBUSY, node.now()));
     }
 
-    private void endUnshared() {
-        sharing.lost().forEach(request -> request.answer(Errno.EBUSY, node.now()));
+    private void failUnreplicated() {
+        acknowledgements.abandon().forEach(request -> request.answer(Errno.EBUSY, node.now()));
     }
 
-    private void confirm(Request request) {
-        if (request.confirm() && request.answer(null, node.now())) {
+    private void acknowledge(Request request) {
+        if (request.answer(null, node.now())) {
             node.world().judge().acknowledged(node, request);
             node.world().client().acknowledged(node, request);
         }
@@ -447,17 +405,19 @@ public final class TreeProcess implements CpgListener {
     private void moved(ReplicaEffect.Moved moved) {
         node.world().note(() -> node + " tree " + moved.from() + " -> " + moved.to() + ": " + moved.why());
         node.world().nemesis().moved(node, moved.to());
-        if (moved.to() != Mode.SYNCED) {
+        if (WriteGate.closes(moved.to(), lacksCopies())) {
             open = false;
+        }
+        if (moved.to() != Mode.SYNCED) {
             return;
         }
         failures = 0;
         node.world().judge().synced(node);
-        if (wasOpen || isComplete()) {
-            open();
-        } else {
-            node.armIn(Slot.COMPANY, COMPANY_NANOS);
-        }
+        follow(gate.synced(isComplete(), lacksCopies()));
+    }
+
+    private boolean lacksCopies() {
+        return replica == null || replica.lacksTrees();
     }
 
     private boolean isComplete() {
@@ -467,18 +427,24 @@ public final class TreeProcess implements CpgListener {
                         .allMatch(id -> core.members().stream().anyMatch(member -> member.nodeId() == id));
     }
 
-    private void openAlone() {
-        if (isSynced() && !wasOpen) {
-            open();
+    private void memberTimeout() {
+        if (isSynced() && !gate.hasPassed()) {
+            follow(gate.timedOut(isComplete(), lacksCopies()));
         }
     }
 
-    private void open() {
-        wasOpen = true;
-        boolean lacked = lacksTrees;
-        lacksTrees = replica == null || replica.lacksTrees();
-        open = !lacksTrees;
-        if (open && (lacked || isComplete())) {
+    private void follow(WriteGate.Step step) {
+        switch (step) {
+            case WAIT_FOR_MEMBERS -> node.armIn(Slot.COMPANY, WriteGate.MEMBER_TIMEOUT_SECONDS * World.SECOND);
+            case HOLD -> {}
+            case SEND -> open(false);
+            case ACKNOWLEDGE_AND_SEND -> open(true);
+        }
+    }
+
+    private void open(boolean acknowledge) {
+        open = true;
+        if (acknowledge) {
             decide();
         }
         while (open && !held.isEmpty()) {
@@ -495,11 +461,11 @@ public final class TreeProcess implements CpgListener {
 
     private void left(String why, boolean forGood) {
         inGroup = false;
-        wasOpen = false;
+        gate.left();
         open = false;
         node.disarm(Slot.REPLICA_SYNC);
         node.disarm(Slot.REPLICA_VERIFY);
-        endUnshared();
+        failUnreplicated();
         pending.values().forEach(request -> request.answer(Errno.EBUSY, node.now()));
         pending.clear();
         node.cpg().leave(GROUP, node.pid());
@@ -565,26 +531,22 @@ public final class TreeProcess implements CpgListener {
 
     /** At once if somebody waits for it. */
     private void write() {
-        if (writing != null || waiting.isEmpty() && sealed.isEmpty() || broken) {
+        if (writing != null || queue.isEmpty() || broken) {
             return;
         }
-        if (!waiting.requests.isEmpty() || !sealed.isEmpty()) {
+        if (queue.isUrgent()) {
             beginToWrite();
         } else if (!node.isArmed(Slot.WRITE)) {
-            node.armIn(Slot.WRITE, MAX_IDLE_NANOS);
+            node.armIn(Slot.WRITE, CommitQueue.MAX_DELAY_NANOS);
         }
     }
 
     private void beginToWrite() {
-        if (writing != null || waiting.isEmpty() && sealed.isEmpty() || broken) {
+        if (writing != null || queue.isEmpty() || broken) {
             return;
         }
         node.disarm(Slot.WRITE);
-        writing = sealed.poll();
-        if (writing == null) {
-            writing = waiting;
-            waiting = new Batch();
-        }
+        writing = queue.take();
         var chance = node.chance();
         long takes = node.disk().isSlow()
                 ? chance.between(World.SECOND, 5 * World.SECOND)
@@ -598,34 +560,39 @@ public final class TreeProcess implements CpgListener {
             return;
         }
         writing = null;
-        var root = batch.root;
-        if (root != null && node.disk().isFull()) {
+        var tree = batch.tree();
+        boolean sync = syncs.mustSync(batch, node.now());
+        if (tree != null && node.disk().isFull()) {
             storeFailed();
             return;
         }
-        var lineage = batch.lineage;
-        if (lineage != null) {
+        if (tree != null) {
+            node.disk().commit(batch.rows(), tree.versionRow());
+            syncs.committed(node.now());
+        }
+        if (sync) {
             force();
-            if (!broken) {
-                node.disk().save(lineage);
-            }
+        } else {
+            node.armIn(Slot.FORCE, Math.max(0, syncs.nanosUntilDue(node.now())));
         }
-        if (root != null) {
-            node.disk().commit(batch.put, batch.removed.keySet(), root);
-            if (batch.isForced()) {
-                force();
-            } else if (!node.isArmed(Slot.FORCE)) {
-                node.armIn(Slot.FORCE, MAX_UNFORCED_NANOS);
-            }
+        if (broken) {
+            return;
         }
-        for (var request : batch.requests) {
-            confirm(request);
+        var lineage = batch.barrier();
+        if (lineage != null) {
+            node.disk().save(lineage);
+        }
+        for (var durable : batch.waiters()) {
+            if (acknowledgements.stored(durable)) {
+                acknowledge(durable.request());
+            }
         }
         write();
     }
 
     private void force() {
         node.disarm(Slot.FORCE);
+        syncs.clear();
         if (node.disk().isFull()) {
             storeFailed();
         } else if (!node.disk().isForced()) {

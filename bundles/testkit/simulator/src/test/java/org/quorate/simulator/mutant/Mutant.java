@@ -34,6 +34,8 @@ enum Mutant {
             "totem.TokenPath",
             "heldByAll",
             code -> code.loadConstant(Integer.MAX_VALUE).ireturn())),
+    ACKNOWLEDGED_WRITES_ARE_NOT_SYNCED(Edit.body(
+            "clusterfs.commit.SyncPolicy", "mustSync", code -> code.iconst_0().ireturn())),
     MINORITIES_DO_NOT_TRACK_THEIR_CHANGES(Edit.body("clusterfs.replica.Divergence", "follow", code -> code.return_())),
     CHANGES_ARE_NOT_REPLAYED(Edit.body("clusterfs.merge.ThreeWay", "written", code -> code.return_())),
     OLD_COPIES_VOTE(Edit.body(

@@ -18,8 +18,8 @@ import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeEntry.Kind;
 import org.quorate.tree.TreeException;
 
-class PastFolderTest {
-    private final PastFolder past = new PastFolder();
+class HistoryDirectoryTest {
+    private final HistoryDirectory past = new HistoryDirectory();
     private final VirtualEntries virtual = new VirtualEntries("hp1", Map.of(), past);
     private final TreeReader reader =
             new TreeReader(Trees.after(new Mkdir(".history"), new Create("x")), true, virtual);
@@ -101,7 +101,7 @@ class PastFolderTest {
                 .hasMessageContaining("is a directory");
         assertThatThrownBy(
                         () -> reader.list(reader.entry(".history/41/priv/key").inode()))
-                .hasMessageContaining("no directory");
+                .hasMessageContaining("not a directory");
     }
 
     @Test

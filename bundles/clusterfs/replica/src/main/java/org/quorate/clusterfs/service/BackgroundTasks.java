@@ -7,8 +7,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.quorate.threads.Supervised;
 
-/** What may wait, and so cannot be done with the replica's guard held: on one thread, in order. Dropped once the service is going. */
-final class Chores implements Executor {
+/** Runs tasks that may block, and so must not hold the replica's lock, in order on one thread. Drops tasks after it is closed. */
+final class BackgroundTasks implements Executor {
     private final ScheduledExecutorService timer;
     private final ExecutorService thread = Supervised.executor(Thread.ofPlatform()
             .name("quorate-clusterfs-sync")
@@ -16,33 +16,33 @@ final class Chores implements Executor {
             .daemon()
             .factory());
 
-    Chores(ScheduledExecutorService timer) {
+    BackgroundTasks(ScheduledExecutorService timer) {
         this.timer = timer;
     }
 
     @Override
     public void execute(Runnable task) {
-        unlessGoing(() -> thread.execute(task));
+        unlessClosed(() -> thread.execute(task));
     }
 
     void later(long seconds, Runnable task) {
-        unlessGoing(() -> timer.schedule(() -> execute(task), seconds, TimeUnit.SECONDS));
+        unlessClosed(() -> timer.schedule(() -> execute(task), seconds, TimeUnit.SECONDS));
     }
 
-    /** Not behind the others, for a task that does not wait. */
-    void atOnce(Runnable task) {
-        unlessGoing(() -> timer.execute(task));
+    /** Runs a non-blocking task without queueing it behind the others. */
+    void immediately(Runnable task) {
+        unlessClosed(() -> timer.execute(task));
     }
 
     void close() {
         thread.shutdownNow();
     }
 
-    private static void unlessGoing(Runnable submission) {
+    private static void unlessClosed(Runnable submission) {
         try {
             submission.run();
         } catch (RejectedExecutionException _) {
-            // The service is going.
+            // The service is stopping.
         }
     }
 }

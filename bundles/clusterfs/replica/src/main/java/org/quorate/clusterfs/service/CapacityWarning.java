@@ -3,21 +3,21 @@ package org.quorate.clusterfs.service;
 import java.util.Optional;
 import org.quorate.clusterfs.tree.Tree;
 
-/** Says once that the tree is nearly full, and again only after there was room. Thread safe. */
-final class Fullness {
+/** Warns once when the cluster file system is nearly full, and again only after usage has dropped. Thread-safe. */
+final class CapacityWarning {
     private static final int NEARLY_PERCENT = 80;
 
-    /** Less than that is room again: a tree at the mark must not be told of with each change. */
+    /** Hysteresis: usage must drop below this before the next warning. */
     private static final int ROOM_PERCENT = 75;
 
     private final Admission limits;
     private boolean told;
 
-    Fullness(Admission limits) {
+    CapacityWarning(Admission limits) {
         this.limits = limits;
     }
 
-    /** What is to be said of the tree as it is. */
+    /** Returns the warning that is due, if any. */
     synchronized Optional<String> news(Tree tree) {
         long entries = 100L * tree.entries() / limits.maxEntries();
         long bytes = 100 * tree.bytes() / limits.maxBytes();
@@ -33,7 +33,7 @@ final class Fullness {
                 ? tree.entries() + " of " + limits.maxEntries() + " entries"
                 : tree.bytes() + " of " + limits.maxBytes() + " bytes";
         var setting = entries > bytes ? "max.entries" : "max.bytes";
-        return Optional.of("the tree is nearly full: " + what + "; remove what is not needed, or raise " + setting
-                + " on all nodes");
+        return Optional.of("the cluster file system is nearly full: " + what + "; remove what is not needed, or raise "
+                + setting + " on all nodes");
     }
 }

@@ -5,28 +5,28 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.replica.ReplicaEvent;
 import org.quorate.group.ProcessGroups;
 
-/** Keeps this node in the group: joins when there is a ring, and again after it was put out, later each time. Under the replica's guard. */
-final class Attendance {
+/** Keeps this node in the process group. Joins when there is a ring, and rejoins with back-off after an expulsion. Uses the replica's lock. */
+final class GroupMembership {
     /** The group of pmxcfs's database; its programs count the final NUL as part of the name. */
     private static final String GROUP = "pve_dcdb_v1\0";
 
-    private static final System.Logger LOG = System.getLogger(Attendance.class.getName());
+    private static final System.Logger LOG = System.getLogger(GroupMembership.class.getName());
 
     private static final long REJOIN_SECONDS = 5;
     private static final long MAX_REJOIN_SECONDS = 300;
 
     private final ReplicaHost host;
     private final Guard guard;
-    private final Chores chores;
+    private final BackgroundTasks background;
     private @Nullable ProcessGroups groups;
     private @Nullable Session session;
     private long failures;
     private boolean suspended;
 
-    Attendance(ReplicaHost host, Guard guard, Chores chores) {
+    GroupMembership(ReplicaHost host, Guard guard, BackgroundTasks background) {
         this.host = host;
         this.guard = guard;
-        this.chores = chores;
+        this.background = background;
     }
 
     /** Joins the group of this provider, after leaving that of another. */
@@ -37,9 +37,9 @@ final class Attendance {
             before = session;
         }
         if (before != null && before.provider() != provider) {
-            end(before, "another service of the ring took over");
+            end(before, "another group service has taken over");
         }
-        chores.later(0, this::join);
+        background.later(0, this::join);
     }
 
     /** The provider is gone: leaves its group. */
@@ -50,7 +50,7 @@ final class Attendance {
             before = session;
         }
         if (before != null && before.provider() == provider) {
-            end(before, "the service of the ring is gone");
+            end(before, "the group service has stopped");
         }
     }
 
@@ -83,7 +83,7 @@ final class Attendance {
         try (var _ = guard.enter()) {
             suspended = false;
         }
-        chores.later(0, this::join);
+        background.later(0, this::join);
     }
 
     private void end(Session ending, String why) {
@@ -106,11 +106,11 @@ final class Attendance {
         try {
             next.join(GROUP);
         } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, "clusterfs: cannot join the group: {0}; tries again", e.getMessage());
+            LOG.log(Level.WARNING, "clusterfs: cannot join the group: {0}; retrying", e.getMessage());
             try (var _ = guard.enter()) {
                 session = session == next ? null : session;
             }
-            chores.later(REJOIN_SECONDS, this::join);
+            background.later(REJOIN_SECONDS, this::join);
             return;
         }
         try (var _ = guard.enter()) {
@@ -123,32 +123,32 @@ final class Attendance {
 
     // ---- with the guard held
 
-    /** The present life in the group; what an earlier one says does not count. */
+    /** Returns the current session. Events of earlier sessions are ignored. */
     @Nullable
     Session session() {
         return session;
     }
 
-    /** The replica has the tree of the others: earlier failures are forgotten. */
+    /** Resets the back-off, because the replica is synchronised. */
     void synced() {
         failures = 0;
     }
 
-    /** The replica is out of the group. */
-    void left(Session of, String why, boolean forGood) {
+    /** Handles the departure of the replica from the group. */
+    void left(Session of, String why, boolean permanently) {
         session = null;
         if (groups != of.provider() || suspended) {
             LOG.log(Level.INFO, "clusterfs: left the group: {0}", why);
             return; // whoever asked for it closes the session
         }
-        chores.execute(of::close);
-        if (forGood) {
+        background.execute(of::close);
+        if (permanently) {
             groups = null;
-            LOG.log(Level.ERROR, "clusterfs: left the group for good: {0}", why);
+            LOG.log(Level.ERROR, "clusterfs: left the group permanently: {0}", why);
             return;
         }
         long delay = Math.min(REJOIN_SECONDS << Math.min(failures++, 10), MAX_REJOIN_SECONDS);
-        LOG.log(Level.WARNING, "clusterfs: left the group: {0}; joins again in {1} s", why, delay);
-        chores.later(delay, this::join);
+        LOG.log(Level.WARNING, "clusterfs: left the group: {0}; rejoining in {1} s", why, delay);
+        background.later(delay, this::join);
     }
 }

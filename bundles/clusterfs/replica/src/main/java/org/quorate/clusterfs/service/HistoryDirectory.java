@@ -10,15 +10,14 @@ import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeEntry.Kind;
 
 /**
- * Trees of the past as a folder of the root, while there is somebody who keeps them. The root does not list it: whoever
- * walks the tree to copy or search it would get each version of everything. Nothing in it can be written, and its modes are
- * those that the tree has without quorum.
+ * Shows earlier versions as a read-only directory below the root, while a history provider is registered. The root does not list
+ * it, so that recursive copies and searches do not visit every version. Its modes are those of a node without quorum.
  */
-final class PastFolder {
+final class HistoryDirectory {
     /** pmxcfs has no such name. */
     static final String NAME = ".history";
 
-    /** Below it are the inodes of other virtual entries; the provider's own are counted from here. */
+    /** The provider's inodes start here; lower ones belong to other virtual entries. */
     private static final long FIRST_INODE = -1L << 62;
 
     private volatile @Nullable PastTrees trees;
@@ -39,7 +38,7 @@ final class PastFolder {
         return trees != null;
     }
 
-    /** By a path that begins with the name of the folder. */
+    /** By a path that begins with the name of the directory. */
     Optional<TreeEntry> entry(String path) {
         var entry = entry(FIRST_INODE);
         for (int slash = path.indexOf('/'); slash > 0 && entry.isPresent(); ) {
@@ -57,14 +56,14 @@ final class PastFolder {
         }
         return inode == FIRST_INODE
                 ? Optional.of(new TreeEntry(inode, 0, NAME, Kind.DIRECTORY, 0, 0, 0, Modes.of("", true, false)))
-                : service.entry(inode - FIRST_INODE).map(PastFolder::view);
+                : service.entry(inode - FIRST_INODE).map(HistoryDirectory::view);
     }
 
     Optional<TreeEntry> child(long parent, String name) {
         var service = trees;
         return service == null
                 ? Optional.empty()
-                : service.child(parent - FIRST_INODE, name).map(PastFolder::view);
+                : service.child(parent - FIRST_INODE, name).map(HistoryDirectory::view);
     }
 
     List<TreeEntry> list(long inode) {
@@ -72,7 +71,7 @@ final class PastFolder {
         return service == null
                 ? List.of()
                 : service.list(inode - FIRST_INODE).stream()
-                        .map(PastFolder::view)
+                        .map(HistoryDirectory::view)
                         .toList();
     }
 

@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.Tree;
 
-class FullnessTest {
-    private final Fullness fullness = new Fullness(new Admission(10, 1000, 500));
+class CapacityWarningTest {
+    private final CapacityWarning capacity = new CapacityWarning(new Admission(10, 1000, 500));
 
     private static Tree with(Tree tree, Change... changes) {
         var next = tree;
@@ -21,17 +21,17 @@ class FullnessTest {
     @Test
     void aTreeThatIsNearlyFullIsToldOfOnceUntilThereWasRoom() {
         var some = with(Tree.empty(), new Change.Create("f"), new Change.Write("f", 0, new byte[799]));
-        assertThat(fullness.news(some)).isEmpty();
+        assertThat(capacity.news(some)).isEmpty();
         var full = with(some, new Change.Write("f", 0, new byte[800]));
-        assertThat(fullness.news(full))
+        assertThat(capacity.news(full))
                 .hasValue(
-                        "the tree is nearly full: 800 of 1000 bytes; remove what is not needed, or raise max.bytes on all"
+                        "the cluster file system is nearly full: 800 of 1000 bytes; remove what is not needed, or raise max.bytes on all"
                                 + " nodes");
-        assertThat(fullness.news(full)).isEmpty();
-        assertThat(fullness.news(some)).isEmpty();
-        assertThat(fullness.news(full)).isEmpty();
-        assertThat(fullness.news(with(full, new Change.Truncate("f", 0)))).isEmpty();
-        assertThat(fullness.news(full)).isPresent();
+        assertThat(capacity.news(full)).isEmpty();
+        assertThat(capacity.news(some)).isEmpty();
+        assertThat(capacity.news(full)).isEmpty();
+        assertThat(capacity.news(with(full, new Change.Truncate("f", 0)))).isEmpty();
+        assertThat(capacity.news(full)).isPresent();
     }
 
     @Test
@@ -40,8 +40,8 @@ class FullnessTest {
         for (int i = 0; i < 6; i++) {
             tree = with(tree, new Change.Create("f" + i));
         }
-        assertThat(fullness.news(tree)).isEmpty();
-        assertThat(fullness.news(with(tree, new Change.Create("last"))))
+        assertThat(capacity.news(tree)).isEmpty();
+        assertThat(capacity.news(with(tree, new Change.Create("last"))))
                 .hasValueSatisfying(text -> assertThat(text).contains("8 of 10 entries", "max.entries"));
     }
 }
