@@ -95,7 +95,8 @@ public final class Disk {
         }
     }
 
-    boolean isForced() {
+/** Returns whether all commits would survive a loss of power. */
+public boolean isForced() {
         return unforced.isEmpty();
     }
 

@@ -583,7 +583,8 @@ public final class TreeProcess implements CpgListener {
             node.disk().save(lineage);
         }
         for (var durable : batch.waiters()) {
-            if (acknowledgements.stored(durable)) {
+            node.world().judge().stored(node, durable.request());
+if (acknowledgements.stored(durable)) {
                 acknowledge(durable.request());
             }
         }
