@@ -159,7 +159,7 @@ class ReplicaTest {
         assertThat(group.node(1).replica.text()).isEqualTo("waiting for the state of node 2");
         group.pass(31);
         assertThat(group.node(1).replica.mode()).isEqualTo(Mode.SYNCED);
-        assertThat(group.node(1).reports).anyMatch(line -> line.contains("goes on without [node 2]"));
+        assertThat(group.node(1).reports).anyMatch(line -> line.contains("continues without [node 2]"));
         var asked = group.node(3).ask(new Create("x"));
         group.settle();
         assertThat(asked.acknowledged()).isTrue();

@@ -80,7 +80,7 @@ class SummariesTest {
         assertThat(group.node(1).replica.text()).isEqualTo("waiting for the state of node 3");
         group.pass(61);
         assertThat(group.node(1).replica.mode()).isEqualTo(Mode.SYNCED);
-        assertThat(group.node(1).reports).anyMatch(line -> line.contains("goes on without [node 3]"));
+        assertThat(group.node(1).reports).anyMatch(line -> line.contains("continues without [node 3]"));
         group.node(3).deaf = false;
         assertThat(group.pass(10).agreed().index()).isEqualTo(NEWER.index());
     }
@@ -98,7 +98,7 @@ class SummariesTest {
         group.order(group.node(1));
         assertThat(group.settle().agreed().index()).isEqualTo(NEWER.index());
         assertThat(group.log).anyMatch(line -> line.contains("restarting the synchronisation"));
-        assertThat(group.log).noneMatch(line -> line.contains("goes on without"));
+        assertThat(group.log).noneMatch(line -> line.contains("continues without"));
     }
 
     @Test

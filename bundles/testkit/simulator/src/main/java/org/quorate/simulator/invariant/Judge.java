@@ -283,10 +283,12 @@ public final class Judge {
         }
     }
 
-/** Checks that a change which the node counts as stored would survive a loss of power. */
-public void stored(SimulatedNode node, Request request) {
-if (!node.disk().isForced()) { throw violated(Invariant.I4, node + " counts version " + request.version() + " as stored before an fsync"); }
-}
+    /** Checks that a change which the node counts as stored would survive a loss of power. */
+    public void stored(SimulatedNode node, Request request) {
+        if (!node.disk().isForced()) {
+            throw violated(Invariant.I4, node + " counts version " + request.version() + " as stored before an fsync");
+        }
+    }
 
     /** Somebody was told that his change was made. */
     public void acknowledged(SimulatedNode node, Request request) {

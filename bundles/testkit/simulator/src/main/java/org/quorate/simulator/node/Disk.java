@@ -95,8 +95,8 @@ public final class Disk {
         }
     }
 
-/** Returns whether all commits would survive a loss of power. */
-public boolean isForced() {
+    /** Returns whether all commits would survive a loss of power. */
+    public boolean isForced() {
         return unforced.isEmpty();
     }
 

@@ -584,7 +584,7 @@ public final class TreeProcess implements CpgListener {
         }
         for (var durable : batch.waiters()) {
             node.world().judge().stored(node, durable.request());
-if (acknowledgements.stored(durable)) {
+            if (acknowledgements.stored(durable)) {
                 acknowledge(durable.request());
             }
         }
