@@ -16,7 +16,6 @@ import org.quorate.config.ConfigurationException;
 import org.quorate.config.LocalAddresses;
 import org.quorate.config.NameResolver;
 import org.quorate.config.Problem;
-import org.quorate.launcher.home.HomeTree;
 
 /** Everything about {@code corosync.conf} that can be known before the node starts. */
 public final class ConfigurationCheck {
@@ -46,7 +45,8 @@ public final class ConfigurationCheck {
      * @throws StartException if its tree still has the file
      */
     static void neverHadOne(HomeFolders home) throws StartException {
-        if (HomeTree.of(home.root()).find(home.defaultConfig().getFileName().toString()) != null) {
+        if (ProvisioningBridge.isStored(
+                home.root(), home.defaultConfig().getFileName().toString())) {
             throw new StartException(
                     StartException.CONFIGURATION,
                     List.of(home.defaultConfig()

@@ -9,8 +9,6 @@ import java.util.OptionalInt;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.quorate.config.ClusterMembers;
-import org.quorate.launcher.home.JoinHome;
-import org.quorate.launcher.home.LeaveHome;
 
 /** Runs one node in the foreground until it is stopped. */
 public final class NodeProgram {
@@ -59,7 +57,7 @@ public final class NodeProgram {
     /** Absent if it is to start again. */
     private static OptionalInt tryLife(Path distribution, List<String> words, MountProtection mount)
             throws StartException {
-        var home = new JoinHome(NodeOptions.of(words).home().root());
+        var home = NodeOptions.of(words).home().root();
         try {
             int code = live(distribution, words, mount);
             boolean again = Boolean.getBoolean(AGAIN) || code != 0 && isAsBefore(home, List.of());
@@ -73,8 +71,8 @@ public final class NodeProgram {
     }
 
     /** It has just become a member, and could not go on as one, for reasons that are not in the log yet. */
-    private static boolean isAsBefore(JoinHome home, List<String> reasons) throws StartException {
-        boolean left = home.leave();
+    private static boolean isAsBefore(Path home, List<String> reasons) throws StartException {
+        boolean left = ProvisioningBridge.rollBackJoin(home);
         if (left) {
             reasons.forEach(logger()::warning);
             logger().warning(
@@ -88,8 +86,7 @@ public final class NodeProgram {
     }
 
     private static int live(Path distribution, List<String> words, MountProtection mount) throws StartException {
-        new LeaveHome(NodeOptions.of(words).home().root()).settle();
-        new JoinHome(NodeOptions.of(words).home().root()).settle();
+        ProvisioningBridge.recover(NodeOptions.of(words).home().root());
         NodeOptions options = NodeOptions.of(words); // what was settled may make it a member
         var members = options.isInCluster()
                 ? Optional.of(ConfigurationCheck.members(options.config(), options.name(), options.hasOwnRing()))

@@ -68,7 +68,7 @@ class GrowingClusterTest {
             machines.done(1, "create", "grow", "--name", "n1", "--link0", machines.address(0, 1));
             assertThat(machines.pvecm(1, "create", "grow", "--link0", machines.address(0, 1))
                             .output())
-                    .contains("is there already");
+                    .contains("already exists");
             waitForJoiners(machines, 3);
             machines.start(1, "--rest", machines.address(0, 1) + ":0");
             machines.awaitVotes(1, 1);
@@ -165,7 +165,7 @@ class GrowingClusterTest {
             }
             var joined = joining.join();
             assertThat(joined.exitCode()).as(joined.toString()).isOne();
-            assertThat(joined.output()).contains("goes on as before");
+            assertThat(joined.output()).contains("is standalone again");
             assertThat(machines.output(2)).contains("n2 was to join the cluster deaf", "has reached none of its nodes");
             assertThat(machines.shell(2, "tree:ls")).contains("former");
             Await.until(

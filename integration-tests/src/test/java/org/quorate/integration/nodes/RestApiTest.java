@@ -175,7 +175,7 @@ class RestApiTest {
         assertThat(program.run("pvecm", "--home", home(1), "qdevice", "setup", "10.0.0.9;x")
                         .output())
                 .contains("must be an address or a host name");
-        assertThat(ask("pvecm:create again --link0 10.0.0.1").output()).contains("is there already");
+        assertThat(ask("pvecm:create again --link0 10.0.0.1").output()).contains("already exists");
         expect(200, "\"status\"", api.call("GET", "cluster/", ""));
         expect(
                 200,
@@ -256,7 +256,7 @@ class RestApiTest {
                         "--nodeid",
                         "1");
         assertThat(refused.output())
-                .contains("authkey is there already", "nodeid", "link 1", "nothing was changed; with --force")
+                .contains("authkey already exists", "nodeid", "link 1", "nothing was changed; with --force")
                 .doesNotContain("not measured");
         assertThat(refused.exitCode()).isEqualTo(1);
         assertThat(shell("config:status")).doesNotContain("n2");

@@ -3,16 +3,16 @@ package org.quorate.node;
 import java.util.List;
 import org.osgi.annotation.versioning.ProviderType;
 
-/** The process that this node runs in, for what cannot be done from within, as the node has to start anew for it. A service; thread safe. */
+/** Restarts this node, and prepares processes for work that must outlive a restart. A thread-safe service. */
 @ProviderType
 public interface NodeProcess {
     /**
-     * The program {@code pvecm} for this node, not started yet; whoever starts it says where its streams lead.
+     * Prepares a {@code pvecm} process for this node. The caller redirects its streams and starts it.
      *
-     * @param words as they are typed, without {@code --home}
+     * @param words the command-line arguments, without {@code --home}
      */
     ProcessBuilder pvecm(List<String> words);
 
-    /** Stops this node and starts it again with the files that its home has then. Returns at once. */
+    /** Restarts this node with the files that are then in its home. Returns immediately. */
     void startAgain();
 }

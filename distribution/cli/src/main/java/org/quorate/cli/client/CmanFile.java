@@ -14,7 +14,8 @@ import org.quorate.input.Excerpt;
 import org.quorate.input.LimitedInput;
 import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
-import org.quorate.launcher.home.NewCluster;
+import org.quorate.provisioning.CreateRequest;
+import org.quorate.provisioning.home.ClusterFiles;
 import org.w3c.dom.Element;
 import org.xml.sax.SAXException;
 import org.xml.sax.SAXParseException;
@@ -71,7 +72,7 @@ final class CmanFile {
     }
 
     /** The same nodes, with the same votes under the same rules. */
-    NewCluster converted() throws StartException {
+    ClusterFiles converted() throws StartException {
         var nodes = new ArrayList<List<String>>();
         var found = elements("clusternode");
         if (found.size() > MAX_NODES) {
@@ -89,12 +90,12 @@ final class CmanFile {
         if (nodes.isEmpty()) {
             throw StartException.usage(place + "there is no <clusternode>");
         }
-        return new NewCluster(
+        return new ClusterFiles(
                 attribute(cluster, "name"),
                 number(cluster, "config_version", 1, 1),
                 nodes,
                 quorum(),
-                List.of("token_coefficient: " + NewCluster.TOKEN_COEFFICIENT, "link_mode: passive"));
+                List.of("token_coefficient: " + CreateRequest.DEFAULT_TOKEN_COEFFICIENT, "link_mode: passive"));
     }
 
     /** One of two was enough for cman from the start, without having seen the other. */

@@ -3,24 +3,49 @@ package org.quorate.cli.client;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.quorate.cli.netcheck.LinkCheck;
+import org.quorate.launcher.ProvisioningBridge;
 import org.quorate.launcher.StartException;
+import org.quorate.provisioning.Progress;
+import org.quorate.provisioning.ProvisioningException;
+import org.quorate.provisioning.Request;
+import org.quorate.provisioning.RequestCodec;
+import org.quorate.provisioning.operation.Provisioner;
 
-/** The {@code pvecm} commands that change the cluster membership of this node: create, add and leave. */
+/** The {@code pvecm} commands that change the cluster membership of this node: create, add, leave and the hidden worker. */
 final class MembershipCommands {
     private MembershipCommands() {}
 
-    /** Creates the picocli command; empty if the command still parses its own arguments. */
+    /** Creates the picocli command; empty for any other name. */
     static Optional<Callable<Integer>> command(String name) {
-        return Optional.empty();
+        return switch (name) {
+            case "create" -> Optional.of(new CreateCommand());
+            case "add" -> Optional.of(new JoinCommand());
+            case "leave" -> Optional.of(new LeaveCommand());
+            case RequestCodec.WORKER_COMMAND -> Optional.of(new WorkerCommand());
+            default -> Optional.empty();
+        };
     }
 
-    /** Runs a command that parses its own arguments, which include its name. */
+    /** Rejects a name that {@link #command} does not know. */
     static int run(String name, List<String> arguments) throws StartException {
-        return switch (name) {
-            case "create" -> CreateProgram.run(arguments);
-            case "add" -> JoinProgram.run(arguments);
-            case "leave" -> LeaveProgram.run(arguments);
-            default -> throw new IllegalArgumentException(name);
-        };
+        throw StartException.usage("pvecm: unknown command " + name);
+    }
+
+    /** Executes a request for the node in the selected home, prints the outcome, and returns the exit code. */
+    static int execute(Request request, PvecmOptions options, Progress progress) throws StartException {
+        var provisioner = new Provisioner(new SocketNode(options.home()), LinkCheck::findings, new TerminalPrompts());
+        try {
+            var outcome = provisioner.execute(request, progress);
+            System.out.println(options.json() ? outcome.json() : outcome.text());
+            return 0;
+        } catch (ProvisioningException e) {
+            throw ProvisioningBridge.translate(e);
+        }
+    }
+
+    /** Returns a callback that prints warnings to standard error. */
+    static Progress warnings(String command) {
+        return warning -> System.err.println(command + ": warning: " + warning);
     }
 }

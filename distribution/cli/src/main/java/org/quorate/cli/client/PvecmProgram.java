@@ -99,7 +99,7 @@ public final class PvecmProgram {
     /** Those that do more than to ask the node, or need none. A switch, as a table would load what each of them needs. */
     private static OptionalInt local(String name, List<String> words) throws StartException {
         return switch (name) {
-            case "create", "add", "leave" -> OptionalInt.of(membership(name, words));
+            case "create", "add", "leave", "worker" -> OptionalInt.of(membership(name, words));
             case "import" -> OptionalInt.of(ImportProgram.run(words));
             case "sshkeys" -> OptionalInt.of(SshKeysProgram.run(words));
             case "qdevice" -> OptionalInt.of(DeviceProgram.run(words));

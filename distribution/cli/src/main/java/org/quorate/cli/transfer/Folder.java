@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.quorate.clusterfs.tree.Paths;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.input.LimitedInput;
-import org.quorate.launcher.home.Item;
+import org.quorate.provisioning.home.TreeItem;
 
 /** A tree as files on a disk. */
 final class Folder {
@@ -43,8 +43,8 @@ final class Folder {
     private Folder() {}
 
     /** All that is in it; what the tree cannot have is a problem. */
-    static List<Item> read(Path folder, List<String> problems) throws IOException {
-        var items = new ArrayList<Item>();
+    static List<TreeItem> read(Path folder, List<String> problems) throws IOException {
+        var items = new ArrayList<TreeItem>();
         var files = new LinkedHashMap<Path, BasicFileAttributes>();
         Files.walkFileTree(folder, new SimpleFileVisitor<>() {
             @Override
@@ -53,7 +53,7 @@ final class Folder {
                     return FileVisitResult.SKIP_SUBTREE;
                 }
                 if (!path.equals(folder)) {
-                    items.add(new Item(name(folder, path), seconds(attributes), null));
+                    items.add(new TreeItem(name(folder, path), seconds(attributes), null));
                 }
                 return FileVisitResult.CONTINUE;
             }
@@ -88,7 +88,7 @@ final class Folder {
         }
         for (var file : files.entrySet()) {
             var path = file.getKey();
-            items.add(new Item(name(folder, path), seconds(file.getValue()), LimitedInput.bytes(path)));
+            items.add(new TreeItem(name(folder, path), seconds(file.getValue()), LimitedInput.bytes(path)));
         }
         return items;
     }
@@ -107,7 +107,7 @@ final class Folder {
     }
 
     /** Makes a folder of it: all or nothing, as it is filled under another name. */
-    static void write(Path folder, List<Item> items, List<String> problems) throws IOException {
+    static void write(Path folder, List<TreeItem> items, List<String> problems) throws IOException {
         var parent = folder.toAbsolutePath().getParent();
         var unfinished = Files.createTempDirectory(parent, ".quorate-export");
         try {
@@ -130,7 +130,7 @@ final class Folder {
     }
 
     /** Keys stay private. */
-    private static void write(Path folder, Item item, List<String> problems) throws IOException {
+    private static void write(Path folder, TreeItem item, List<String> problems) throws IOException {
         boolean secret = Paths.isPrivate(item.path());
         try {
             var path = folder.resolve(item.path());

@@ -9,11 +9,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.client.CommandClient;
 import org.quorate.launcher.StartException;
-import org.quorate.launcher.home.Item;
+import org.quorate.provisioning.home.TreeItem;
 
 /** Makes the changes by a node that runs, so that all of its cluster have them. */
 record RunningNode(Path home) {
-    void put(List<Item> items) throws StartException {
+    void put(List<TreeItem> items) throws StartException {
         for (var item : items) {
             if (item.path().chars().anyMatch(Character::isISOControl)) {
                 throw StartException.usage("'" + item.path().replaceAll("\\p{Cntrl}", "?")

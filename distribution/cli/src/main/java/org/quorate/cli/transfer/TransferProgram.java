@@ -14,8 +14,8 @@ import org.quorate.launcher.Arguments;
 import org.quorate.launcher.HomeFolders;
 import org.quorate.launcher.HomeLock;
 import org.quorate.launcher.StartException;
-import org.quorate.launcher.home.Item;
-import org.quorate.launcher.home.Merge;
+import org.quorate.provisioning.home.TreeImport;
+import org.quorate.provisioning.home.TreeItem;
 import org.quorate.spi.store.Durability;
 import org.quorate.spi.store.StoreChange;
 import org.quorate.spi.store.StoreException;
@@ -80,7 +80,7 @@ public final class TransferProgram {
             writeFile(tree);
         } else {
             var problems = new ArrayList<String>();
-            Folder.write(path, Item.of(tree), problems);
+            Folder.write(path, TreeItem.of(tree), problems);
             refuse(problems);
         }
         return "exported " + (tree.entries() - 1) + " entries, version " + tree.version() + ", to " + path;
@@ -111,7 +111,7 @@ public final class TransferProgram {
 
     private String imported() throws StartException, StoreException, IOException {
         var problems = new ArrayList<String>();
-        var items = Files.isDirectory(path) ? Folder.read(path, problems) : Item.of(read(path));
+        var items = Files.isDirectory(path) ? Folder.read(path, problems) : TreeItem.of(read(path));
         var home = arguments.path(HOME);
         if (home.isEmpty()) {
             return merged(file(), items, problems);
@@ -124,25 +124,26 @@ public final class TransferProgram {
                 return merged(file(), items, problems);
             }
         }
-        var news = Merge.of(read(file()), items, problems).news();
+        var news = TreeImport.of(read(file()), items, problems).changedItems();
         refuse(problems);
         new RunningNode(home.get()).put(news);
         return told(news, items);
     }
 
     /** Nothing is made or opened for writing before all of it is known to be possible. */
-    private String merged(Path file, List<Item> items, List<String> problems) throws StartException, StoreException {
-        Merge.of(Files.exists(file) ? read(file) : Tree.empty(), items, problems);
+    private String merged(Path file, List<TreeItem> items, List<String> problems)
+            throws StartException, StoreException {
+        TreeImport.of(Files.exists(file) ? read(file) : Tree.empty(), items, problems);
         refuse(problems);
         try (var store = TreeFile.open(file)) {
-            var merge = Merge.of(Rows.load(store), items, problems);
+            var merge = TreeImport.of(Rows.load(store), items, problems);
             refuse(problems);
             store.commit(merge.changes(), Durability.POWER);
-            return told(merge.news(), items);
+            return told(merge.changedItems(), items);
         }
     }
 
-    private static String told(List<Item> news, List<Item> items) {
+    private static String told(List<TreeItem> news, List<TreeItem> items) {
         return "imported " + news.size() + " of " + items.size() + " entries; the others were there as they are";
     }
 

@@ -57,7 +57,7 @@ class ImportProgramTest {
         assertThat(cluster.quorum().expectedVotes()).isEmpty();
         assertThat(cluster.nodes()).extracting("name").containsExactly("nodeA", "nodeB");
         assertThat(home().resolve("etc/authkey")).exists();
-        assertThatThrownBy(() -> take(TWO_NODES)).hasMessageContaining("is there already");
+        assertThatThrownBy(() -> take(TWO_NODES)).hasMessageContaining("already exists");
     }
 
     @Test

@@ -22,7 +22,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.launcher.StartException;
-import org.quorate.launcher.home.HomeTree;
+import org.quorate.provisioning.ProvisioningException;
+import org.quorate.provisioning.home.HomeDatabase;
 
 /** A tree between folders, files of a database, and nodes that are stopped. */
 class TransferProgramTest {
@@ -174,15 +175,15 @@ class TransferProgramTest {
         run("import", "--home", home, path("source"));
         var file = home.resolve("db/config.db");
         var whole = Files.readAllBytes(file);
-        var checksum = HomeTree.of(home).checksum();
+        var checksum = HomeDatabase.of(home).checksum();
         int refused = 0;
         for (int bit = 8 * (whole.length - BYTES_OF_ROWS); bit < 8 * whole.length; bit++) {
             var flipped = whole.clone();
             flipped[bit / 8] ^= (byte) (1 << bit % 8);
             Files.write(file, flipped);
             try {
-                assertThat(HomeTree.of(home).checksum()).as("bit %d", bit).isEqualTo(checksum);
-            } catch (StartException e) {
+                assertThat(HomeDatabase.of(home).checksum()).as("bit %d", bit).isEqualTo(checksum);
+            } catch (ProvisioningException e) {
                 assertThat(e.lines()).singleElement().asString().startsWith(file + ": ");
                 refused++;
             }
@@ -244,7 +245,7 @@ class TransferProgramTest {
                 .anyMatch(line -> line.contains("large: has 1048577 bytes"))
                 .anyMatch(line -> line.contains("link: is neither a file nor a directory"))
                 .anyMatch(line -> line.contains("100.conf: a guest with this id has its configuration elsewhere"))
-                .anyMatch(line -> line.startsWith("empty: is a directory in the tree"))
+                .anyMatch(line -> line.startsWith("empty: is a directory in the cluster file system"))
                 .endsWith("quorate import: nothing was changed");
         assertThat(file).hasBinaryContent(before);
     }

@@ -16,7 +16,7 @@ import org.quorate.node.NodeProcess;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.ProgramResult;
 
-/** Those commands of {@code pvecm} that are for the machine, or beside its node. */
+/** The {@code pvecm} commands that run outside the node. Their arguments are passed on unchanged, so that one parser defines the syntax. */
 @Component(service = MachineCommands.class)
 @GogoCommand(
         scope = "pvecm",
@@ -24,29 +24,28 @@ import org.quorate.spi.command.ProgramResult;
 public final class MachineCommands {
     private final NodeProcess process;
 
-    /** Some are programs, as the node has to start again for them. */
+    /** Creates the commands. Create and add need a separate process, because they restart the framework. */
     @Activate
     public MachineCommands(@Reference NodeProcess process) {
         this.process = process;
     }
 
-    /** Its options are those of the program. */
-    @Descriptor("Makes a cluster of this node alone, which starts again for it: this conversation ends then")
-    public ProgramResult create(@Descriptor("NAME, and options as 'quorate help' has them") String[] words)
+    /** Runs {@code pvecm create}. */
+    @Descriptor("Creates a cluster with this node as its only member; the node restarts, which closes this session")
+    public ProgramResult create(@Descriptor("NAME and the options of 'pvecm create'") String[] words)
             throws CommandFailedException, InterruptedException {
         return run("create", words);
     }
 
-    /** The same of who joins. */
-    @Descriptor(
-            "Takes this node into the cluster of another one, with a token; it starts again for it, and this conversation ends")
+    /** Runs {@code pvecm add}. */
+    @Descriptor("Joins this node to a cluster with a token; the node restarts, which closes this session")
     public ProgramResult add(
-            @Descriptor("HOST --fingerprint FP --token TOKEN, as 'pvecm:token' shows there") String[] words)
+            @Descriptor("HOST --fingerprint FP --token TOKEN, as printed by 'pvecm:token' on a member") String[] words)
             throws CommandFailedException, InterruptedException {
         return run("add", words);
     }
 
-    /** Without a terminal, so that nothing is asked for. */
+    /** Runs {@code pvecm} without input, so that it cannot prompt. */
     ProgramResult run(String command, String[] words) throws CommandFailedException, InterruptedException {
         try {
             var all = new ArrayList<>(List.of(command));
@@ -63,15 +62,15 @@ public final class MachineCommands {
         }
     }
 
-    /** Its input and output are those of an SSH connection. */
-    @Descriptor("Says how nodes ask each other before a guest moves")
-    public void mtunnel(@Descriptor("as for the program") String[] words) throws CommandFailedException {
+    /** Always fails: the command needs the streams of an SSH connection. */
+    @Descriptor("Explains how to run the migration tunnel, which is not available in the shell")
+    public void mtunnel(@Descriptor("the arguments of 'pvecm mtunnel'") String[] words) throws CommandFailedException {
         throw new CommandFailedException(
-                "mtunnel: speaks with the node that sends a guest; run 'pvecm --home DIR mtunnel' over SSH");
+                "mtunnel: not available in the shell; run 'pvecm --home DIR mtunnel' over SSH");
     }
 
-    /** Nodes with another one cannot join each other's clusters. */
-    @Descriptor("Shows the version of the calls by which nodes join")
+    /** Nodes with different versions cannot join each other. */
+    @Descriptor("Shows the version of the join API")
     public int apiver() {
         return Invitation.API_VERSION;
     }

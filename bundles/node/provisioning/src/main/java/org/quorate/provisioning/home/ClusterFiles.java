@@ -1,0 +1,102 @@
+package org.quorate.provisioning.home;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.quorate.config.AuthKey;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.ConfigurationException;
+import org.quorate.provisioning.ProvisioningException;
+
+/** The {@code corosync.conf} and key of a new cluster.
+ *
+ * @param nodes the lines of each node section
+ * @param quorum the lines that follow the provider
+ * @param totem the lines that follow {@code config_version}, including subsections */
+public record ClusterFiles(
+        String name, int version, List<List<String>> nodes, List<String> quorum, List<String> totem) {
+    /** Refuses a home that already belongs to a cluster. */
+    public static void check(String command, Path home) throws ProvisioningException {
+        new LeaveTransaction(home).refuseIfUnfinished(command);
+        for (var existing : List.of(file(home), key(home))) {
+            if (Files.exists(existing)) {
+                throw ProvisioningException.environment(command + ": " + existing
+                        + " already exists: this node belongs to a cluster; run 'pvecm leave' first");
+            }
+        }
+    }
+
+    public static Path file(Path home) {
+        return home.resolve("etc/corosync.conf");
+    }
+
+    public static Path key(Path home) {
+        return home.resolve("etc/authkey");
+    }
+
+    /** Returns the JSON fields that describe the new cluster. */
+    public static Map<String, Object> facts(String cluster, Path home) {
+        return Map.of(
+                "cluster",
+                cluster,
+                "home",
+                home.toString(),
+                "files",
+                List.of(file(home).toString(), key(home).toString()));
+    }
+
+    /** Validates and writes the configuration, and generates a key. */
+    public void write(String command, Path home) throws ProvisioningException {
+        var file = file(home);
+        try {
+            ClusterConfig.parse(text(), "the new corosync.conf");
+            Files.createDirectories(file.getParent());
+            AuthKey.generate(key(home), AuthKey.USUAL_BYTES, false);
+            Files.writeString(file, text());
+        } catch (ConfigurationException e) {
+            throw new ProvisioningException(
+                    ProvisioningException.USAGE,
+                    e.problems().stream().map(Object::toString).toList());
+        } catch (IOException e) {
+            throw ProvisioningException.environment(command + ": " + file + ": " + IoErrors.of(e));
+        }
+    }
+
+    public String text() {
+        return """
+                logging {
+                  debug: off
+                  to_syslog: yes
+                }
+
+                nodelist {
+                %s}
+
+                quorum {
+                  provider: corosync_votequorum
+                %s}
+
+                totem {
+                  cluster_name: %s
+                  config_version: %d
+                %s  ip_version: ipv4-6
+                  secauth: on
+                  version: 2
+                }
+                """.formatted(
+                        nodes.stream()
+                                .map(lines -> "  node {\n" + indented(4, lines) + "  }\n")
+                                .collect(Collectors.joining()),
+                        indented(2, quorum),
+                        name,
+                        version,
+                        indented(2, totem));
+    }
+
+    private static String indented(int spaces, List<String> lines) {
+        return lines.stream().map(line -> " ".repeat(spaces) + line + "\n").collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,184 @@
+package org.quorate.provisioning.operation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import jakarta.json.Json;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
+import org.quorate.access.PinnedServer;
+import org.quorate.provisioning.ProvisioningException;
+import org.quorate.provisioning.home.IoErrors;
+
+/** A client for the REST API of a member, authenticated by the fingerprint of its certificate. */
+final class ClusterApi {
+    private static final int CONNECT_MILLIS = 10_000;
+
+    /** A membership change can take 30 seconds. */
+    private static final int READ_MILLIS = (int) Duration.ofSeconds(90).toMillis();
+
+    private static final int MAX_RESPONSE_BYTES = 4 * 1024 * 1024;
+
+    private final String address;
+    private final Optional<String> fingerprint;
+    private final PinnedServer server;
+    private final Map<String, String> headers = new TreeMap<>();
+
+    private record Response(int status, JsonObject body) {
+        JsonObject data() {
+            return body.get("data") instanceof JsonObject data ? data : JsonValue.EMPTY_JSON_OBJECT;
+        }
+    }
+
+    /** Creates a client.
+     *
+     * @param address {@code HOST:PORT} */
+    ClusterApi(String address, Optional<String> fingerprint) {
+        this.address = address;
+        this.fingerprint = fingerprint.map(text -> text.toUpperCase(Locale.ROOT));
+        this.server = new PinnedServer(fingerprint);
+    }
+
+    /** Returns the fingerprint of the certificate that a server presents, if any. */
+    static Optional<String> fingerprint(String address) {
+        var unpinned = new ClusterApi(address, Optional.empty());
+        try {
+            unpinned.call("GET", "version", Map.of());
+        } catch (ProvisioningException e) {
+            // expected: without a fingerprint the handshake fails
+        }
+        return unpinned.server.found();
+    }
+
+    void useToken(String token) {
+        headers.put("Authorization", "QuorateJoinToken " + token);
+    }
+
+    void login(String user, String password) throws ProvisioningException {
+        var ticket = call("POST", "access/ticket", Map.of("username", user, "password", password));
+        headers.put("Cookie", "PVEAuthCookie=" + URLEncoder.encode(text(ticket, "ticket"), UTF_8));
+        headers.put("CSRFPreventionToken", text(ticket, "CSRFPreventionToken"));
+    }
+
+    /** Returns a mandatory field of a response. */
+    String text(JsonObject response, String name) throws ProvisioningException {
+        var text = response.getString(name, "");
+        if (text.isEmpty()) {
+            throw ProvisioningException.environment(
+                    address + ": the response has no " + name + "; check that the host is a cluster member");
+        }
+        return text;
+    }
+
+    /** Calls the API and returns the object in {@code data}, or an empty object. */
+    JsonObject call(String method, String path, Map<String, String> parameters) throws ProvisioningException {
+        var response = send(method, path, parameters);
+        if (response.status() != HttpURLConnection.HTTP_OK) {
+            throw new ProvisioningException(
+                    ProvisioningException.ENVIRONMENT, problems(response.status(), response.body()));
+        }
+        return response.data();
+    }
+
+    /** Like {@link #call}, but returns empty if the server lacks the endpoint, as Proxmox VE may. */
+    Optional<JsonObject> tryCall(String method, String path, Map<String, String> parameters)
+            throws ProvisioningException {
+        var response = send(method, path, parameters);
+        return switch (response.status()) {
+            case HttpURLConnection.HTTP_NOT_FOUND, HttpURLConnection.HTTP_NOT_IMPLEMENTED -> Optional.empty();
+            case HttpURLConnection.HTTP_OK -> Optional.of(response.data());
+            default ->
+                throw new ProvisioningException(
+                        ProvisioningException.ENVIRONMENT, problems(response.status(), response.body()));
+        };
+    }
+
+    private Response send(String method, String path, Map<String, String> parameters) throws ProvisioningException {
+        try {
+            var connection = connect(method, path);
+            if (!parameters.isEmpty()) {
+                connection.setDoOutput(true);
+                connection.getOutputStream().write(form(parameters));
+            }
+            int status = connection.getResponseCode();
+            try (var in = status < HttpURLConnection.HTTP_BAD_REQUEST
+                    ? connection.getInputStream()
+                    : connection.getErrorStream()) {
+                return new Response(status, read(in == null ? new byte[0] : in.readNBytes(MAX_RESPONSE_BYTES)));
+            }
+        } catch (IOException e) {
+            throw ProvisioningException.environment(fingerprintMismatch()
+                    .orElse(address + " does not respond as the REST API of a node: " + IoErrors.of(e)));
+        }
+    }
+
+    private HttpsURLConnection connect(String method, String path) throws IOException {
+        var connection = (HttpsURLConnection)
+                URI.create("https://" + address + "/api2/json/" + path).toURL().openConnection();
+        connection.setSSLSocketFactory(sockets());
+        connection.setHostnameVerifier((_, _) -> true); // the certificate is pinned instead
+        connection.setConnectTimeout(CONNECT_MILLIS);
+        connection.setReadTimeout(READ_MILLIS);
+        connection.setInstanceFollowRedirects(false);
+        connection.setRequestMethod(method);
+        headers.forEach(connection::setRequestProperty);
+        return connection;
+    }
+
+    private SSLSocketFactory sockets() throws IOException {
+        try {
+            return server.context().getSocketFactory();
+        } catch (GeneralSecurityException e) {
+            throw new IOException("this Java runtime does not support TLS", e);
+        }
+    }
+
+    private static byte[] form(Map<String, String> parameters) {
+        return parameters.entrySet().stream()
+                .map(entry -> entry.getKey() + "=" + URLEncoder.encode(entry.getValue(), UTF_8))
+                .collect(Collectors.joining("&"))
+                .getBytes(UTF_8);
+    }
+
+    private static JsonObject read(byte[] response) throws IOException {
+        try (var reader = Json.createReader(new ByteArrayInputStream(response))) {
+            return reader.readObject();
+        } catch (RuntimeException e) { // also the limits of the parser, which are not JsonExceptions
+            throw new IOException("the response is not JSON", e);
+        }
+    }
+
+    private List<String> problems(int status, JsonObject response) {
+        var lines = new ArrayList<String>();
+        response.getString("message", "status " + status).lines().forEach(line -> lines.add(address + ": " + line));
+        if (response.get("errors") instanceof JsonObject errors) {
+            errors.forEach((name, _) -> lines.add(address + ": " + name + " " + errors.getString(name, "is invalid")));
+        }
+        return lines;
+    }
+
+    /** Describes a certificate that does not match the expected fingerprint. */
+    private Optional<String> fingerprintMismatch() {
+        return server.found()
+                .filter(found -> !fingerprint.filter(found::equals).isPresent())
+                .map(found -> "the certificate of that node has the fingerprint " + found
+                        + fingerprint
+                                .map(text -> ", not " + text + "; check the address of the node")
+                                .orElse("; if that is correct, pass it with --fingerprint"));
+    }
+}

@@ -1,0 +1,125 @@
+package org.quorate.provisioning.operation;
+
+import jakarta.json.JsonObject;
+import jakarta.json.JsonString;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.quorate.provisioning.Link;
+import org.quorate.provisioning.Progress;
+import org.quorate.provisioning.ProvisioningException;
+import org.quorate.provisioning.home.IoErrors;
+import org.quorate.provisioning.home.JoinTransaction;
+
+/** Collects the obstacles to joining: on this machine, in the cluster, and in the network between them. */
+final class JoinChecks {
+    /** Tickets, tokens and certificates expire, so the clocks must agree. */
+    private static final long MAX_CLOCK_SKEW_MILLIS = 10_000;
+
+    private static final int SECOND = 1000;
+
+    private final String node;
+    private final LinkProbe probe;
+    private final SortedMap<Integer, InetAddress> addresses = new TreeMap<>();
+    private final List<String> problems = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+
+    JoinChecks(String node, LinkProbe probe) {
+        this.probe = probe;
+        this.node = node;
+    }
+
+    /** Reports the warnings, and fails if there are problems and the join is not forced. */
+    void decide(boolean force, Progress progress) throws ProvisioningException {
+        (force ? Stream.concat(warnings.stream(), problems.stream()) : warnings.stream())
+                .distinct()
+                .forEach(progress::warning);
+        if (!force && !problems.isEmpty()) {
+            problems.add("nothing was changed; with --force the join is attempted anyway");
+            throw new ProvisioningException(ProvisioningException.ENVIRONMENT, lines());
+        }
+    }
+
+    /** Combines a fatal error with the problems found so far. */
+    ProvisioningException with(ProvisioningException reason) {
+        problems.addAll(reason.lines());
+        return new ProvisioningException(reason.exitCode(), lines());
+    }
+
+    private List<String> lines() {
+        return problems.stream()
+                .map(line -> JoinOperation.COMMAND + ": " + line)
+                .toList();
+    }
+
+    void machine(Path home, SortedMap<Integer, Link> links) throws ProvisioningException {
+        problems.addAll(new JoinTransaction(home).problems());
+        links.forEach((number, link) -> {
+            if (link.priority() > 0) {
+                warnings.add("--link" + number
+                        + ": the priority of a link is the same for all nodes, and is not changed; change"
+                        + " knet_link_priority in corosync.conf");
+            }
+            try {
+                addresses.put(number, NodeSpecs.localAddress(number, link));
+            } catch (ProvisioningException e) {
+                problems.addAll(e.lines());
+            }
+        });
+    }
+
+    /** Asks a member to check the request. Proxmox VE has no such endpoint, and refuses only the join itself. */
+    void cluster(ClusterApi cluster, Map<String, String> parameters) throws ProvisioningException {
+        long sent = System.currentTimeMillis();
+        Optional<JsonObject> found;
+        try {
+            found = cluster.tryCall("POST", "cluster/config/nodes/" + node + "/check", parameters);
+        } catch (ProvisioningException e) {
+            throw with(e);
+        }
+        if (found.isEmpty()) {
+            return;
+        }
+        var response = found.get();
+        long now = sent + (System.currentTimeMillis() - sent) / 2;
+        response.getJsonArray("problems").getValuesAs(JsonString.class).forEach(line -> problems.add(line.getString()));
+        long ahead = now - response.getJsonNumber("time").longValue();
+        if (Math.abs(ahead) > MAX_CLOCK_SKEW_MILLIS) {
+            problems.add("the clock of this machine is " + Math.abs(ahead) / SECOND + " s "
+                    + (ahead > 0 ? "ahead of" : "behind") + " that of " + response.getString("name")
+                    + "; synchronize both with a time server (chrony, systemd-timesyncd)");
+        }
+        network(response);
+    }
+
+    private void network(JsonObject response) throws ProvisioningException {
+        if (!response.containsKey("places")) {
+            warnings.add("the network is not measured: "
+                    + response.getString("unmeasured", "that node does not support it"));
+            return;
+        }
+        var places = new TreeMap<Integer, InetSocketAddress>();
+        response.getJsonObject("places").forEach((link, place) -> {
+            var parts = ((JsonString) place).getString().split(" ");
+            places.put(Integer.valueOf(link), new InetSocketAddress(parts[0], Integer.parseInt(parts[1])));
+        });
+        try {
+            for (var finding : probe.measure(node, response.getString("code"), addresses, places)) {
+                (finding.failed() ? problems : warnings).add(finding.toString());
+            }
+        } catch (IOException e) {
+            warnings.add("the network is not measured: " + IoErrors.of(e));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw with(ProvisioningException.environment("interrupted; nothing was changed"));
+        }
+    }
+}

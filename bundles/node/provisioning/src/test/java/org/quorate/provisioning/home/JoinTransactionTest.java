@@ -1,0 +1,141 @@
+package org.quorate.provisioning.home;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class JoinTransactionTest {
+    private static final HomeLocker UNLOCKED = () -> () -> {};
+
+    @TempDir
+    Path home;
+
+    private void put(String name, String text) throws IOException {
+        Files.createDirectories(home.resolve(name).getParent());
+        Files.writeString(home.resolve(name), text);
+    }
+
+    private List<String> names(String folder) throws IOException {
+        try (var files = Files.list(home.resolve(folder))) {
+            return files.map(file -> file.getFileName().toString().replaceAll("\\.[0-9]+\\.bak", ".TIME.bak"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @Test
+    void existingFilesAreBackedUp() throws Exception {
+        put("etc/corosync.conf", "old");
+        put("db/config.db", "tree");
+        put("db/config.db-wal", "last changes");
+        put("state/tree-version", "7");
+        new JoinTransaction(home).stage("# new", "key");
+        assertThat(home.resolve("etc/corosync.conf")).as("a node may still run").hasContent("old");
+        new JoinTransaction(home).complete(UNLOCKED);
+        assertThat(names("etc"))
+                .containsExactly("authkey", "before-joining", "corosync.conf", "corosync.conf.TIME.bak");
+        assertThat(names("db")).containsExactly("config.db.TIME.bak", "config.db.TIME.bak-wal");
+        assertThat(names("state")).containsExactly("tree-version.TIME.bak");
+        assertThat(home.resolve("etc/corosync.conf")).hasContent("# new");
+        assertThat(Files.getPosixFilePermissions(home.resolve("etc/authkey"))).hasSize(2);
+    }
+
+    /** The join was interrupted, and the node starts after the deadline. */
+    @Test
+    void anExpiredInvitationChangesNothing() throws Exception {
+        put("db/config.db", "tree");
+        new JoinTransaction(home).stage(invitation("n2", 1_700_000_000), "key");
+        new JoinTransaction(home).complete(UNLOCKED);
+        assertThat(names("etc")).isEmpty();
+        assertThat(names("db")).containsExactly("config.db");
+    }
+
+    private static String invitation(String node, long end) {
+        return "nodelist {\n node {\n  name: %s\n  come_by: %d\n }\n}\n".formatted(node, end);
+    }
+
+    /** The files are installed, but no member has seen the node. */
+    @Test
+    void aJoinThatWasNeverAdmittedIsRolledBack() throws Exception {
+        put("db/config.db", "tree");
+        put("db/config.db-wal", "last changes");
+        var soon = Instant.now().plusSeconds(60).getEpochSecond();
+        new JoinTransaction(home).stage(invitation("n2", soon), "key");
+        new JoinTransaction(home).complete(UNLOCKED);
+        put("db/config.db", "empty");
+        put("db/config.db-shm", "of the empty one");
+        put("db/history.db", "empty");
+        assertThat(new JoinTransaction(home).rollBackIfNotAdmitted(UNLOCKED)).isTrue();
+        assertThat(names("etc")).isEmpty();
+        assertThat(names("db")).containsExactly("config.db", "config.db-wal");
+        assertThat(home.resolve("db/config.db")).hasContent("tree");
+        assertThat(new JoinTransaction(home).rollBackIfNotAdmitted(UNLOCKED))
+                .as("only once")
+                .isFalse();
+    }
+
+    @Test
+    void anAdmittedJoinIsNotRolledBack() throws Exception {
+        put("db/config.db", "tree");
+        var soon = Instant.now().plusSeconds(60).getEpochSecond();
+        new JoinTransaction(home).stage(invitation("n2", soon), "key");
+        new JoinTransaction(home).complete(UNLOCKED);
+        put("etc/corosync.conf", invitation("n3", soon)); // n2 has its votes
+        assertThat(new JoinTransaction(home).rollBackIfNotAdmitted(UNLOCKED)).isFalse();
+        assertThat(names("db")).containsExactly("config.db.TIME.bak");
+    }
+
+    /** Some files are restored, and some files of the cluster remain. */
+    @Test
+    void anInterruptedRollbackIsResumed() throws Exception {
+        put("etc/returning", "n2\n.7.bak\ndb/config.db\ndb/history.db\n");
+        put("etc/authkey", "key");
+        put("db/config.db", "tree");
+        put("db/history.db", "of the cluster");
+        put("db/history.db.7.bak", "former");
+        new JoinTransaction(home).complete(UNLOCKED);
+        assertThat(names("etc")).isEmpty();
+        assertThat(names("db")).containsExactly("config.db", "history.db");
+        assertThat(home.resolve("db/history.db")).hasContent("former");
+    }
+
+    /** The power failed during the backup, and returned after the deadline. */
+    @Test
+    void anInterruptedBackupIsRestoredAfterTheDeadline() throws Exception {
+        put("etc/joining/corosync.conf", invitation("n2", 1_700_000_000));
+        put("etc/before-joining", "n2\n.7.bak\ndb/config.db\ndb/config.db-wal\n");
+        put("db/config.db.7.bak", "tree");
+        put("db/config.db-wal", "last changes");
+        new JoinTransaction(home).complete(UNLOCKED);
+        assertThat(names("etc")).isEmpty();
+        assertThat(names("db")).containsExactly("config.db", "config.db-wal");
+    }
+
+    /** The power fails after the old files were moved, and after the key was. */
+    @Test
+    void anInterruptedInstallationIsResumed() throws Exception {
+        put("etc/joined/corosync.conf", "new");
+        put("etc/authkey", "new key");
+        new JoinTransaction(home).complete(UNLOCKED);
+        assertThat(names("etc")).containsExactly("authkey", "corosync.conf");
+        assertThat(home.resolve("etc/authkey")).hasContent("new key");
+        assertThat(home.resolve("etc/corosync.conf")).hasContent("new");
+    }
+
+    @Test
+    void aFailedWriteChangesNothing() throws IOException {
+        put("etc/corosync.conf", "old");
+        put("etc/authkey", "old key");
+        assertThatThrownBy(() -> new JoinTransaction(home).stage("no text: \uD800", "key"))
+                .isInstanceOf(IOException.class);
+        assertThat(home.resolve("etc/corosync.conf")).hasContent("old");
+        assertThat(names("etc")).containsExactly("authkey", "corosync.conf");
+    }
+}
