@@ -17,13 +17,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.quorate.config.LocalAddresses;
 import org.quorate.input.LimitedInput;
 import org.quorate.launcher.Arguments;
 import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
+import org.quorate.pve.formats.DatacenterConfig;
 
 /**
  * {@code pvecm mtunnel}: what the node that sends a guest asks the one that gets it, over SSH. It answers in lines that begin with a fixed
@@ -34,7 +34,6 @@ final class TunnelProgram {
     private static final String NETWORK = "--migration_network";
     private static final String GET_IP = "--get_migration_ip";
     private static final String RUN = "--run-command";
-    private static final Pattern CONFIGURED = Pattern.compile("(?m)^migration:.*\\bnetwork=([^,\\s]+)");
 
     /** Firewalls of Proxmox VE let these through. */
     private static final int FIRST_PORT = 60_000;
@@ -107,9 +106,9 @@ final class TunnelProgram {
 
     private static Optional<String> configured(Path home) {
         try {
-            var options = CONFIGURED.matcher(
-                    CommandClient.ask(home, "tree:cat datacenter.cfg").output());
-            return options.find() ? Optional.of(options.group(1)) : Optional.empty();
+            var options = DatacenterConfig.parse(
+                    CommandClient.ask(home, "tree:cat datacenter.cfg").output().getBytes(UTF_8));
+            return options.migrationNetwork();
         } catch (StartException e) {
             return Optional.empty(); // the node has just ended; whatever follows says so
         }

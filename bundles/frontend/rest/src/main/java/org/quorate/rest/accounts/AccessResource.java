@@ -8,7 +8,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -24,6 +23,7 @@ import org.quorate.access.Accounts;
 import org.quorate.access.Realm;
 import org.quorate.access.Ticket;
 import org.quorate.access.UserConfig.Kind;
+import org.quorate.pve.formats.DomainsConfig;
 import org.quorate.rest.accounts.AccountReplies.Child;
 import org.quorate.rest.accounts.AccountReplies.ListedRealm;
 import org.quorate.rest.accounts.AccountReplies.RealmDetails;
@@ -70,7 +70,9 @@ public final class AccessResource {
     @Path("domains")
     @Allowed(Allowed.WORLD)
     public List<ListedRealm> realms() {
-        return Realm.all(domains()).values().stream().map(AccessResource::shown).toList();
+        return DomainsConfig.parse(domains()).realms().values().stream()
+                .map(AccessResource::shown)
+                .toList();
     }
 
     /** Returns the section of a realm, without secrets. */
@@ -85,7 +87,7 @@ public final class AccessResource {
         if (!caller.may("Sys.Audit", "/access/realm") && !caller.may("Realm.Allocate", "/access/realm")) {
             throw Refused.forbidden("Sys.Audit or Realm.Allocate on /access/realm");
         }
-        var realm = Realm.all(domains()).get(name);
+        var realm = DomainsConfig.parse(domains()).realms().get(name);
         if (realm == null) {
             throw Refused.wrong("realm", "there is no realm " + name);
         }
@@ -99,11 +101,11 @@ public final class AccessResource {
         return new ListedRealm(realm.name(), realm.type(), realm.value("comment"), realm.value("default"));
     }
 
-    private String domains() {
+    private byte[] domains() {
         try {
-            return new String(tree.content(Realm.FILE), StandardCharsets.UTF_8);
+            return tree.content(Realm.FILE);
         } catch (TreeException e) {
-            return ""; // there are only those that need no line
+            return new byte[0]; // only the built-in realms exist
         }
     }
 

@@ -6,19 +6,16 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.inventory.Inventory;
+import org.quorate.pve.formats.DatacenterConfig;
+import org.quorate.pve.formats.FormatException;
 import org.quorate.rest.response.Refused;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
@@ -30,15 +27,6 @@ import org.quorate.tree.TreeException;
 @JakartarsResource
 @Path("cluster")
 public final class OptionsResource {
-    private static final String FILE = "datacenter.cfg";
-    private static final String LOCK = "file-datacenter_cfg";
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final Pattern LINE = Pattern.compile("([a-z][a-z0-9_-]*): *(.*?) *");
-    private static final Pattern LOWER = Pattern.compile("(?:^|,)lower=([0-9]{1,9})(?:,|$)");
-    private static final Pattern UPPER = Pattern.compile("(?:^|,)upper=([0-9]{1,9})(?:,|$)");
-    private static final long FIRST = 100;
-    private static final long END = 1_000_000;
-
     private final ClusterTree tree;
     private final Inventory inventory;
 
@@ -54,14 +42,7 @@ public final class OptionsResource {
     @Path("options")
     @Allowed("Sys.Audit")
     public Map<String, String> options() {
-        var options = new TreeMap<String, String>();
-        lines().forEach(line -> {
-            var option = LINE.matcher(line);
-            if (option.matches()) {
-                options.put(option.group(1), option.group(2));
-            }
-        });
-        return options;
+        return read().options();
     }
 
     /** What is not given stays as it is. */
@@ -77,28 +58,22 @@ public final class OptionsResource {
             throws InterruptedException {
         var next = given.values();
         var gone = deleted == null ? List.<String>of() : List.of(deleted.split("[, ]+"));
-        try (var _ = tree.lock(LOCK, PATIENCE)) {
-            var lines = new ArrayList<>(lines().stream()
-                    .filter(line -> {
-                        var option = LINE.matcher(line);
-                        return !option.matches()
-                                || !gone.contains(option.group(1)) && !next.containsKey(option.group(1));
-                    })
-                    .toList());
-            next.forEach((name, value) -> lines.add(name + ": " + value));
-            ClusterTree.await(tree.put(FILE, (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8)));
+        try {
+            tree.update(
+                    DatacenterConfig.FILE,
+                    content -> DatacenterConfig.parse(content).with(next, gone).bytes());
+        } catch (FormatException e) {
+            throw Refused.conflict(DatacenterConfig.FILE + ": " + e.getMessage());
         } catch (TreeException e) {
             throw Refused.conflict(e.getMessage());
         }
     }
 
-    private List<String> lines() {
+    private DatacenterConfig read() {
         try {
-            return new String(tree.content(FILE), StandardCharsets.UTF_8)
-                    .lines()
-                    .toList();
+            return DatacenterConfig.parse(tree.content(DatacenterConfig.FILE));
         } catch (TreeException e) {
-            return List.of(); // no file, no options
+            return DatacenterConfig.parse(new byte[0]); // no file, no options
         }
     }
 
@@ -118,18 +93,13 @@ public final class OptionsResource {
             }
             return wanted.toString();
         }
-        var range = options().getOrDefault("next-id", "");
-        long end = bound(UPPER, range, END);
-        for (long id = bound(LOWER, range, FIRST); id < end; id++) {
+        var options = read();
+        long end = options.upperGuestId();
+        for (long id = options.lowerGuestId(); id < end; id++) {
             if (!taken.contains(id)) {
                 return Long.toString(id);
             }
         }
         throw Refused.conflict("there is no free VMID below " + end + "; see next-id in datacenter.cfg");
-    }
-
-    private static long bound(Pattern pattern, String range, long otherwise) {
-        var found = pattern.matcher(range);
-        return found.find() ? Long.parseLong(found.group(1)) : otherwise;
     }
 }

@@ -14,6 +14,7 @@ import org.quorate.access.UserConfig.Kind;
 import org.quorate.inventory.Guest;
 import org.quorate.inventory.Storage;
 import org.quorate.inventory.Zone;
+import org.quorate.pve.formats.Section;
 
 /**
  * Combines the configured guests, storage, pools and zones with their measurements.
@@ -81,7 +82,7 @@ record ResourceReader(ClusterFiles files, UserConfig accounts, Measurements meas
     }
 
     List<Storage> storages(Caller caller) {
-        return Section.all(files.text("storage.cfg")).stream()
+        return files.sections("storage.cfg").stream()
                 .filter(storage -> isAllowed(caller, "Datastore.Audit", "/storage/" + storage.name()))
                 .flatMap(storage -> nodesOf(storage).map(node -> storage(storage, node)))
                 .toList();
@@ -104,7 +105,7 @@ record ResourceReader(ClusterFiles files, UserConfig accounts, Measurements meas
     }
 
     List<Zone> zones(Caller caller) {
-        return Section.all(files.text("sdn/zones.cfg")).stream()
+        return files.sections("sdn/zones.cfg").stream()
                 .filter(zone -> isAllowed(caller, "SDN.Audit", "/sdn/zones/" + zone.name()))
                 .flatMap(zone -> nodesOf(zone).map(node -> new Zone(zone.name(), node)))
                 .toList();
