@@ -49,5 +49,10 @@
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.spi</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.eclipse.parsson</groupId>
+      <artifactId>jakarta.json</artifactId>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 </project>

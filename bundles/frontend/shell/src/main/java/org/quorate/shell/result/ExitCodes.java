@@ -3,7 +3,7 @@ package org.quorate.shell.result;
 import org.jspecify.annotations.Nullable;
 import org.quorate.quorum.QuorumExplanation;
 import org.quorate.quorum.QuorumStatus;
-import org.quorate.spi.command.ProgramResult;
+import org.quorate.spi.command.CommandResult;
 
 /** Exit codes of {@code shell -c} and {@code pvecm}, those of {@code corosync-quorumtool}. */
 public final class ExitCodes {
@@ -23,11 +23,10 @@ public final class ExitCodes {
         return switch (result) {
             case ClusterReport report -> of(report.quorum());
             case MembershipReport report -> of(report.quorum());
-            case ProgramResult program -> program.exitCode();
+            case CommandResult own -> own.exitCode();
             case JsonText json -> json.exitCode();
             case QuorumExplanation explanation -> explanation.quorate() ? OK : NOT_QUORATE;
             case QuorumStatus status -> status.quorate() ? OK : NOT_QUORATE;
-            case NetcheckResult netcheck -> netcheck.report().isGood() ? OK : FAILED;
             case null, default -> OK;
         };
     }

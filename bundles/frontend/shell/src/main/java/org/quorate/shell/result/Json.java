@@ -1,7 +1,12 @@
 package org.quorate.shell.result;
 
+import jakarta.json.spi.JsonProvider;
+import jakarta.json.stream.JsonGenerator;
+import jakarta.json.stream.JsonGeneratorFactory;
+import java.io.StringWriter;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
+import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -12,40 +17,46 @@ import org.quorate.quorum.QuorumExplanation;
 import org.quorate.spi.command.ProgramResult;
 
 /**
- * Results as JSON (RFC 8259): records and maps are objects, what is absent is {@code null}, and what has no form of its own is
- * its text. A 32-bit number is unsigned, as node ids are; nothing that commands answer is below zero.
+ * Writes results as JSON. Records and maps become objects, an absent value becomes {@code null}, and any other object becomes its text. A
+ * 32-bit integer is written unsigned, because node IDs are; no command returns a negative one.
  */
 public final class Json {
-    private static final int FIRST_PRINTABLE = 0x20;
+    private static final JsonGeneratorFactory GENERATORS =
+            JsonProvider.provider().createGeneratorFactory(Map.of());
 
-    private final StringBuilder text = new StringBuilder();
+    private final JsonGenerator out;
 
-    private Json() {}
+    private Json(JsonGenerator out) {
+        this.out = out;
+    }
 
-    /** In one line, without a newline. */
+    /** Returns the value as one line, without a newline. */
     public static String of(@Nullable Object value) {
-        var json = new Json();
-        json.value(value);
-        return json.text.toString();
+        var text = new StringWriter();
+        try (var out = GENERATORS.createGenerator(text)) {
+            new Json(out).value(value);
+        }
+        return text.toString();
     }
 
     private void value(@Nullable Object value) {
         switch (value) {
-            case null -> text.append("null");
+            case null -> out.writeNull();
             case ProgramResult program -> program(program);
             case CmapValue entry -> value(entry.value());
             case QuorumExplanation explanation -> map(explanation.document());
             case Optional<?> optional -> value(optional.orElse(null));
             case OptionalInt number -> value(number.isPresent() ? (Object) number.getAsInt() : null);
             case OptionalLong number -> value(number.isPresent() ? (Object) number.getAsLong() : null);
-            case Boolean truth -> text.append(truth);
-            case Integer number -> text.append(Integer.toUnsignedString(number));
-            case Double number -> text.append(Double.isFinite(number) ? number.toString() : "null");
-            case Number number -> text.append(number);
+            case Boolean flag -> out.write(flag);
+            case Integer number -> out.write(Integer.toUnsignedLong(number));
+            case Number number when !Double.isFinite(number.doubleValue()) -> out.writeNull();
+            case Double number -> out.write(number);
+            case Number number -> out.write(new BigDecimal(number.toString()));
             case Map<?, ?> map -> map(map);
             case Collection<?> list -> list(list);
             case Record record -> record(record);
-            default -> string(value.toString());
+            default -> out.write(value.toString());
         }
     }
 
@@ -61,33 +72,23 @@ public final class Json {
     }
 
     private void map(Map<?, ?> map) {
-        char separator = '{';
-        for (var entry : map.entrySet()) {
-            text.append(separator);
-            member(String.valueOf(entry.getKey()), entry.getValue());
-            separator = ',';
-        }
-        text.append(map.isEmpty() ? "{}" : "}");
+        out.writeStartObject();
+        map.forEach((key, value) -> member(String.valueOf(key), value));
+        out.writeEnd();
     }
 
     private void list(Collection<?> list) {
-        char separator = '[';
-        for (var element : list) {
-            text.append(separator);
-            value(element);
-            separator = ',';
-        }
-        text.append(list.isEmpty() ? "[]" : "]");
+        out.writeStartArray();
+        list.forEach(this::value);
+        out.writeEnd();
     }
 
     private void record(Record record) {
-        char separator = '{';
+        out.writeStartObject();
         for (var component : record.getClass().getRecordComponents()) {
-            text.append(separator);
             member(component.getName(), component(record, component));
-            separator = ',';
         }
-        text.append(separator == '{' ? "{}" : "}");
+        out.writeEnd();
     }
 
     private static @Nullable Object component(Record record, RecordComponent component) {
@@ -99,27 +100,7 @@ public final class Json {
     }
 
     private void member(String name, @Nullable Object value) {
-        string(name);
-        text.append(':');
+        out.writeKey(name);
         value(value);
-    }
-
-    private void string(String value) {
-        text.append('"');
-        for (char c : value.toCharArray()) {
-            switch (c) {
-                case '"', '\\' -> text.append('\\').append(c);
-                case '\n' -> text.append("\\n");
-                case '\t' -> text.append("\\t");
-                default -> {
-                    if (c < FIRST_PRINTABLE) {
-                        text.append("\\u%04x".formatted((int) c));
-                    } else {
-                        text.append(c);
-                    }
-                }
-            }
-        }
-        text.append('"');
     }
 }

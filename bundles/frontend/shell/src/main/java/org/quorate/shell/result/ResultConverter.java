@@ -6,23 +6,18 @@ import java.util.Map;
 import org.apache.felix.service.command.Converter;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferencePolicy;
 import org.quorate.access.Invitation;
 import org.quorate.access.MadeCertificate;
 import org.quorate.config.plan.Plan;
-import org.quorate.fence.FenceOutcome;
-import org.quorate.fence.FencePath;
-import org.quorate.fence.FenceProof;
-import org.quorate.ha.HaStatus;
-import org.quorate.history.Difference;
-import org.quorate.history.Restored;
-import org.quorate.history.Snapshot;
-import org.quorate.history.TreeChange;
 import org.quorate.quorum.QuorumExplanation;
 import org.quorate.quorum.QuorumStatus;
 import org.quorate.ring.LinkMatrix;
 import org.quorate.ring.LinkStatus;
 import org.quorate.ring.RingStatus;
 import org.quorate.spi.command.ProgramResult;
+import org.quorate.spi.command.ResultRenderer;
 import org.quorate.status.LogRecord;
 import org.quorate.status.NodeValues;
 import org.quorate.tree.MergeConflicts.Unacknowledged;
@@ -30,9 +25,12 @@ import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeLock;
 import org.quorate.tree.TreeStatus;
 
-/** Renders the results of the commands; Gogo asks it for everything that it prints or pipes. */
+/** Renders the shell's own results, and passes others to the {@link ResultRenderer} services. Gogo calls it for everything it prints or pipes. */
 @Component
 public final class ResultConverter implements Converter {
+    @Reference(policy = ReferencePolicy.DYNAMIC)
+    volatile List<ResultRenderer> renderers = List.of();
+
     @Override
     public @Nullable Object convert(Class<?> desiredType, Object in) {
         return null; // Gogo's own conversions do
@@ -41,6 +39,12 @@ public final class ResultConverter implements Converter {
     @Override
     public @Nullable CharSequence format(Object target, int level, Converter escape) {
         String text = text(target);
+        if (text == null) {
+            text = renderers.stream()
+                    .flatMap(renderer -> renderer.render(target).stream())
+                    .findFirst()
+                    .orElse(null);
+        }
         return text == null ? null : text.stripTrailing().isEmpty() ? "" : withoutLastNewline(text);
     }
 
@@ -57,17 +61,11 @@ public final class ResultConverter implements Converter {
             case NodeState state -> ResultText.node(state);
             case LinkMatrix matrix -> MatrixText.of(matrix);
             case RingStatus status -> ResultText.ring(status);
-            case NetcheckResult netcheck ->
-                netcheck.json() ? NetcheckJson.of(netcheck.report()) : NetcheckText.of(netcheck.report());
             case Invitation invitation -> ResultText.invitation(invitation);
             case Plan plan -> ResultText.plan(plan);
             case TreeReport report -> ResultText.tree(report);
             case TreeStatus status -> ResultText.tree(TreeReport.of(status, List.of(), 0));
             case TreeEntry entry -> ResultText.entries(List.of(entry));
-            case FenceOutcome outcome -> FenceText.outcome(outcome);
-            case HaStatus status -> HaText.status(status);
-            case FenceProof proof -> FenceText.proofs(List.of(proof));
-            case Restored restored -> HistoryText.restored(restored);
             case BundleState bundle -> ResultText.bundles(List.of(bundle));
             case TransportState transport -> ResultText.transports(List.of(transport));
             case LoggerLevel logger -> ResultText.loggers(List.of(logger));
@@ -90,11 +88,6 @@ public final class ResultConverter implements Converter {
             case TreeEntry _ -> ResultText.entries(only(TreeEntry.class, list));
             case Unacknowledged _ -> MergeText.conflicts(only(Unacknowledged.class, list));
             case TreeLock _ -> StatusText.locks(only(TreeLock.class, list));
-            case TreeChange _ -> HistoryText.changes(only(TreeChange.class, list));
-            case Difference _ -> HistoryText.differences(only(Difference.class, list));
-            case FencePath _ -> FenceText.paths(only(FencePath.class, list));
-            case FenceProof _ -> FenceText.proofs(only(FenceProof.class, list));
-            case Snapshot _ -> HistoryText.snapshots(only(Snapshot.class, list));
             case MadeCertificate _ -> ResultText.certificates(only(MadeCertificate.class, list));
             case LogRecord _ -> StatusText.log(only(LogRecord.class, list));
             case NodeValues _ -> StatusText.nodes(only(NodeValues.class, list));
@@ -107,6 +100,6 @@ public final class ResultConverter implements Converter {
     }
 
     private static String withoutLastNewline(String text) {
-        return text.substring(0, text.length() - 1);
+        return text.endsWith("\n") ? text.substring(0, text.length() - 1) : text;
     }
 }

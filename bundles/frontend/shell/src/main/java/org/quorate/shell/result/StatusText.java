@@ -25,20 +25,13 @@ final class StatusText {
             table.row(
                     TIME.format(Instant.ofEpochSecond(Integer.toUnsignedLong(entry.timeSeconds()))
                             .atZone(ZoneId.systemDefault())),
-                    printable(entry.node()),
+                    Table.printable(entry.node()),
                     PRIORITIES.get(Math.clamp(entry.priority(), 0, PRIORITIES.size() - 1)),
-                    printable(entry.user()),
-                    printable(entry.tag()) + "[" + Integer.toUnsignedString(entry.pid()) + "]",
-                    printable(entry.message()));
+                    Table.printable(entry.user()),
+                    Table.printable(entry.tag()) + "[" + Integer.toUnsignedString(entry.pid()) + "]",
+                    Table.printable(entry.message()));
         }
         return table.toString();
-    }
-
-    /** Others wrote it; it must not speak to the terminal. */
-    static String printable(String text) {
-        return text.codePoints()
-                .mapToObj(point -> Character.isISOControl(point) ? "?" : Character.toString(point))
-                .collect(Collectors.joining());
     }
 
     static String nodes(List<NodeValues> nodes) {
@@ -48,9 +41,9 @@ final class StatusText {
                     Integer.toUnsignedString(node.nodeId()),
                     node.name(),
                     node.online() ? "online" : "offline",
-                    printable(node.address().orElse("-")),
+                    Table.printable(node.address().orElse("-")),
                     node.versions().entrySet().stream()
-                            .map(value -> printable(value.getKey()) + " (" + value.getValue() + ")")
+                            .map(value -> Table.printable(value.getKey()) + " (" + value.getValue() + ")")
                             .collect(Collectors.joining(", ")));
         }
         return table.toString();
@@ -60,7 +53,7 @@ final class StatusText {
         var table = new Table("Lock", "Holder", "Age", "State");
         for (TreeLock lock : locks) {
             table.row(
-                    printable(lock.name()),
+                    Table.printable(lock.name()),
                     "node " + Integer.toUnsignedString(lock.holder()),
                     lock.age().toSeconds() + " s",
                     lock.expired() ? "expired" : "held");

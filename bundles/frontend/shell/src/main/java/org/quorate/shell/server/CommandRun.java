@@ -14,6 +14,7 @@ import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.FrameType;
 import org.quorate.shell.wire.Hello;
+import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.ProgramResult;
 
 /** One command for a script: plain output, an exit code, failures in one line. */
@@ -51,7 +52,7 @@ final class CommandRun {
             return code;
         } catch (Exception | LinkageError | AssertionError e) { // of the command, not of the shell
             err.println(Failure.text(e));
-            return ExitCodes.FAILED;
+            return e instanceof CommandFailedException failed ? failed.exitCode() : ExitCodes.FAILED;
         } finally {
             out.flush();
             err.flush();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,9 @@ class JsonTest {
                 .isEqualTo("[null,3,[\"QUORATE\"],0.5,null]");
         assertThat(Json.of(List.of())).isEqualTo("[]");
         assertThat(Json.of(null)).isEqualTo("null");
+        assertThat(Json.of(7)).isEqualTo("7");
+        assertThat(Json.of(true)).isEqualTo("true");
+        assertThat(Json.of(Map.of("a", List.of(-5L, 1e-9, Map.of())))).isEqualTo("{\"a\":[-5,1.0E-9,{}]}");
     }
 
     @Test

@@ -17,6 +17,7 @@ import org.quorate.ring.LinkStatus;
 import org.quorate.ring.RingId;
 import org.quorate.ring.RingPhase;
 import org.quorate.ring.RingStatus;
+import org.quorate.spi.command.ResultRenderer;
 import org.quorate.status.LogRecord;
 import org.quorate.status.NodeValues;
 import org.quorate.tree.TreeEntry;
@@ -129,6 +130,16 @@ class ResultConverterTest {
                         mount=/x/pve
                         mounted=yes
                         """);
+    }
+
+    @Test
+    void otherResultsAreRenderedByTheirBundle() {
+        var converter = new ResultConverter();
+        converter.renderers = List.of(
+                _ -> Optional.empty(),
+                result -> ResultRenderer.listOf(Duration.class, result).map(list -> list.size() + " durations\n"));
+        assertThat(converter.format(List.of(Duration.ZERO), 0, converter)).isEqualTo("1 durations");
+        assertThat(converter.format(List.of("a"), 0, converter)).isNull();
     }
 
     @Test

@@ -1,4 +1,4 @@
-package org.quorate.shell.result;
+package org.quorate.ha.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

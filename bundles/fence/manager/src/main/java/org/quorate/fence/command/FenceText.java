@@ -1,4 +1,4 @@
-package org.quorate.shell.result;
+package org.quorate.fence.command;
 
 import java.time.Instant;
 import java.time.ZoneId;
@@ -10,7 +10,7 @@ import org.quorate.fence.FencePath;
 import org.quorate.fence.FenceProof;
 import org.quorate.spi.command.Table;
 
-/** Text for what devices do with nodes. */
+/** Formats the results of the fence commands. */
 final class FenceText {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
 
@@ -27,7 +27,7 @@ final class FenceText {
                     path.agent(),
                     look.map(last -> time(last.time())).orElse("-"),
                     look.map(last -> word(last.power())).orElse("-"),
-                    look.map(last -> StatusText.printable(last.problem())).orElse(""));
+                    look.map(last -> Table.printable(last.problem())).orElse(""));
         }
         return table.toString();
     }
@@ -35,8 +35,8 @@ final class FenceText {
     static String outcome(FenceOutcome outcome) {
         return switch (outcome) {
             case FenceOutcome.Confirmed(var proof, var remark) ->
-                proofs(List.of(proof)) + (remark.isEmpty() ? "" : StatusText.printable(remark) + "\n");
-            case FenceOutcome.Unknown(var reason) -> "outcome unknown: " + StatusText.printable(reason) + "\n";
+                proofs(List.of(proof)) + (remark.isEmpty() ? "" : Table.printable(remark) + "\n");
+            case FenceOutcome.Unknown(var reason) -> "outcome unknown: " + Table.printable(reason) + "\n";
         };
     }
 
@@ -51,7 +51,7 @@ final class FenceText {
                     time(proof.time()),
                     String.format(Locale.ROOT, "%.1f s", proof.took().toMillis() / 1000.0),
                     proof.by(),
-                    StatusText.printable(proof.user()));
+                    Table.printable(proof.user()));
         }
         return table.toString();
     }

@@ -1,4 +1,4 @@
-package org.quorate.shell.command;
+package org.quorate.access.command;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +21,7 @@ import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.Required;
 
-/** How the machines of the cluster know each other over SSH. */
+/** Publishes the SSH keys that {@code pvecm} finds on this machine. */
 @Component(service = SshKeyCommands.class)
 @GogoCommand(
         scope = "pvecm",
@@ -36,7 +36,7 @@ public final class SshKeyCommands {
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable SshKeys keys;
 
-    /** The program pvecm finds them on its machine. */
+    /** Publishes this machine's public SSH keys, read from standard input as lines 'user KEY' and 'host KEY'. */
     @Descriptor("Publishes this machine's public SSH keys, read from standard input as lines 'user KEY' and 'host KEY'")
     @Audited
     public String sshkeys(CommandSession session) throws CommandFailedException, InterruptedException {

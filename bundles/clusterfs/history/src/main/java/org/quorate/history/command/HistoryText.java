@@ -1,4 +1,4 @@
-package org.quorate.shell.result;
+package org.quorate.history.command;
 
 import java.time.Instant;
 import java.time.ZoneId;
@@ -12,11 +12,11 @@ import org.quorate.history.Snapshot;
 import org.quorate.history.TreeChange;
 import org.quorate.spi.command.Table;
 
-/** Text for what the tree was. */
+/** Formats the results of the history commands. */
 final class HistoryText {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
 
-    /** Of one change; a program gets them all. */
+    /** The entries shown per change; JSON output has all of them. */
     private static final int MAX_ENTRIES = 10;
 
     private HistoryText() {}
@@ -34,7 +34,7 @@ final class HistoryText {
                         Integer.toUnsignedString(entry.nodeId()),
                         entry.kind().name().toLowerCase(Locale.ROOT),
                         entry.directory() ? "-" : Integer.toString(entry.size()),
-                        path(entry) + StatusText.printable(user + by));
+                        path(entry) + Table.printable(user + by));
             }
             int more = change.entries().size() - MAX_ENTRIES;
             if (more > 0) {
@@ -45,9 +45,9 @@ final class HistoryText {
     }
 
     private static String path(EntryChange entry) {
-        var path = StatusText.printable(entry.path()) + (entry.directory() ? "/" : "");
+        var path = Table.printable(entry.path()) + (entry.directory() ? "/" : "");
         return entry.from()
-                .map(from -> path + "  from " + StatusText.printable(from))
+                .map(from -> path + "  from " + Table.printable(from))
                 .orElse(path);
     }
 
@@ -59,10 +59,10 @@ final class HistoryText {
                     difference.kind().name().toLowerCase(Locale.ROOT),
                     difference.directory() ? "-" : Integer.toString(difference.sizeBefore()),
                     difference.directory() ? "-" : Integer.toString(difference.sizeAfter()),
-                    StatusText.printable(difference.path()) + (difference.directory() ? "/" : ""));
+                    Table.printable(difference.path()) + (difference.directory() ? "/" : ""));
             difference.lines().stream()
                     .flatMap(String::lines)
-                    .forEach(line -> lines.append(StatusText.printable(line.replace("\t", "    ")))
+                    .forEach(line -> lines.append(Table.printable(line.replace("\t", "    ")))
                             .append('\n'));
         }
         return table.toString() + lines;
@@ -82,7 +82,7 @@ final class HistoryText {
     }
 
     static String restored(Restored restored) {
-        var what = restored.path().isEmpty() ? "The cluster file system" : StatusText.printable(restored.path());
+        var what = restored.path().isEmpty() ? "The cluster file system" : Table.printable(restored.path());
         if (restored.after() == restored.before()) {
             return what + " already matches version " + restored.version() + "; nothing was changed\n";
         }

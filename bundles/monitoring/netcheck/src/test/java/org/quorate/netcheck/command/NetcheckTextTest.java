@@ -1,4 +1,4 @@
-package org.quorate.shell.result;
+package org.quorate.netcheck.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +10,7 @@ import org.quorate.netcheck.Defect;
 import org.quorate.netcheck.Finding;
 import org.quorate.netcheck.Measures;
 import org.quorate.netcheck.PairReport;
+import org.quorate.spi.command.CommandResult;
 
 class NetcheckTextTest {
     private static final Measures MEASURES =
@@ -30,7 +31,7 @@ class NetcheckTextTest {
 
                 The network is ready for a cluster.
                 """);
-        assertThat(ExitCodes.of(new NetcheckResult(report(), false))).isEqualTo(ExitCodes.OK);
+        assertThat(new NetcheckResult(report(), false).exitCode()).isEqualTo(CommandResult.OK);
     }
 
     @Test
@@ -50,7 +51,7 @@ class NetcheckTextTest {
 
                 The network is not ready for a cluster: 1 fault.
                 """);
-        assertThat(ExitCodes.of(new NetcheckResult(report, true))).isEqualTo(ExitCodes.FAILED);
+        assertThat(new NetcheckResult(report, true).exitCode()).isEqualTo(CommandResult.FAILED);
     }
 
     @Test
@@ -59,7 +60,7 @@ class NetcheckTextTest {
         assertThat(json)
                 .startsWith("{\"ready\": false,")
                 .contains("\"sent\": 10200, \"received\": 10098, \"loss\": 0.01000")
-                .contains("{\"defect\": \"one_way\", \"failed\": true, \"text\": \"a \\\"b\\\"\\u000a\", \"next_step\":"
+                .contains("{\"defect\": \"one_way\", \"failed\": true, \"text\": \"a \\\"b\\\"\\n\", \"next_step\":"
                         + " \"c\\\\d\"}");
     }
 

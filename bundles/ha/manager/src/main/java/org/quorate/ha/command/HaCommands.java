@@ -1,4 +1,4 @@
-package org.quorate.shell.command;
+package org.quorate.ha.command;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -17,7 +17,7 @@ import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.Required;
 
-/** Services that run on one node of the cluster. */
+/** Shows and changes the HA services. */
 @Component(service = HaCommands.class)
 @GogoCommand(
         scope = "ha",
@@ -29,17 +29,17 @@ public final class HaCommands {
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable HighAvailability availability;
 
-    private interface Order {
-        void to(HighAvailability availability) throws HaRefusedException, InterruptedException;
+    private interface Change {
+        void apply(HighAvailability availability) throws HaRefusedException, InterruptedException;
     }
 
-    /** As the master sees it. */
+    /** Shows the HA services with their nodes, states and problems. */
     @Descriptor("Shows the HA services with their nodes, states and problems")
     public HaStatus status() throws CommandFailedException {
         return availability().status();
     }
 
-    /** It is started as soon as it is there. */
+    /** Adds an HA service. */
     @Descriptor("Adds an HA service")
     @Audited(arguments = 1)
     public void add(
@@ -47,48 +47,48 @@ public final class HaCommands {
             @Descriptor("KEY=VALUE, for example agent=heartbeat:apache") String... values)
             throws CommandFailedException, InterruptedException {
         var given = values(values);
-        order(availability -> availability.configure(service, given, true));
+        change(availability -> availability.configure(service, given, true));
     }
 
-    /** What is not given stays as it is. */
+    /** Changes the configuration of an HA service. */
     @Descriptor("Changes the configuration of an HA service")
     @Audited(arguments = 1)
     public void set(
             @Descriptor("service ID") String service, @Descriptor("KEY=VALUE; KEY= removes the key") String... values)
             throws CommandFailedException, InterruptedException {
         var given = values(values);
-        order(availability -> availability.configure(service, given, false));
+        change(availability -> availability.configure(service, given, false));
     }
 
-    /** It is stopped then. */
+    /** Removes an HA service from the configuration. */
     @Descriptor("Removes an HA service from the configuration")
     @Audited
     public void remove(@Descriptor("service ID") String service) throws CommandFailedException, InterruptedException {
-        order(availability -> availability.remove(service));
+        change(availability -> availability.remove(service));
     }
 
-    private static Map<String, String> values(String... words) throws CommandFailedException {
+    private static Map<String, String> values(String... assignments) throws CommandFailedException {
         var values = new LinkedHashMap<String, String>();
-        for (var word : words) {
-            int equals = word.indexOf('=');
+        for (var assignment : assignments) {
+            int equals = assignment.indexOf('=');
             if (equals < 1) {
-                throw new CommandFailedException("ha: '" + word + "' must be KEY=VALUE");
+                throw new CommandFailedException("ha: '" + assignment + "' must be KEY=VALUE");
             }
-            values.put(word.substring(0, equals), word.substring(equals + 1));
+            values.put(assignment.substring(0, equals), assignment.substring(equals + 1));
         }
         return values;
     }
 
-    /** It is stopped where it is, and started there. */
+    /** Moves an HA service to another node. */
     @Descriptor("Moves an HA service to another node")
     @Audited
     public void relocate(
             @Descriptor("service ID, for example ocf:web") String service, @Descriptor("node name") String node)
             throws CommandFailedException, InterruptedException {
-        order(availability -> availability.relocate(service, node));
+        change(availability -> availability.relocate(service, node));
     }
 
-    /** Afterwards those that it had come back. */
+    /** Enables or disables maintenance mode, which moves all HA services off a node. */
     @Descriptor("Enables or disables maintenance mode, which moves all HA services off a node")
     @Audited
     public void maintenance(@Descriptor("'enable' or 'disable'") String what, @Descriptor("node name") String node)
@@ -96,20 +96,20 @@ public final class HaCommands {
         if (!what.equals("enable") && !what.equals("disable")) {
             throw new CommandFailedException("ha:maintenance: '" + what + "' must be 'enable' or 'disable'");
         }
-        order(availability -> availability.maintenance(node, what.equals("enable")));
+        change(availability -> availability.maintenance(node, what.equals("enable")));
     }
 
-    /** Resumes HA on a node that was separated from its cluster. */
+    /** Takes over the services of the cluster from which this node was separated; they must no longer run there. */
     @Descriptor(
             "Takes over the services of the cluster from which this node was separated; they must no longer run there")
     @Audited
     public void adopt() throws CommandFailedException, InterruptedException {
-        order(HighAvailability::adopt);
+        change(HighAvailability::adopt);
     }
 
-    private void order(Order order) throws CommandFailedException, InterruptedException {
+    private void change(Change change) throws CommandFailedException, InterruptedException {
         try {
-            order.to(availability());
+            change.apply(availability());
         } catch (HaRefusedException e) {
             throw new CommandFailedException("ha: " + e.getMessage());
         }

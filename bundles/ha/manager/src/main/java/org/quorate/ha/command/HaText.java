@@ -1,4 +1,4 @@
-package org.quorate.shell.result;
+package org.quorate.ha.command;
 
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -7,7 +7,7 @@ import org.quorate.ha.HaStatus;
 import org.quorate.ha.ServiceState;
 import org.quorate.spi.command.Table;
 
-/** Text for services and where they run. */
+/** Formats the output of {@code ha:status}. */
 final class HaText {
     private static final String NOTHING = "No services: ha/resources.cfg defines none\n";
 
@@ -16,7 +16,7 @@ final class HaText {
     static String status(HaStatus status) {
         var text = new StringBuilder();
         if (!status.problem().isEmpty()) {
-            text.append(StatusText.printable(status.problem())).append("\n\n");
+            text.append(Table.printable(status.problem())).append("\n\n");
         }
         if (status.nodes().isEmpty()) {
             return text.append(NOTHING).toString();
@@ -31,10 +31,10 @@ final class HaText {
         if (status.services().isEmpty()) {
             return text.append(NOTHING).toString();
         }
-        var alone = alone(status);
-        if (!alone.isEmpty()) {
+        var unfenced = unfenced(status);
+        if (!unfenced.isEmpty()) {
             text.append("No fencing is configured for ")
-                    .append(alone)
+                    .append(unfenced)
                     .append(
                             ": its services cannot be recovered if the node fails. Add a fence device to ha/fence.cfg, or configure a watchdog (docs/guide/fencing.md)\n");
         }
@@ -45,13 +45,13 @@ final class HaText {
                     word(service.state()),
                     service.node().isEmpty() ? "-" : service.node(),
                     word(service.requested()),
-                    StatusText.printable(service.problem()));
+                    Table.printable(service.problem()));
         }
         return text.append('\n').append(table).toString();
     }
 
-    /** Nodes that have services, and can take them with them. */
-    private static String alone(HaStatus status) {
+    /** Returns the nodes that run services but cannot be fenced. */
+    private static String unfenced(HaStatus status) {
         return status.nodes().stream()
                 .filter(node -> node.state() == HaNode.State.ONLINE && node.fencing() == HaNode.Fencing.NONE)
                 .map(HaNode::name)

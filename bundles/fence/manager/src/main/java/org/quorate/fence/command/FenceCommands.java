@@ -1,4 +1,4 @@
-package org.quorate.shell.command;
+package org.quorate.fence.command;
 
 import java.util.List;
 import java.util.Set;
@@ -24,7 +24,7 @@ import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.Required;
 import org.quorate.spi.command.SessionVariables;
 
-/** The devices that switch nodes. */
+/** Queries the fence devices and fences nodes. */
 @Component(service = FenceCommands.class)
 @GogoCommand(
         scope = "fence",
@@ -38,24 +38,24 @@ public final class FenceCommands {
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable Fencing fencing;
 
-    private interface Answer<T> {
-        T of(Fencing fencing) throws FenceRefusedException, InterruptedException;
+    private interface Call<T> {
+        T apply(Fencing fencing) throws FenceRefusedException, InterruptedException;
     }
 
-    /** As found when it was last looked at from this node. */
+    /** Lists each node's fence devices in the order they are tried, with their last status. */
     @Descriptor("Lists each node's fence devices in the order they are tried, with their last status")
     public List<FencePath> status() throws CommandFailedException, InterruptedException {
-        return ask(Fencing::paths);
+        return call(Fencing::paths);
     }
 
-    /** Takes as long as the devices. */
+    /** Queries the power state of nodes from their fence devices; fences nothing. */
     @Descriptor("Queries the power state of nodes from their fence devices; fences nothing")
     public List<FencePath> check(@Descriptor("node names (default: all nodes)") String[] nodes)
             throws CommandFailedException, InterruptedException {
-        return ask(devices -> devices.check(Set.of(nodes)));
+        return call(devices -> devices.check(Set.of(nodes)));
     }
 
-    /** Until somebody switches it on. */
+    /** Fences a node by powering it off. */
     @Descriptor("Fences a node by powering it off")
     @Audited
     public FenceOutcome off(
@@ -71,7 +71,7 @@ public final class FenceCommands {
         return fence(session, node, FenceAction.OFF, force);
     }
 
-    /** Off, and then on. */
+    /** Fences a node by power-cycling it. */
     @Descriptor("Fences a node by power-cycling it")
     @Audited
     public FenceOutcome reboot(
@@ -87,7 +87,7 @@ public final class FenceCommands {
         return fence(session, node, FenceAction.REBOOT, force);
     }
 
-    /** Also after it was cut off. */
+    /** Powers a node on, or unfences it. */
     @Descriptor("Powers a node on, or unfences it")
     @Audited
     public FenceOutcome on(CommandSession session, @Descriptor("node name") String node)
@@ -95,23 +95,23 @@ public final class FenceCommands {
         return fence(session, node, FenceAction.ON, false);
     }
 
-    /** Where no device can tell. */
+    /** Confirms that you have manually verified that a node is off. */
     @Descriptor("Confirms that you have manually verified that a node is off")
     @Audited
     public FenceProof ack(CommandSession session, @Descriptor("node name") String node)
             throws CommandFailedException, InterruptedException {
-        return ask(devices -> devices.acknowledge(node, user(session)));
+        return call(devices -> devices.acknowledge(node, user(session)));
     }
 
-    /** Those before are in {@code tree:history ha/fenced/NODE}. */
+    /** Lists the last fence action for each node, newest first. */
     @Descriptor("Lists the last fence action for each node, newest first")
     public List<FenceProof> history() throws CommandFailedException, InterruptedException {
-        return ask(Fencing::proofs);
+        return call(Fencing::proofs);
     }
 
     private FenceOutcome fence(CommandSession session, String node, FenceAction action, boolean force)
             throws CommandFailedException, InterruptedException {
-        var outcome = ask(devices -> devices.fence(new FenceRequest(node, action, user(session), force)));
+        var outcome = call(devices -> devices.fence(new FenceRequest(node, action, user(session), force)));
         if (outcome instanceof FenceOutcome.Unknown(var reason)) {
             throw new CommandFailedException("the power state of " + node + " is unknown: " + reason
                     + (action == FenceAction.ON
@@ -125,9 +125,9 @@ public final class FenceCommands {
         return String.valueOf(session.get(SessionVariables.USER));
     }
 
-    private <T> T ask(Answer<T> question) throws CommandFailedException, InterruptedException {
+    private <T> T call(Call<T> call) throws CommandFailedException, InterruptedException {
         try {
-            return question.of(Required.service(fencing, "fencing"));
+            return call.apply(Required.service(fencing, "fencing"));
         } catch (FenceRefusedException e) {
             throw new CommandFailedException("fence: " + e.getMessage());
         }

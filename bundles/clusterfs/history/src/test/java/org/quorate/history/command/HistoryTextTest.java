@@ -1,4 +1,4 @@
-package org.quorate.shell.result;
+package org.quorate.history.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,7 +31,7 @@ class HistoryTextTest {
     void aChangeIsALineForEachEntryWithWhoAndWhy() {
         var moved = new EntryChange("b", Kind.ADDED, Optional.of("a"), true, 0, 2);
         var change = new TreeChange(41, SECONDS, 2, Optional.of("root@pam"), "why", List.of(changed("x\u001b"), moved));
-        assertThat(ResultConverter.text(List.of(change)))
+        assertThat(render(List.of(change)))
                 .containsSubsequence("41       " + DAY, "2     changed  7     x?  by root@pam  (why)\n")
                 .containsSubsequence("2     added    -     b/  from a  by root@pam  (why)\n");
     }
@@ -39,13 +39,13 @@ class HistoryTextTest {
     @Test
     void aStepThatChangedMuchIsCutForPeople() {
         var change = new TreeChange(41, SECONDS, 2, Optional.empty(), "", Collections.nCopies(25, changed("f")));
-        assertThat(ResultConverter.text(List.of(change))).hasLineCount(12).contains("and 15 more; see tree:diff");
+        assertThat(render(List.of(change))).hasLineCount(12).contains("and 15 more; see tree:diff");
     }
 
     @Test
     void aFileThatDiffersShowsItsLines() {
         var difference = new Difference("f", Kind.CHANGED, false, 2, 3, List.of("@@ -1 +1 @@", "-a", "+\tb"));
-        assertThat(ResultConverter.text(List.of(difference))).isEqualTo("""
+        assertThat(render(List.of(difference))).isEqualTo("""
                         Change   Before  After  Path
                         changed  2       3      f
                         @@ -1 +1 @@
@@ -56,18 +56,22 @@ class HistoryTextTest {
 
     @Test
     void aRestorationTellsTheWayBack() {
-        assertThat(ResultConverter.text(new Restored("f", "41", 57, 60, 1, 0, 0, 0)))
+        assertThat(render(new Restored("f", "41", 57, 60, 1, 0, 0, 0)))
                 .isEqualTo(
                         "f was restored to version 41: 1 files written, 0 moved back, 0 entries removed, 0 directories"
                                 + " created\nThe current version is 60; to undo, restore version 57\n");
-        assertThat(ResultConverter.text(new Restored("", "41", 57, 57, 0, 0, 0, 0)))
+        assertThat(render(new Restored("", "41", 57, 57, 0, 0, 0, 0)))
                 .isEqualTo("The cluster file system already matches version 41; nothing was changed\n");
     }
 
     @Test
     void aSnapshotIsNamedAsAVersion() {
-        assertThat(ResultConverter.text(List.of(new Snapshot("lost1", 41, SECONDS, 57, 3))))
+        assertThat(render(List.of(new Snapshot("lost1", 41, SECONDS, 57, 3))))
                 .contains("lost1     41       " + DAY)
                 .endsWith("57          3\n");
+    }
+
+    private static String render(Object result) {
+        return new HistoryRenderer().render(result).orElseThrow();
     }
 }

@@ -1,4 +1,4 @@
-package org.quorate.shell.command;
+package org.quorate.access.command;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -20,7 +20,7 @@ import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.Required;
 
-/** Those commands of {@code pveum} that there are. */
+/** The supported subset of {@code pveum}. A password is read from standard input, because arguments are visible to others. */
 @Component(service = AccessCommands.class)
 @GogoCommand(
         scope = "pveum",
@@ -32,7 +32,7 @@ public final class AccessCommands {
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable AccessControl access;
 
-    /** The password is not among the words, where others could read it. */
+    /** Sets a user's password to the next line of standard input. */
     @Descriptor("Sets a user's password to the next line of standard input")
     @Audited
     public void passwd(CommandSession session, @Descriptor("user with realm, for example root@pam") String user)

@@ -1,4 +1,4 @@
-package org.quorate.shell.command;
+package org.quorate.netcheck.command;
 
 import java.util.List;
 import java.util.TreeSet;
@@ -14,11 +14,10 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.netcheck.CheckException;
 import org.quorate.netcheck.CheckPlan;
 import org.quorate.netcheck.NetworkCheck;
-import org.quorate.shell.result.NetcheckResult;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.Required;
 
-/** The network between the members. */
+/** Checks the network between the members. The check takes about 30 s, and ten minutes more with {@code --long}. */
 @Component(service = NetcheckCommands.class)
 @GogoCommand(scope = "pvecm", function = "netcheck")
 public final class NetcheckCommands {
@@ -30,7 +29,7 @@ public final class NetcheckCommands {
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable NetworkCheck check;
 
-    /** Half a minute; with the long test ten minutes more. */
+    /** Checks whether the network between the members is suitable for a cluster. */
     @Descriptor("Checks whether the network between the members is suitable for a cluster")
     public NetcheckResult netcheck(
             @Descriptor("run ten minutes longer, to detect multicast that stops after five minutes")

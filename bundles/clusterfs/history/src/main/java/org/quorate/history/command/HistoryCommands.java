@@ -1,8 +1,9 @@
-package org.quorate.shell.command;
+package org.quorate.history.command;
 
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.Parameter;
 import org.apache.felix.service.command.annotations.GogoCommand;
@@ -21,8 +22,9 @@ import org.quorate.history.TreeHistory;
 import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.Required;
+import org.quorate.spi.command.SessionVariables;
 
-/** What the tree was, and the way back. A version is a number, {@code now}, or the name of a snapshot. */
+/** Shows and restores earlier versions of the cluster file system. A version is a number, {@code now}, or a snapshot name. */
 @Component(service = HistoryCommands.class)
 @GogoCommand(
         scope = "tree",
@@ -36,11 +38,11 @@ public final class HistoryCommands {
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable TreeHistory history;
 
-    private interface Answer<T> {
-        T of(TreeHistory history) throws HistoryException;
+    private interface Call<T> {
+        T apply(TreeHistory history) throws HistoryException;
     }
 
-    /** Of the whole tree. */
+    /** Lists changes to the cluster file system, or to one path, newest first. */
     @Descriptor("Lists changes to the cluster file system, or to one path, newest first")
     public List<TreeChange> history(
             @Descriptor("maximum number of changes")
@@ -52,7 +54,7 @@ public final class HistoryCommands {
         return history(number, "");
     }
 
-    /** Of an entry and all below it. */
+    /** Lists changes to the cluster file system, or to one path, newest first. */
     @Descriptor("Lists changes to the cluster file system, or to one path, newest first")
     public List<TreeChange> history(
             @Descriptor("maximum number of changes")
@@ -65,28 +67,29 @@ public final class HistoryCommands {
         if (number < 1 || number > MAX_CHANGES) {
             throw new CommandFailedException("-n: found " + number + ", must be 1 to " + MAX_CHANGES);
         }
-        return ask(kept -> kept.changes(clean(path), number));
+        return call(service -> service.changes(clean(path), number));
     }
 
-    /** Up to now. */
+    /** Shows the differences between two versions, line by line for a file. */
     @Descriptor("Shows the differences between two versions, line by line for a file")
     public List<Difference> diff(@Descriptor("path") String path, @Descriptor("version") String from)
             throws CommandFailedException {
         return diff(path, from, TreeHistory.NOW);
     }
 
-    /** Of an entry and all below it. */
+    /** Shows the differences between two versions, line by line for a file. */
     @Descriptor("Shows the differences between two versions, line by line for a file")
     public List<Difference> diff(
             @Descriptor("path") String path, @Descriptor("version") String from, @Descriptor("other version") String to)
             throws CommandFailedException {
-        return ask(kept -> kept.diff(clean(path), from, to));
+        return call(service -> service.diff(clean(path), from, to));
     }
 
-    /** On all nodes. */
+    /** Restores a file or directory to an earlier version: restore {@code PATH@VERSION}. */
     @Descriptor("Restores a file or directory to an earlier version: restore PATH@VERSION")
     @Audited
-    public Restored restore(@Descriptor("PATH@VERSION") String what) throws CommandFailedException {
+    public Restored restore(CommandSession session, @Descriptor("PATH@VERSION") String what)
+            throws CommandFailedException {
         int at = what.lastIndexOf('@');
         var path = clean(what.substring(0, Math.max(at, 0)));
         if (path.isEmpty()) {
@@ -94,29 +97,33 @@ public final class HistoryCommands {
                     what
                             + ": must be PATH@VERSION, for example storage.cfg@41; tree:rollback VERSION restores the whole cluster file system");
         }
-        return restore(path, what.substring(at + 1));
+        return restoreAs(session, path, what.substring(at + 1));
     }
 
-    /** On all nodes. */
+    /** Rolls the cluster file system back to an earlier version, except locks and corosync.conf. */
     @Descriptor("Rolls the cluster file system back to an earlier version, except locks and corosync.conf")
     @Audited
-    public Restored rollback(@Descriptor("version") String version) throws CommandFailedException {
-        return restore("", version);
+    public Restored rollback(CommandSession session, @Descriptor("version") String version)
+            throws CommandFailedException {
+        return restoreAs(session, "", version);
     }
 
-    private Restored restore(String path, String version) throws CommandFailedException {
-        return ask(kept -> kept.restore(path, version, System.getProperty("user.name") + "@pam"));
+    private Restored restoreAs(CommandSession session, String path, String version) throws CommandFailedException {
+        var user = session.get(SessionVariables.USER) instanceof String name
+                ? name
+                : System.getProperty("user.name") + "@pam";
+        return call(service -> service.restore(path, version, user));
     }
 
-    /** The newest first. */
+    /** Lists snapshots of replaced local replicas that held changes no other node has. */
     @Descriptor("Lists snapshots of replaced local replicas that held changes no other node has")
     public List<Snapshot> snapshots() throws CommandFailedException {
-        return ask(TreeHistory::snapshots);
+        return call(TreeHistory::snapshots);
     }
 
-    private <T> T ask(Answer<T> question) throws CommandFailedException {
+    private <T> T call(Call<T> call) throws CommandFailedException {
         try {
-            return question.of(Required.service(history, "history"));
+            return call.apply(Required.service(history, "history"));
         } catch (HistoryException e) {
             throw new CommandFailedException(String.valueOf(e.getMessage()));
         }

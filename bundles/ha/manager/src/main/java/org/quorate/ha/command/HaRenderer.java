@@ -1,0 +1,15 @@
+package org.quorate.ha.command;
+
+import java.util.Optional;
+import org.osgi.service.component.annotations.Component;
+import org.quorate.ha.HaStatus;
+import org.quorate.spi.command.ResultRenderer;
+
+/** Renders the results of {@link HaCommands} for the shell. */
+@Component
+public final class HaRenderer implements ResultRenderer {
+    @Override
+    public Optional<String> render(Object result) {
+        return result instanceof HaStatus status ? Optional.of(HaText.status(status)) : Optional.empty();
+    }
+}

@@ -1,0 +1,5 @@
+/** The shell commands for passwords and SSH keys. Gogo is an optional import; without it, nothing activates the commands. */
+@NullMarked
+package org.quorate.access.command;
+
+import org.jspecify.annotations.NullMarked;
