@@ -2,33 +2,34 @@ package org.quorate.access;
 
 import org.osgi.annotation.versioning.ProviderType;
 
-/** Users, as {@code user.cfg} has them. A service; thread safe. */
+/** Authenticates the users of {@code user.cfg}. An OSGi service; thread safe. */
 @ProviderType
 public interface AccessControl {
-    /** Shortest password that can be set, in bytes of UTF-8. */
+    /** Minimum length of a new password, in UTF-8 bytes. */
     int SHORTEST_PASSWORD = 5;
 
-    /** Longest password, in bytes of UTF-8. */
+    /** Maximum length of a password, in UTF-8 bytes. */
     int LONGEST_PASSWORD = 128;
 
     /**
-     * Checks a password. A ticket that is still good counts as one, so that it can be renewed. Who lets somebody in by it tells {@link AuditLog}.
+     * Checks a password and returns a ticket. A valid ticket is accepted as the password, so that tickets can be
+     * renewed. The calling code must record the login in {@link AuditLog}.
      *
-     * @param user with its realm, {@code root@pam}
-     * @param from where the attempt comes from; after several that failed, more from there are refused for a while
-     * @throws AccessRefusedException the same for a wrong password and an unknown user; also if the account or its realm has a second
-     *     factor
+     * @param user user ID with realm, such as {@code root@pam}
+     * @param from origin of the attempt; after several failures, further attempts from it are refused for a time
+     * @throws AccessRefusedException with the same message for a wrong password and an unknown user; also if the
+     *     account or its realm requires a second factor
      */
     Ticket login(String user, String password, String from) throws AccessRefusedException, InterruptedException;
 
-    /** Whose ticket it is. */
+    /** Returns the caller that a ticket identifies. */
     Caller ofTicket(String ticket) throws AccessRefusedException;
 
-    /** What a request with this ticket has to bring along if it changes something, see {@link Ticket#csrfToken}. */
+    /** Returns the CSRF token that a modifying request with this ticket must carry; see {@link Ticket#csrfToken}. */
     String csrfToken(String ticket);
 
     /**
-     * Whose token it is.
+     * Returns the caller that an API token identifies.
      *
      * @param token {@code USER@REALM!NAME=SECRET}
      */

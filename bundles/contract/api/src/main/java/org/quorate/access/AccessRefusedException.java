@@ -1,10 +1,10 @@
 package org.quorate.access;
 
-/** Not allowed, or not possible now; the message tells no secret. */
+/** The operation is not permitted, or is currently impossible. The message contains no secret. */
 public final class AccessRefusedException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** Says what the caller may know. */
+    /** Creates an exception with a message that may be shown to the caller. */
     public AccessRefusedException(String message) {
         super(message, null, false, false);
     }

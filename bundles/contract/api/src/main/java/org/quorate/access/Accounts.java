@@ -5,25 +5,25 @@ import java.util.Optional;
 import java.util.Set;
 import org.osgi.annotation.versioning.ProviderType;
 
-/** Who there is and what they may, to be looked at and changed. A service; thread safe. */
+/** Reads and changes users, groups, roles, API tokens and ACLs. An OSGi service; thread safe. */
 @ProviderType
 public interface Accounts {
-    /** What {@code user.cfg} says now. */
+    /** Returns the current content of {@code user.cfg}. */
     UserConfig present();
 
-    /** Privileges of the roles that are there without a line, by role. */
+    /** Returns the privileges of the built-in roles, by role name. */
     Map<String, Set<String>> knownRoles();
 
     /**
-     * Writes the next {@code user.cfg}, one node at a time, and forgets passwords and secrets of those who are not in it any more. Returns when
-     * all nodes know it.
+     * Changes {@code user.cfg} under a cluster-wide lock, and deletes the passwords and secrets of removed users and
+     * tokens. Returns when all nodes have the change.
      */
     void change(Change change) throws AccessRefusedException, InterruptedException;
 
     /**
-     * Gives a token a new secret. Nobody can look at it later.
+     * Generates and returns a new secret for an API token. The secret cannot be retrieved later.
      *
-     * @param token {@code joe@pve!monitor}
+     * @param token token ID, such as {@code joe@pve!monitor}
      */
     String renewSecret(String token) throws AccessRefusedException, InterruptedException;
 
@@ -50,13 +50,13 @@ public interface Accounts {
      */
     Optional<String> findEscalation(Caller caller, UserConfig before, UserConfig after);
 
-    /** Makes the next file of the present one. */
+    /** An edit of {@code user.cfg}. */
     @FunctionalInterface
     interface Change {
         /**
-         * The same object if there is nothing to change.
+         * Returns the edited configuration, or the same object if nothing changes.
          *
-         * @throws AccessRefusedException if the present one does not allow it
+         * @throws AccessRefusedException if the current configuration does not permit the edit
          */
         UserConfig of(UserConfig present) throws AccessRefusedException;
     }

@@ -3,17 +3,18 @@ package org.quorate.access;
 import java.security.Principal;
 import org.osgi.annotation.versioning.ProviderType;
 
-/** Somebody who is known; the name is that of the user, or of the token. */
+/** An authenticated caller. Its name is the ID of the user or API token. */
 @ProviderType
 public interface Caller extends Principal {
-    /** Whether it is {@code root@pam}, who may do everything. */
+    /** Returns whether the caller is {@code root@pam}, which has every privilege. */
     boolean isRoot();
 
     /**
-     * Returns whether the ACL granted the privilege when the caller was identified; see {@link AccessControl#revalidate}.
+     * Returns whether the ACL granted the privilege when the caller was identified; see
+     * {@link AccessControl#revalidate}.
      *
-     * @param privilege {@code Sys.Audit}
-     * @param path {@code /}, {@code /nodes/n1}
+     * @param privilege for example {@code Sys.Audit}
+     * @param path ACL path, for example {@code /} or {@code /nodes/n1}
      */
     boolean may(String privilege, String path);
 

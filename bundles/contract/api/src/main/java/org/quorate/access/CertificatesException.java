@@ -1,10 +1,10 @@
 package org.quorate.access;
 
-/** No certificate was made; the message says why and what to do. */
+/** A certificate could not be created or read. The message gives the cause and the remedy. */
 public final class CertificatesException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** Names what stood in the way. */
+    /** Creates an exception with a message for the operator. */
     public CertificatesException(String message) {
         super(message, null, false, false);
     }

@@ -6,22 +6,22 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a machine needs to join.
+ * The information that a node needs to join the cluster.
  *
  * @param address {@code HOST:PORT} of this node
- * @param fingerprint of its certificate, SHA-256
- * @param token the secret
- * @param expires when that ends
- * @param links addresses of this node by number: whoever joins needs one in each of these networks
+ * @param fingerprint SHA-256 fingerprint of this node's certificate
+ * @param token the secret join token
+ * @param expires expiry time of the token
+ * @param links this node's addresses by link number; the joining node needs an address in each of these networks
  */
 public record Invitation(
         String address, String fingerprint, String token, Instant expires, SortedMap<Integer, String> links) {
-    /** Takes a copy of the links. */
+    /** Copies the links. */
     public Invitation {
         links = Collections.unmodifiableSortedMap(new TreeMap<>(links));
     }
 
-    /** Of the calls that nodes make when they join; a node with another one cannot. */
+    /** Version of the join API. Nodes with different versions cannot join each other. */
     public static final int API_VERSION = 1;
 
     @Override

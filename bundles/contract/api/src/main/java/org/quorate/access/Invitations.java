@@ -3,13 +3,16 @@ package org.quorate.access;
 import java.time.Duration;
 import org.osgi.annotation.versioning.ProviderType;
 
-/** Lets machines join over the network. A service that is there while this node listens for them; thread safe. */
+/**
+ * Invites nodes to join over the network. An OSGi service that is registered while this node accepts join requests;
+ * thread safe.
+ */
 @ProviderType
 public interface Invitations {
     /**
-     * Invites one machine.
+     * Creates an invitation for one node.
      *
-     * @throws AccessRefusedException if no token can be kept, without quorum for instance
+     * @throws AccessRefusedException if the token cannot be stored, for example without quorum
      */
     Invitation invite(Duration validity) throws AccessRefusedException, InterruptedException;
 }

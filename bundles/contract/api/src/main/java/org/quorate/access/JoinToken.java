@@ -3,14 +3,14 @@ package org.quorate.access;
 import java.time.Instant;
 
 /**
- * A token to join with.
+ * A join token.
  *
- * @param text the secret itself
- * @param expires when it ends
+ * @param text the secret
+ * @param expires expiry time
  */
 public record JoinToken(String text, Instant expires) {
     @Override
     public String toString() {
-        return "token to join until " + expires;
+        return "join token valid until " + expires;
     }
 }

@@ -3,20 +3,23 @@ package org.quorate.access;
 import java.time.Duration;
 import org.osgi.annotation.versioning.ProviderType;
 
-/** With such a token a machine can be added to the cluster by itself, without a password. A service; thread safe. */
+/**
+ * Manages join tokens, with which a node can add itself to the cluster without a password. An OSGi service; thread
+ * safe.
+ */
 @ProviderType
 public interface JoinTokens {
     /**
-     * A new one, for one node.
+     * Creates a token for one node.
      *
-     * @throws AccessRefusedException if it cannot be kept, without quorum for instance
+     * @throws AccessRefusedException if the token cannot be stored, for example without quorum
      */
     JoinToken issue(Duration validity) throws AccessRefusedException, InterruptedException;
 
     /**
-     * Binds a token to a node name. It can be repeated for the same name until the token expires.
+     * Binds a token to a node name. The call can be repeated for the same name until the token expires.
      *
-     * @throws AccessRefusedException if there is no such token, it has expired, or was used otherwise
+     * @throws AccessRefusedException if the token is unknown, has expired or was used otherwise
      * @deprecated does not prevent reuse; call {@link #use}
      */
     @Deprecated(since = "0.2.0")
@@ -45,9 +48,9 @@ public interface JoinTokens {
     void release(String token, String node) throws AccessRefusedException, InterruptedException;
 
     /**
-     * Closes the tokens of earlier attempts to join under a name.
+     * Invalidates the tokens of earlier attempts to join under a name.
      *
-     * @param token that of the present attempt, which stays as it is; empty if that attempt has none
+     * @param token the token of the current attempt, which is not changed; empty if that attempt has none
      * @throws AccessRefusedException if the cluster file system is not writable
      */
     void supersede(String token, String node) throws AccessRefusedException, InterruptedException;

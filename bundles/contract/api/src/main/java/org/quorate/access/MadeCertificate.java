@@ -3,10 +3,10 @@ package org.quorate.access;
 import java.time.Instant;
 
 /**
- * A certificate that was made just now.
+ * A newly created certificate.
  *
- * @param path in the tree
- * @param fingerprint SHA-256 of the certificate, as pairs of digits with colons between
- * @param expires when it does
+ * @param path location in the cluster file system
+ * @param fingerprint SHA-256 fingerprint, as colon-separated hexadecimal bytes
+ * @param expires expiry time
  */
 public record MadeCertificate(String path, String fingerprint, Instant expires) {}

@@ -5,35 +5,39 @@ import java.util.List;
 import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
 
-/** Certificates of the nodes. A service; thread safe. */
+/** Manages the cluster CA and the node certificates. An OSGi service; thread safe. */
 @ProviderType
 public interface NodeCertificates {
     /**
-     * Makes what is missing, of another authority, or about to expire: the cluster's authority, then this node's key and certificate.
-     * May take some seconds.
+     * Creates the cluster CA if it is missing. Then creates this node's key and certificate if they are missing, signed
+     * by another CA or about to expire. May block for several seconds.
      *
-     * @param force a new key and certificate for this node in any case
-     * @return those that were made; empty if all was there
-     * @throws CertificatesException for whatever stands in the way, as a missing quorum; nothing is half made
+     * @param force whether to replace this node's key and certificate even if they are valid
+     * @return the created certificates; empty if none was needed
+     * @throws CertificatesException on any failure, such as missing quorum; no incomplete certificate is left in use
      */
     List<MadeCertificate> update(boolean force) throws CertificatesException, InterruptedException;
 
     /**
-     * What a server of this node shows: {@code pveproxy-ssl.pem} if an administrator has put one there, else the node's own.
+     * Returns the key and certificate chain for this node's TLS servers: {@code pveproxy-ssl.pem} if an administrator
+     * has installed it, otherwise the node certificate.
      *
-     * @param password for the key in it
-     * @throws CertificatesException if there is none, or it cannot be read
+     * @param password protects the key in the returned store
+     * @throws CertificatesException if no certificate exists, or it cannot be read
      */
     KeyStore ofServer(char[] password) throws CertificatesException;
 
     /**
-     * Makes a key for a certificate that somebody else signs. May take some seconds.
+     * Creates a key and a signing request for an external CA. May block for several seconds.
      *
-     * @param name the common name that the certificate is to have
-     * @throws CertificatesException if it cannot be made
+     * @param name common name of the certificate
+     * @throws CertificatesException if the request cannot be created
      */
     SigningRequest request(String name) throws CertificatesException, InterruptedException;
 
-    /** SHA-256 of what a server of that node shows, as pairs of digits with colons between; empty if it has no certificate. */
+    /**
+     * Returns the SHA-256 fingerprint of a node's server certificate, as colon-separated hexadecimal bytes; empty if
+     * the node has no certificate.
+     */
     Optional<String> fingerprint(String node);
 }

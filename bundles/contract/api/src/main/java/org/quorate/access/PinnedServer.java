@@ -14,24 +14,29 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Trusts one server by the fingerprint of its certificate, whoever signed it and whatever names are in it. Thread safe. */
+/**
+ * Trusts one server by the fingerprint of its certificate, regardless of the issuer and the names in it. Thread safe.
+ */
 public final class PinnedServer extends X509ExtendedTrustManager {
     private static final HexFormat PAIRS = HexFormat.ofDelimiter(":").withUpperCase();
 
     private final Optional<String> fingerprint;
     private volatile Optional<String> found = Optional.empty();
 
-    /** Without a fingerprint nobody is trusted, and {@link #found} tells whom one would have to trust. */
+    /**
+     * Creates a trust manager. Without a fingerprint it trusts no server, and {@link #found} returns the fingerprint to
+     * confirm.
+     */
     public PinnedServer(Optional<String> fingerprint) {
         this.fingerprint = fingerprint.map(text -> text.toUpperCase(Locale.ROOT));
     }
 
-    /** The fingerprint that the last server showed; absent if none was asked. */
+    /** Returns the fingerprint that the last server presented; empty before the first handshake. */
     public Optional<String> found() {
         return found;
     }
 
-    /** For connections to that server alone. */
+    /** Returns a TLS context that trusts only the pinned server. */
     public SSLContext context() throws GeneralSecurityException {
         var context = SSLContext.getInstance("TLS");
         context.init(null, new TrustManager[] {this}, new SecureRandom());
@@ -46,7 +51,7 @@ public final class PinnedServer extends X509ExtendedTrustManager {
             throw new CertificateException(e);
         }
         if (!found.equals(fingerprint)) {
-            throw new CertificateException("its certificate has the fingerprint " + found.get());
+            throw new CertificateException("the server certificate has the fingerprint " + found.get());
         }
     }
 
@@ -67,17 +72,17 @@ public final class PinnedServer extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        throw new CertificateException("this is no server");
+        throw new CertificateException("client certificates are not supported");
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        throw new CertificateException("this is no server");
+        throw new CertificateException("client certificates are not supported");
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        throw new CertificateException("this is no server");
+        throw new CertificateException("client certificates are not supported");
     }
 
     @Override

@@ -6,25 +6,25 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Where users are from, and who knows their passwords: a section of {@code domains.cfg}.
+ * An authentication realm: one section of {@code domains.cfg}.
  *
- * @param type {@code pam}, {@code pve}, {@code ldap}, {@code ad}, or one that a plugin knows
- * @param name what follows the {@code @} of its users
- * @param properties the other lines of the section; of a word without a value it is empty
+ * @param type {@code pam}, {@code pve}, {@code ldap}, {@code ad}, or a type that a plugin provides
+ * @param name the part of a user ID after the {@code @}
+ * @param properties the properties of the section; a key without a value maps to the empty string
  */
 public record Realm(String type, String name, Map<String, String> properties) {
-    /** The file of all nodes. */
+    /** Path of the realm configuration in the cluster file system. */
     public static final String FILE = "domains.cfg";
 
     private static final Pattern START = Pattern.compile("([a-z]+):\\s*([A-Za-z0-9._-]+)\\s*");
     private static final Pattern PROPERTY = Pattern.compile("\\s+([a-z0-9_-]+)(?:\\s+(.*))?", Pattern.DOTALL);
 
-    /** Made as it is given. */
+    /** Copies the properties. */
     public Realm {
         properties = Map.copyOf(properties);
     }
 
-    /** The value of a line. */
+    /** Returns the value of a property. */
     public Optional<String> value(String property) {
         return Optional.ofNullable(properties.get(property)).filter(value -> !value.isEmpty());
     }

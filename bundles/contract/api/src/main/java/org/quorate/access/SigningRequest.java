@@ -3,9 +3,9 @@ package org.quorate.access;
 import java.security.PrivateKey;
 
 /**
- * A key whose certificate is to be signed by an authority that is not the cluster's.
+ * A private key and a request to have it certified by an external CA.
  *
- * @param key stays here
- * @param content what the authority gets: PKCS#10, as DER
+ * @param key the private key, which must not be sent to the CA
+ * @param content the PKCS#10 request, in DER
  */
 public record SigningRequest(PrivateKey key, byte[] content) {}

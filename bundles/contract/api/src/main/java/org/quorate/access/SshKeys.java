@@ -3,27 +3,29 @@ package org.quorate.access;
 import java.util.List;
 import org.osgi.annotation.versioning.ProviderType;
 
-/** Keys by which the machines of the cluster know each other over SSH. A service; thread safe. */
+/** Manages the SSH keys with which the nodes authenticate each other. An OSGi service; thread safe. */
 @ProviderType
 public interface SshKeys {
     /**
-     * Publishes those of this machine: who may come in with {@code priv/authorized_keys}, and how it is known itself in
+     * Publishes this node's user keys in {@code priv/authorized_keys} and its host keys in
      * {@code nodes/NAME/ssh_known_hosts}.
      *
-     * @param users lines of {@code authorized_keys}, see sshd(8); those whose key is there are left out. The comment of the
-     *     others becomes {@code root@NAME}, by which they are found again
-     * @param hosts public keys of the machine: type, key and perhaps a comment
-     * @return how many lines were new
-     * @throws AccessRefusedException if a line is no key, or the tree takes no changes; nothing was changed then
+     * @param users {@code authorized_keys} lines, see sshd(8). Keys that are already listed are skipped. The others get
+     *     the comment {@code root@NAME}, which identifies them later
+     * @param hosts host keys: type, key and an optional comment
+     * @return the number of added lines
+     * @throws AccessRefusedException if a line is not a key, or the cluster file system is not writable; nothing is
+     *     changed
      */
     int publish(List<String> users, List<String> hosts) throws AccessRefusedException, InterruptedException;
 
     /**
-     * Takes those of a machine that is gone for good out of {@code priv/authorized_keys}: the lines that end with {@code @NAME}.
+     * Removes the keys of a permanently removed node from {@code priv/authorized_keys}: the lines that end with
+     * {@code @NAME}.
      *
-     * @param node its name
-     * @return how many lines there were
-     * @throws AccessRefusedException if the tree takes no changes
+     * @param node node name
+     * @return the number of removed lines
+     * @throws AccessRefusedException if the cluster file system is not writable
      */
     int withdraw(String node) throws AccessRefusedException, InterruptedException;
 }

@@ -1,14 +1,14 @@
 package org.quorate.access;
 
 /**
- * What shows for two hours who somebody is.
+ * An authentication ticket, valid for two hours.
  *
- * @param user with its realm
- * @param text for the cookie {@code PVEAuthCookie}
- * @param csrfToken for the header {@code CSRFPreventionToken}, which a foreign page cannot know
+ * @param user user ID with realm
+ * @param text value of the cookie {@code PVEAuthCookie}
+ * @param csrfToken value of the header {@code CSRFPreventionToken}, which another site cannot know
  */
 public record Ticket(String user, String text, String csrfToken) {
-    /** With it each text begins, and no password that is good. */
+    /** Prefix of every ticket; it distinguishes a ticket from a password. */
     public static final String START = "PVE:";
 
     @Override

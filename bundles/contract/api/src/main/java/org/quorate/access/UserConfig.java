@@ -18,26 +18,29 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * What {@code user.cfg} says: lines of fields with colons between, of which the first says what the line is. Immutable. Lines that mean
- * nothing here stay as they are.
+ * The content of {@code user.cfg}: lines of colon-separated fields, where the first field is the line's type. Unknown
+ * lines are preserved. Immutable.
  */
 public final class UserConfig {
-    /** The superuser, who is there without a line. */
+    /** The superuser, which exists without an entry. */
     public static final String ROOT = "root@pam";
 
-    /** Comes before a group where users and tokens may stand, too. */
+    /** Prefix that distinguishes a group from a user or token. */
     public static final String GROUP = "@";
 
-    /** Comes between a user and the name of a token. */
+    /** Separator between a user ID and a token name. */
     public static final String TOKEN = "!";
 
-    /** What each part of an id may be, as a regular expression. */
+    /** Regular expression for one part of an ID. */
     public static final String NAME = "[^\\s\\p{Z}\\p{C}:/@!,;=]{1,64}";
 
-    /** The same for the id of a user. */
+    /** Regular expression for a user ID. */
     public static final String USER_ID = NAME + "@" + NAME;
 
-    /** The same, where the name may itself contain {@code @}, as in {@code ann@example.org@pve}. The realm follows the last one. */
+    /**
+     * Regular expression for a user ID whose name may contain {@code @}, as in {@code ann@example.org@pve}. The realm
+     * follows the last one.
+     */
     public static final String ANY_USER_ID = "(?!@)[^\\s\\p{Z}\\p{C}:/!,;=]{1,64}@" + NAME;
 
     private static final String RULE = "acl";
@@ -45,17 +48,17 @@ public final class UserConfig {
 
     private final List<String> lines;
 
-    /** What a line can be. */
+    /** The type of an entry. */
     public enum Kind {
-        /** By id, {@code joe@pve}. */
+        /** A user, with an ID such as {@code joe@pve}. */
         USER("enable", "expire", "firstname", "lastname", "email", "comment", "keys"),
-        /** By name. */
+        /** A group, identified by name. */
         GROUP("users", "comment"),
-        /** By name. */
+        /** A role, identified by name. */
         ROLE("privs"),
-        /** By id, {@code joe@pve!monitor}. */
+        /** An API token, with an ID such as {@code joe@pve!monitor}. */
         TOKEN("expire", "privsep", "comment"),
-        /** By name; guests and storages that are managed together. */
+        /** A pool of guests and storages that are managed together, identified by name. */
         POOL("comment", "vms", "storages");
 
         private final List<String> fields;
@@ -70,10 +73,10 @@ public final class UserConfig {
     }
 
     /**
-     * One has a role at a path.
+     * An ACL entry, which grants a role on a path.
      *
-     * @param propagates to what is below the path
-     * @param subject a user, a token, or a group with an {@code @} before
+     * @param propagates whether the entry also applies below the path
+     * @param subject a user, a token, or a group with the prefix {@code @}
      */
     public record Rule(boolean propagates, String path, String subject, String role) {
         /** Normalizes the path. */
@@ -103,12 +106,12 @@ public final class UserConfig {
         this.lines = List.copyOf(lines);
     }
 
-    /** Reads any text; what cannot be read gives nobody anything. */
+    /** Parses any text. Invalid lines grant nothing. */
     public static UserConfig parse(String text) {
         return new UserConfig(text.replaceFirst("^\uFEFF", "").lines().toList());
     }
 
-    /** As it is written. */
+    /** Returns the content of the file. */
     public String text() {
         return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
     }
@@ -117,7 +120,7 @@ public final class UserConfig {
         return Arrays.stream(line.strip().split(":", -1)).map(String::strip).toArray(String[]::new);
     }
 
-    /** All of a kind by their ids, each with its fields by name; a field that is left out is empty. */
+    /** Returns all entries of a type by ID, each with its fields by name. An omitted field is empty. */
     public SortedMap<String, Map<String, String>> entries(Kind kind) {
         var entries = new TreeMap<String, Map<String, String>>();
         if (kind == Kind.USER) {
@@ -142,7 +145,7 @@ public final class UserConfig {
         return all;
     }
 
-    /** In the order of the file. */
+    /** Returns the ACL entries in file order. */
     public List<Rule> rules() {
         return lines.stream().flatMap(line -> rules(line).stream()).toList();
     }
@@ -160,16 +163,16 @@ public final class UserConfig {
         return rules;
     }
 
-    /** The words of a field that is a list. */
+    /** Splits a list field into its items. */
     public static Set<String> words(String field) {
         var words = new TreeSet<>(Arrays.asList(field.split("[,;\\s]+")));
         words.remove("");
         return words;
     }
 
-    // ---- the next one
+    // ---- edits
 
-    /** With an entry that is new, or in the place of that of this id; fields that are not given are empty. */
+    /** Returns a copy with an entry added or replaced. Omitted fields are empty. */
     public UserConfig with(Kind kind, String id, Map<String, String> values) {
         var fields = complete(kind, values).values().stream()
                 .map(UserConfig::encoded)
@@ -199,7 +202,7 @@ public final class UserConfig {
         return new UserConfig(next);
     }
 
-    /** Without an entry, and without all that is about it: its rules, tokens and memberships. */
+    /** Returns a copy without an entry and its ACL entries, tokens and group memberships. */
     public UserConfig without(Kind kind, String id) {
         var subject = kind == Kind.GROUP ? GROUP + id : id;
         var next = with(line -> isOf(line, kind, id), List.of())
@@ -213,7 +216,7 @@ public final class UserConfig {
         return next;
     }
 
-    /** With a user as a member of just these groups; groups that are not there are passed over. */
+    /** Returns a copy in which a user belongs to exactly these groups. Unknown groups are ignored. */
     public UserConfig inGroups(String user, Set<String> groups) {
         var next = this;
         for (var group : entries(Kind.GROUP).entrySet()) {
@@ -228,7 +231,7 @@ public final class UserConfig {
         return next;
     }
 
-    /** With a rule; one that differs only in how far it goes is replaced. */
+    /** Returns a copy with an ACL entry added. An entry that differs only in propagation is replaced. */
     public UserConfig with(Rule rule) {
         var next = without(rule).lines;
         var all = new ArrayList<>(next);
@@ -236,14 +239,14 @@ public final class UserConfig {
         return new UserConfig(all);
     }
 
-    /** Without a rule, however far it goes. */
+    /** Returns a copy without an ACL entry, regardless of its propagation. */
     public UserConfig without(Rule rule) {
         return withRules(other -> !(other.path().equals(rule.path())
                 && other.subject().equals(rule.subject())
                 && other.role().equals(rule.role())));
     }
 
-    /** Lines of which a part stays are written as one line for each rule. */
+    /** Filters the ACL. A line that is kept only in part is rewritten as one line per entry. */
     private UserConfig withRules(Predicate<Rule> stays) {
         var next = new ArrayList<String>();
         for (var line : lines) {
@@ -261,17 +264,17 @@ public final class UserConfig {
         return "%s:%d:%s:%s:%s:".formatted(RULE, rule.propagates() ? 1 : 0, rule.path(), rule.subject(), rule.role());
     }
 
-    // ---- texts in fields
+    // ---- field encoding
 
     private static String decoded(String field) {
         try {
             return field.contains("%") ? URLDecoder.decode(field.replace("+", "%2B"), UTF_8) : field;
         } catch (IllegalArgumentException e) {
-            return field; // written by hand, with a bare percent sign
+            return field; // edited manually, with an unescaped percent sign
         }
     }
 
-    /** What would end the field or the line, and all that is not ASCII, as in a URL. */
+    /** Percent-encodes field separators, control characters and non-ASCII bytes. */
     private static String encoded(String value) {
         var text = new StringBuilder();
         for (byte next : value.getBytes(UTF_8)) {

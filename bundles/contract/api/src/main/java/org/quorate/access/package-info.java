@@ -1,6 +1,6 @@
 /**
- * Who may do what, and how machines and people are known: users and their privileges, tickets and tokens, tokens with which a machine may
- * join, and the certificates of the nodes. All of it is in files of the tree, named and written as in Proxmox VE.
+ * Authentication and authorization: users, privileges, tickets, API tokens, join tokens and node certificates. All data
+ * is stored in the cluster file system, with the file names and formats of Proxmox VE.
  */
 @Export
 @Version("1.1.0")

@@ -1,11 +1,11 @@
 package org.quorate.fence;
 
-/** What is done with a node. */
+/** The action to perform on a node. */
 public enum FenceAction {
-    /** It is off until somebody switches it on. */
+    /** Powers the node off and leaves it off. */
     OFF,
-    /** It is switched off, seen to be off, and switched on again. */
+    /** Powers the node off, verifies that it is off, and powers it on again. */
     REBOOT,
-    /** It is switched on, or let in again by what cut it off. */
+    /** Powers the node on, or restores its fabric access. */
     ON
 }

@@ -1,13 +1,16 @@
 package org.quorate.fence;
 
-/** How it is known what a node can do, the surest first. */
+/** How the state of a fenced node was established, most reliable first. */
 public enum FenceEvidence {
-    /** Its power supply says that it is off, or on. */
+    /** A power device reported the node as off, or on. */
     POWER,
-    /** What connects it to storage or network says that it is cut off, or let in. */
+    /** A storage or network device reported the node as isolated, or reconnected. */
     FABRIC,
-    /** It had promised to end what it runs when it is cut off, or to be reset by its watchdog, and has had the time to. */
+    /**
+     * The node was committed to stop its resources, or to be reset by its watchdog, when isolated, and the time for
+     * that has elapsed.
+     */
     WATCHDOG,
-    /** Somebody says so. */
+    /** An operator confirmed the state. */
     OPERATOR
 }

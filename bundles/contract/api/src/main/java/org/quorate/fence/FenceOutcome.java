@@ -1,14 +1,14 @@
 package org.quorate.fence;
 
-/** What became of an attempt. Only {@link Confirmed} lets what ran on a node run elsewhere. */
+/** The result of a fencing attempt. Only {@link Confirmed} permits recovering the node's resources elsewhere. */
 public sealed interface FenceOutcome {
     /**
-     * The device was asked afterwards, and says so.
+     * The device confirmed the new state in a subsequent status query.
      *
-     * @param remark what did not go well beside it; empty if nothing
+     * @param remark a secondary problem; empty if there was none
      */
     record Confirmed(FenceProof proof, String remark) implements FenceOutcome {}
 
-    /** It may have been carried out or not. The node counts as alive and out of control. */
+    /** The action may or may not have happened. The node must be treated as running and uncontrolled. */
     record Unknown(String reason) implements FenceOutcome {}
 }

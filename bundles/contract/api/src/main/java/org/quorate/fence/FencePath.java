@@ -4,29 +4,29 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A device that can switch a node.
+ * A device that can fence a node.
  *
- * @param node its name
- * @param level devices of one level must all do it; the next level is tried if one does not
- * @param device its name in {@code ha/fence.cfg}
- * @param agent that knows how to talk to it
- * @param look what it answered when this node asked it last; absent if it never did
+ * @param node node name
+ * @param level fencing level; all devices of a level must succeed, otherwise the next level is tried
+ * @param device device name in {@code ha/fence.cfg}
+ * @param agent the fence agent that controls the device
+ * @param look the result of this node's last probe; empty if there was none
  */
 public record FencePath(String node, int level, String device, String agent, Optional<Look> look) {
-    /** What a device says of a node. */
+    /** The power state that a device reports. */
     public enum Power {
         /** The node is on. */
         ON,
         /** The node is off. */
         OFF,
-        /** There was no answer that says it. */
+        /** The device did not report a state. */
         UNKNOWN
     }
 
     /**
-     * An answer.
+     * The result of a probe.
      *
-     * @param problem why it is not known; else empty
+     * @param problem why the state is unknown; otherwise empty
      */
     public record Look(Instant time, Power power, String problem) {}
 }

@@ -5,17 +5,18 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * That a node was switched.
+ * The record of a completed fencing action.
  *
- * @param node its name
- * @param action what was done
- * @param evidence how it is known
- * @param devices by which it was done; none if somebody did it by hand
- * @param by name of the node that did it
- * @param user who wanted it
- * @param version of the tree when it began: what the node did up to it is over, unless it was switched on
- * @param time when it was known
- * @param took from the beginning until then
+ * @param node name of the fenced node
+ * @param action the action performed
+ * @param evidence how the result was established
+ * @param devices the devices used; empty if the node was fenced without a device
+ * @param by name of the node that performed the action
+ * @param user the user who requested it
+ * @param version cluster file system version at the start; the node's activity up to this version has ended, unless the
+ *     action was to power it on
+ * @param time when the result was confirmed
+ * @param took time from the start to the confirmation
  */
 public record FenceProof(
         String node,
@@ -27,7 +28,7 @@ public record FenceProof(
         long version,
         Instant time,
         Duration took) {
-    /** Takes a copy of the devices. */
+    /** Copies the devices. */
     public FenceProof {
         devices = List.copyOf(devices);
     }

@@ -1,10 +1,10 @@
 package org.quorate.fence;
 
-/** Nothing was switched; the message says why, and what to do. */
+/** The request was refused and no device was operated. The message gives the cause and the remedy. */
 public final class FenceRefusedException extends Exception {
     private static final long serialVersionUID = 1;
 
-    /** With that reason. */
+    /** Creates an exception with a message for the operator. */
     public FenceRefusedException(String message) {
         super(message);
     }

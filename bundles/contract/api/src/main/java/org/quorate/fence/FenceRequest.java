@@ -1,11 +1,11 @@
 package org.quorate.fence;
 
 /**
- * What is to be done.
+ * A request to fence a node.
  *
- * @param node its name
- * @param action what to do with it
- * @param user who wants it, as {@code root@pam}
- * @param member whether it may be a member of this partition, which works
+ * @param node node name
+ * @param action the action to perform
+ * @param user the requesting user, such as {@code root@pam}
+ * @param member whether to proceed even if the node is an active member of this partition
  */
 public record FenceRequest(String node, FenceAction action, String user, boolean member) {}

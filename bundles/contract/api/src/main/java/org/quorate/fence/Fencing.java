@@ -4,46 +4,47 @@ import java.util.List;
 import java.util.Set;
 import org.osgi.annotation.versioning.ProviderType;
 
-/** The devices that switch nodes. */
+/** Fences nodes through the configured devices. An OSGi service; thread safe. */
 @ProviderType
 public interface Fencing {
     /**
-     * The ways to each node in the order in which they are tried, with what was found when they were last looked at from here.
+     * Returns the devices of each node in the order in which they are tried, with the result of this node's last probe.
      *
-     * @throws FenceRefusedException if {@code ha/fence.cfg} cannot be used: then nothing of it is
+     * @throws FenceRefusedException if {@code ha/fence.cfg} is invalid; the whole file is then ignored
      */
     List<FencePath> paths() throws FenceRefusedException;
 
     /**
-     * Asks the devices for the power of nodes, and switches nothing.
+     * Queries the devices for the power state of nodes, without changing it.
      *
-     * @param nodes names; all that have a device, if empty
-     * @throws FenceRefusedException if {@code ha/fence.cfg} cannot be used, or has no device of one of the nodes
+     * @param nodes node names; if empty, all nodes that have a device
+     * @throws FenceRefusedException if {@code ha/fence.cfg} is invalid, or has no device for one of the nodes
      */
     List<FencePath> check(Set<String> nodes) throws FenceRefusedException, InterruptedException;
 
     /**
-     * Switches a node, by the first level of its devices that does it. Another node that switches it at the same time is waited for.
+     * Fences a node, trying its levels in order until one succeeds. Waits if another node is fencing the same node.
      *
-     * @throws FenceRefusedException if it must not be done, or cannot: then nothing was switched
+     * @throws FenceRefusedException if fencing is not permitted or not possible; no device was operated
      */
     FenceOutcome fence(FenceRequest request) throws FenceRefusedException, InterruptedException;
 
     /**
-     * Somebody has seen to it that a node is off, where no device can tell.
+     * Records an operator's confirmation that a node is off, for cases where no device can confirm it.
      *
      * @throws FenceRefusedException if the node is a member, or this partition is not quorate
      */
     FenceProof acknowledge(String node, String user) throws FenceRefusedException, InterruptedException;
 
     /**
-     * A node has ended by itself what it ran: it had promised that for the case that it is cut off, and has had the time to.
+     * Records that a node has self-fenced: it was committed to stop its resources when isolated, and the time for that
+     * has elapsed.
      *
-     * @param version of the tree up to which all is over that it did
+     * @param version cluster file system version up to which the node's activity has ended
      * @throws FenceRefusedException if the node is a member, or this partition is not quorate
      */
     FenceProof selfFenced(String node, String user, long version) throws FenceRefusedException, InterruptedException;
 
-    /** The last proof of each node, the newest first. */
+    /** Returns the latest fencing record of each node, newest first. */
     List<FenceProof> proofs();
 }

@@ -1,8 +1,9 @@
 /**
- * Makes certain that a node cannot act: what ran there may run elsewhere only after that.
+ * Fencing ensures that a node has stopped before its resources are recovered elsewhere.
  *
- * <p>Which devices switch which node says {@code ha/fence.cfg} in the tree. Only a quorate partition switches nodes, and counts one as
- * off only when its device was asked afterwards and said so, or when it must have ended by itself. Thread safe; calls wait for devices, so they belong on threads that may.
+ * <p>{@code ha/fence.cfg} in the cluster file system assigns devices to nodes. Only a quorate partition fences. A node
+ * counts as off only after its device has confirmed that in a status query, or after it must have self-fenced. Services
+ * are thread safe. Calls wait for devices, so make them on threads that may block.
  */
 @Export
 @Version("1.1.0")

@@ -3,21 +3,21 @@ package org.quorate.history;
 import java.util.Optional;
 
 /**
- * What a step did to one entry.
+ * The change of one entry in one step.
  *
- * @param from the path that it had before, if that is another one
- * @param directory whether it is, or was, a directory
- * @param size of the content from then on
- * @param nodeId of who changed the entry last, unsigned
+ * @param from the previous path, if the entry was moved
+ * @param directory whether the entry is, or was, a directory
+ * @param size content size after the change, in bytes
+ * @param nodeId unsigned ID of the node that last changed the entry
  */
 public record EntryChange(String path, Kind kind, Optional<String> from, boolean directory, int size, int nodeId) {
-    /** What became of it. */
+    /** The type of change. */
     public enum Kind {
-        /** It was not there before. */
+        /** The entry was created. */
         ADDED,
-        /** It has other content or another time. */
+        /** The content or modification time changed. */
         CHANGED,
-        /** It is not there any more. */
+        /** The entry was removed. */
         REMOVED
     }
 }

@@ -1,10 +1,10 @@
 package org.quorate.history;
 
-/** The history cannot answer, or something was not restored; the message says why and what to do. */
+/** A history query or a restore failed. The message gives the cause and the remedy. */
 public final class HistoryException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** One line for an operator. */
+    /** Creates an exception with a one-line message for the operator. */
     public HistoryException(String message) {
         super(message, null, false, false);
     }

@@ -1,12 +1,13 @@
 package org.quorate.history;
 
 /**
- * A tree that was replaced by that of other nodes and had changes that they never got.
+ * A local copy of the cluster file system that was replaced during synchronization and had changes that the other nodes
+ * never received.
  *
- * @param name counts as a version
- * @param version that it had
- * @param timeSeconds of its last change, since the epoch, unsigned
- * @param replacedBy version of the tree that took its place
- * @param entries how many entries differ between the two
+ * @param name usable wherever a version is expected
+ * @param version version of the replaced copy
+ * @param timeSeconds time of its last change, in unsigned seconds since the epoch
+ * @param replacedBy version of the copy that replaced it
+ * @param entries number of entries that differ between the two
  */
 public record Snapshot(String name, long version, int timeSeconds, long replacedBy, int entries) {}

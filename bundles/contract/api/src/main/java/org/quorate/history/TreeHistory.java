@@ -3,31 +3,34 @@ package org.quorate.history;
 import java.util.List;
 import org.osgi.annotation.versioning.ProviderType;
 
-/** The history of the tree that this node keeps. */
+/** This node's history of the cluster file system. An OSGi service; thread safe. */
 @ProviderType
 public interface TreeHistory {
-    /** The version that is there now. */
+    /** Name of the current version. */
     String NOW = "now";
 
     /**
-     * Changes of an entry and of everything below it, the newest first.
+     * Returns the changes of an entry and everything below it, newest first.
      *
-     * @param limit most changes to answer
+     * @param limit maximum number of changes
      */
     List<TreeChange> changes(String path, int limit) throws HistoryException;
 
-    /** What differs between two versions at and below a path, by path. The lines are there if the path is a file. */
+    /**
+     * Returns the differences between two versions at and below a path, sorted by path. Diff lines are included if the
+     * path is a file.
+     */
     List<Difference> diff(String path, String from, String to) throws HistoryException;
 
     /**
-     * Makes an entry, and everything below it, what it was, by ordinary changes of the tree: each file is replaced in one
-     * step, all of them in several. Waits for the last of them.
+     * Restores an entry and everything below it through ordinary writes. Each file is replaced atomically, but the
+     * restore as a whole is not atomic. Blocks until the last write is acknowledged.
      *
-     * @param path empty for the whole tree; then locks and {@code corosync.conf} stay as they are
-     * @param user for the history and the cluster log
+     * @param path empty for the whole file system, in which case locks and {@code corosync.conf} are not changed
+     * @param user recorded in the history and the cluster log
      */
     Restored restore(String path, String version, String user) throws HistoryException;
 
-    /** Trees that were replaced and had something that no other node has, the newest first. */
+    /** Returns the replaced copies that had changes no other node has, newest first. */
     List<Snapshot> snapshots() throws HistoryException;
 }

@@ -1,9 +1,10 @@
 /**
- * What the tree was, on this node: who changed what and when, the differences between two versions, and the way back.
+ * This node's history of the cluster file system: changes with author and time, differences between versions, and
+ * restore.
  *
- * <p>A version is named by its number; {@code now} is the newest. A tree that was replaced by that of other nodes and had
- * changes that they never got is kept as a snapshot with a name of its own, which counts wherever a number does. Paths are
- * those of {@link org.quorate.tree}. Thread safe; every call may read from disk.
+ * <p>A version is named by its number, and {@code now} is the newest. If synchronization replaces a copy with changes
+ * that the other nodes never received, that copy is kept as a snapshot, whose name can be used as a version. Paths are
+ * those of {@link org.quorate.tree}. Services are thread safe; any call may read from disk.
  */
 @Export
 @Version("1.0.0")

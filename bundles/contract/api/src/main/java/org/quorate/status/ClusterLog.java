@@ -4,29 +4,29 @@ import java.util.List;
 import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
 
-/** The log that all nodes write into, and that each keeps as much of as fits into 128 KiB. */
+/** The cluster log. All nodes write to it, and each keeps the newest 128 KiB. */
 @ProviderType
 public interface ClusterLog {
-    /** Normal, as {@code LOG_INFO} of syslog. */
+    /** Informational priority, syslog's {@code LOG_INFO}. */
     int INFO = 6;
 
-    /** Something went wrong, as {@code LOG_ERR} of syslog. */
+    /** Error priority, syslog's {@code LOG_ERR}. */
     int ERROR = 3;
 
     /**
-     * Adds an entry of this node, with the time and process id of this process. What does not fit is cut.
+     * Adds an entry with this node's name, the current time and this process's ID. An oversized entry is truncated.
      *
      * @param priority 0 to 7, as in syslog
-     * @param user who caused it, as {@code root@pam}
-     * @param tag the program
+     * @param user the user who caused the event, such as {@code root@pam}
+     * @param tag program name
      */
     void log(int priority, String user, String tag, String message);
 
     /**
-     * Entries, the newest first.
+     * Returns entries, newest first.
      *
-     * @param max how many at most
-     * @param user only what this user caused; empty: all
+     * @param max maximum number of entries
+     * @param user returns only this user's entries; if empty, all entries
      */
     List<LogRecord> newest(int max, Optional<String> user);
 }

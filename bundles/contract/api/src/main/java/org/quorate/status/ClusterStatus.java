@@ -5,41 +5,41 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.osgi.annotation.versioning.ProviderType;
 
-/** The values of all nodes, as far as this node knows them. */
+/** This node's view of the status values that all nodes publish. */
 @ProviderType
 public interface ClusterStatus {
-    /** Longest key, in bytes of UTF-8. */
+    /** Maximum length of a key, in UTF-8 bytes. */
     int MAX_KEY_BYTES = 255;
 
-    /** Largest value, in bytes. */
+    /** Maximum size of a value, in bytes. */
     int MAX_VALUE_BYTES = 32 * 1024;
 
     /**
-     * Key of the size of a machine, a JSON object with {@code maxcpu}, {@code maxmem} and {@code maxdisk}. Measurements are forgotten when a
-     * node is gone; this is not.
+     * Key of a node's capacity, a JSON object with {@code maxcpu}, {@code maxmem} and {@code maxdisk}. Unlike
+     * measurements, this value is kept when the node goes offline.
      */
     String MAXIMA = "maxima";
 
     /**
-     * Publishes a value of this node. Empty removes it. Keys {@code rrd/NAME} are measurements, and {@code nodeip} is the
-     * address of this node.
+     * Publishes a value of this node; an empty value removes the key. Keys of the form {@code rrd/NAME} are
+     * measurements, and {@code nodeip} is this node's address.
      *
-     * @throws IllegalArgumentException if the key is empty, too long or has a NUL, or the value is too large
+     * @throws IllegalArgumentException if the key is empty, too long or contains a NUL, or the value is too large
      */
     void put(String key, byte[] value);
 
-    /** A value; empty if that node has not published it. */
+    /** Returns a node's value; empty if the node has not published it. */
     Optional<byte[]> value(int nodeId, String key);
 
-    /** The configured nodes, ascending by id, and any other that is in the group. */
+    /** Returns the configured nodes in ascending order of ID, and any other node in the status group. */
     List<NodeValues> nodes();
 
-    /** What was measured within the last five minutes: values by name. */
+    /** Returns the measurements of the last five minutes, by name. */
     SortedMap<String, String> measurements();
 
-    /** Whether this node hears the others, in words. */
+    /** Returns a description of this node's synchronization with the status group. */
     String phase();
 
-    /** Raised by each change of who is there, of their addresses, and of the configuration. */
+    /** Returns a counter that increases with each change of the membership, the node addresses or the configuration. */
     int version();
 }

@@ -3,13 +3,13 @@ package org.quorate.status;
 /**
  * An entry of the cluster log.
  *
- * @param uid counts the entries of the process that wrote it, unsigned
- * @param timeSeconds by the clock of its node, unsigned
+ * @param uid unsigned sequence number within the writing process
+ * @param timeSeconds unsigned seconds since the epoch, by the writing node's clock
  * @param priority 0 to 7, as in syslog
- * @param node name of the node
- * @param user who caused it
- * @param tag the program
- * @param pid of the process that wrote it, unsigned
+ * @param node node name
+ * @param user the user who caused the event
+ * @param tag program name
+ * @param pid unsigned ID of the writing process
  */
 public record LogRecord(
         int uid, int timeSeconds, int priority, String node, String user, String tag, int pid, String message) {}

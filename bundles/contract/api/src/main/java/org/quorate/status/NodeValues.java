@@ -6,17 +6,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What one node has published.
+ * The values that one node has published.
  *
- * @param nodeId unsigned
- * @param name of the node, up to its first dot
- * @param online whether it is in the group now
- * @param address as it said itself
- * @param versions of its values by key: 0 for the first value, and one more for each that follows
+ * @param nodeId unsigned node ID
+ * @param name node name, up to the first dot
+ * @param online whether the node is currently in the status group
+ * @param address the address that the node published
+ * @param versions version of each value by key; starts at 0 and increases with each update
  */
 public record NodeValues(
         int nodeId, String name, boolean online, Optional<String> address, SortedMap<String, Integer> versions) {
-    /** Takes a copy of the versions. */
+    /** Copies the versions. */
     public NodeValues {
         versions = Collections.unmodifiableSortedMap(new TreeMap<>(versions));
     }

@@ -1,9 +1,9 @@
 /**
- * What nodes tell each other without asking for a vote: values that each node publishes about itself, and a log that all
- * nodes write into. The job of pmxcfs's group {@code pve_kvstore_v1}.
+ * Status values that each node publishes about itself, and the cluster log. Corresponds to the pmxcfs group
+ * {@code pve_kvstore_v1}.
  *
- * <p>Nothing here needs quorum, is stored, or is ordered against the tree. Who publishes does not wait; whoever is in the
- * group hears of it, and who comes later is told. Thread safe.
+ * <p>This data needs no quorum, is not persisted, and is not ordered relative to file system changes. Publishing does
+ * not block. Current members receive each update, and nodes that join later are synchronized. Services are thread safe.
  */
 @Export
 @Version("1.0.0")

@@ -1,10 +1,13 @@
 package org.quorate.spi.access;
 
-/** Nobody can be asked for a password; the message names server and reason, and is for administrators. */
+/**
+ * A password could not be checked because the realm is unavailable. The message names the server and the cause, and is
+ * meant for administrators.
+ */
 public final class RealmException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** With that message. */
+    /** Creates an exception with a message for administrators. */
     public RealmException(String message) {
         super(message);
     }

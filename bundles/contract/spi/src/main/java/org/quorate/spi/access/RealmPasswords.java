@@ -4,23 +4,24 @@ import org.osgi.annotation.versioning.ConsumerType;
 import org.quorate.access.Realm;
 
 /**
- * Knows the passwords of users whose realm is of a type: a service with the property {@value #TYPE}, one type or several. Who is no user in
- * {@code user.cfg}, or has a password in the tree, is not asked for here.
+ * Checks passwords for realms of one or more types. Register it as a service with the property {@value #TYPE}. It is
+ * not called for users who are missing from {@code user.cfg} or whose password is stored in the cluster file system.
  */
 @ConsumerType
 @FunctionalInterface
 public interface RealmPasswords {
-    /** Name of the property. */
+    /** Service property that lists the supported realm types. */
     String TYPE = "realm.type";
 
-    /** Property of the realm with which it may be asked: the content of {@code priv/realm/NAME.pw}. */
+    /** Realm property that holds the bind password: the content of {@code priv/realm/NAME.pw}. */
     String SECRET = "bind_password";
 
     /**
-     * Whether a password is a user's. Called on the thread of whoever logs in, which waits; it should take ten seconds at most.
+     * Returns whether the password is correct. Called on the thread of the login request; should return within ten
+     * seconds.
      *
-     * @param user without the realm
-     * @throws RealmException if nobody can be asked now
+     * @param user user name without the realm
+     * @throws RealmException if the realm is currently unavailable
      */
     boolean isRight(Realm realm, String user, String password) throws RealmException, InterruptedException;
 }

@@ -1,6 +1,6 @@
 /**
- * Who else knows users: realms of {@code domains.cfg} whose passwords are not in the tree. Services of this package may come and go at any
- * time.
+ * Extension point for realms of {@code domains.cfg} whose passwords are stored outside the cluster file system.
+ * Services of this package may be registered and unregistered at any time.
  */
 @Export
 @Version("1.0.0")

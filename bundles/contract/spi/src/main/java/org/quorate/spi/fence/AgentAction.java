@@ -1,11 +1,11 @@
 package org.quorate.spi.fence;
 
-/** What an agent is asked for; in lower case the word of the fence agents API. */
+/** An action of a fence agent. Its lower-case name is the action in the fence agents API. */
 public enum AgentAction {
-    /** Whether it is on. Changes nothing. */
+    /** Queries the power state without changing it. */
     STATUS,
-    /** To switch it off, and to see that it is off. */
+    /** Powers the node off and verifies that it is off. */
     OFF,
-    /** To switch it on. */
+    /** Powers the node on. */
     ON
 }

@@ -2,17 +2,17 @@ package org.quorate.spi.fence;
 
 import java.time.Duration;
 
-/** What came of a call of an agent. */
+/** The result of a call to a fence agent. */
 public sealed interface AgentAnswer {
-    /** It was done, or was so before. */
+    /** The action succeeded, or the node was already in the requested state. */
     record Done() implements AgentAnswer {}
 
-    /** Answer to {@link AgentAction#STATUS}. */
+    /** The result of {@link AgentAction#STATUS}. */
     record Power(boolean on) implements AgentAnswer {}
 
-    /** The device refused or was not reached, or it cannot be seen what it did. */
+    /** The device refused the action or was unreachable, or the result could not be determined. */
     record Failed(String reason) implements AgentAnswer {}
 
-    /** Nothing came in time. It may still happen. */
+    /** The call timed out. The action may still take effect. */
     record Silent(Duration after) implements AgentAnswer {}
 }

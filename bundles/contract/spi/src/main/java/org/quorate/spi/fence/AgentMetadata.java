@@ -4,33 +4,34 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What an agent is and understands.
+ * Describes a fence agent and its parameters.
  *
- * @param description in a few words
- * @param fabric whether it cuts a node off from storage or network, and not from power: it must be let in again by {@link AgentAction#ON}
- * @param parameters in the order of the agent
+ * @param description a short description
+ * @param fabric whether the agent isolates a node from storage or network instead of cutting its power;
+ *     {@link AgentAction#ON} must then restore access
+ * @param parameters in the agent's order
  */
 public record AgentMetadata(String description, boolean fabric, List<Parameter> parameters) {
-    /** Takes a copy of the parameters. */
+    /** Copies the parameters. */
     public AgentMetadata {
         parameters = List.copyOf(parameters);
     }
 
     /**
-     * One parameter.
+     * One parameter of an agent.
      *
-     * @param name as the agent wants it
-     * @param options other words for it: older names, and those of its command line without dashes
-     * @param description in a few words
+     * @param name the name that the agent expects
+     * @param options aliases: former names, and command-line options without the leading dashes
+     * @param description a short description
      */
     public record Parameter(String name, List<String> options, String description) {
-        /** Takes a copy of the options. */
+        /** Copies the options. */
         public Parameter {
             options = List.copyOf(options);
         }
     }
 
-    /** The parameter that is meant by a word; dashes and underscores are the same, upper and lower case are not. */
+    /** Finds a parameter by name or alias. Dashes and underscores are equivalent; case is significant. */
     public Optional<Parameter> parameter(String word) {
         var plain = plain(word);
         return parameters.stream()

@@ -4,24 +4,27 @@ import java.time.Duration;
 import java.util.Map;
 import org.osgi.annotation.versioning.ConsumerType;
 
-/** Switches what is connected to one kind of device. Thread safe; one call does not know of another. */
+/** Controls one type of fence device. Implementations must be thread safe, and calls are independent of each other. */
 @ConsumerType
 public interface FenceAgent {
-    /** Service property: the name of the agent, as {@code fence_ipmilan}. Of several, the highest ranking is used. */
+    /**
+     * Service property with the agent's name, such as {@code fence_ipmilan}. Among agents of the same name, the one
+     * with the highest service ranking is used.
+     */
     String NAME = "fence.agent";
 
     /**
-     * What the agent understands. May block for some seconds.
+     * Returns the agent's description and parameters. May block for several seconds.
      *
-     * @throws FenceAgentException if it cannot work on this machine
+     * @throws FenceAgentException if the agent cannot run on this machine
      */
     AgentMetadata metadata() throws FenceAgentException, InterruptedException;
 
     /**
-     * Asks the device for something, and waits for its answer.
+     * Performs an action on the device and waits for the result.
      *
-     * @param parameters by the names that {@link #metadata} gives them, and no others
-     * @param patience after which the attempt is given up; what it did until then is unknown
+     * @param parameters only parameters from {@link #metadata}, under the names given there
+     * @param patience timeout; when it expires the attempt is abandoned and its effect is unknown
      */
     AgentAnswer run(AgentAction action, Map<String, String> parameters, Duration patience) throws InterruptedException;
 

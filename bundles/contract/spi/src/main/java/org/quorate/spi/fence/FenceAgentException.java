@@ -1,10 +1,10 @@
 package org.quorate.spi.fence;
 
-/** An agent cannot work here; the message says what is missing. */
+/** A fence agent cannot run on this node. The message states what is missing. */
 public final class FenceAgentException extends Exception {
     private static final long serialVersionUID = 1;
 
-    /** With that reason. */
+    /** Creates an exception with a message for the operator. */
     public FenceAgentException(String message) {
         super(message);
     }

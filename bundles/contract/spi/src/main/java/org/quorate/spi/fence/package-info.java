@@ -1,9 +1,9 @@
 /**
- * Agents that switch nodes: by their power supply, their service processor, or what connects them to storage and network.
+ * Extension point for fence agents, which control a node's power supply, its BMC, or its access to storage and network.
  *
- * <p>An agent is a service with the property {@link org.quorate.spi.fence.FenceAgent#NAME}. It knows one kind of device and no
- * node: parameters say which device, and which outlet of it. Names, parameters and actions are those of the fence agents API, so that a
- * configuration works with the program of that name, too.
+ * <p>An agent is a service with the property {@link org.quorate.spi.fence.FenceAgent#NAME}. It handles one type of
+ * device and has no knowledge of nodes: parameters select the device and its outlet. Names, parameters and actions
+ * follow the fence agents API, so a configuration also works with the external agent of the same name.
  */
 @Export
 @Version("1.1.0")

@@ -1,15 +1,15 @@
 package org.quorate.spi.history;
 
 /**
- * An entry of a tree of the past.
+ * An entry in a past version of the cluster file system.
  *
- * @param parent inode of its folder
- * @param tree name of its tree; the last component of the path of a tree's root
- * @param path in that tree; empty for its root
- * @param directory whether it is a directory
- * @param size of the content in bytes
- * @param version of the tree when it last changed
- * @param mtimeSeconds since the epoch, unsigned
+ * @param parent inode of the parent directory
+ * @param tree name of the version; the last path component of that version's root
+ * @param path path within that version; empty for its root
+ * @param directory whether the entry is a directory
+ * @param size content size in bytes
+ * @param version file system version at which the entry last changed
+ * @param mtimeSeconds modification time, in unsigned seconds since the epoch
  */
 public record PastEntry(
         long inode,
@@ -21,7 +21,7 @@ public record PastEntry(
         long version,
         int mtimeSeconds) {
 
-    /** The last component of its path. */
+    /** Returns the last component of the path. */
     public String name() {
         return path.isEmpty() ? tree : path.substring(path.lastIndexOf('/') + 1);
     }

@@ -5,25 +5,26 @@ import java.util.Optional;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * Trees of the past, as one folder that has a folder for each. A service; the tree shows it under a name of its own.
+ * Provides past versions as one directory with a subdirectory per version. An OSGi service; the cluster file system
+ * exposes the directory under a name that it chooses.
  *
- * <p>Inodes are the provider's own: from 1 to {@link #MAX_INODE}, and 0 for the folder itself. Thread safe; answers come
- * within milliseconds.
+ * <p>The provider assigns inodes from 1 to {@link #MAX_INODE}; 0 is the top directory. Implementations must be thread
+ * safe and return within milliseconds.
  */
 @ConsumerType
 public interface PastTrees {
-    /** The highest inode. */
+    /** The maximum inode number. */
     long MAX_INODE = (1L << 62) - 2;
 
-    /** The entry with that inode, if it is still kept. */
+    /** Returns the entry with this inode, if it is still retained. */
     Optional<PastEntry> entry(long inode);
 
-    /** The child of a folder, if there is one. Folders can have more children than they list. */
+    /** Looks up a child of a directory. A directory may have children that {@link #list} omits. */
     Optional<PastEntry> child(long parent, String name);
 
-    /** The children of a folder, by name. */
+    /** Returns the children of a directory, sorted by name. */
     List<PastEntry> list(long inode);
 
-    /** The content of a file, if it is still kept. */
+    /** Returns the content of a file, if it is still retained. */
     Optional<byte[]> content(long inode);
 }

@@ -3,8 +3,8 @@ package org.quorate.spi.history;
 import org.quorate.spi.store.StoredEntry;
 
 /**
- * An entry and where it is.
+ * An entry with its path.
  *
- * @param path from the root, without a leading slash
+ * @param path relative to the root, without a leading slash
  */
 public record PlacedEntry(String path, StoredEntry entry) {}

@@ -6,41 +6,41 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.tree.Author;
 
-/** What happened to the tree of this node. */
+/** An event in this node's replica of the cluster file system. */
 public sealed interface TreeStep {
-    /** The tree from then on. */
+    /** Returns the version after the step. */
     TreeVersion after();
 
     /**
-     * The tree as it is when the recorder comes. What led to it was not told.
+     * The state of the replica when the recorder is attached. Earlier steps are not reported.
      *
-     * @param entries all but the root, in any order, each time it is asked
-     * @param alone whether this process has made changes of it that no other node has made, too
+     * @param entries supplies all entries except the root, in any order; may be called repeatedly
+     * @param alone whether this process has applied changes that no other node has applied
      */
     record Found(TreeVersion after, Supplier<Stream<PlacedEntry>> entries, boolean alone) implements TreeStep {}
 
     /**
-     * One change was made.
+     * One change was applied.
      *
-     * @param put entries that are new, changed or at another path
-     * @param removed entries that left their path to nobody, as they were
-     * @param alone whether no other node has made it, too
-     * @param author who asked for it, known on that node alone
+     * @param put entries that were created, changed or moved
+     * @param removed the previous state of entries whose path is now unused
+     * @param alone whether no other node has applied the change
+     * @param author the requester, known only on the originating node
      */
     record Made(
             TreeVersion after, List<PlacedEntry> put, List<PlacedEntry> removed, boolean alone, Optional<Author> author)
             implements TreeStep {}
 
     /**
-     * The tree of other nodes replaced this one as a whole.
+     * Synchronization replaced the whole replica with that of other nodes.
      *
-     * @param put entries that are new, changed or at another path
-     * @param removed entries that left their path to nobody, as they were
-     * @param diverged whether the tree before is certainly none that the others once had
+     * @param put entries that were created, changed or moved
+     * @param removed the previous state of entries whose path is now unused
+     * @param diverged whether the replaced state is known never to have existed on the other nodes
      */
     record TakenOver(TreeVersion after, List<PlacedEntry> put, List<PlacedEntry> removed, boolean diverged)
             implements TreeStep {}
 
-    /** Other nodes have the tree as it is: what was made alone until now is not alone any more. */
+    /** Other nodes now have the current state, including the changes that only this node had applied. */
     record Shared(TreeVersion after) implements TreeStep {}
 }

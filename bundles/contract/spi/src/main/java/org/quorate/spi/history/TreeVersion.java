@@ -1,11 +1,11 @@
 package org.quorate.spi.history;
 
 /**
- * Which of its states a tree is in. Not the tree: steps are kept until they are written, and each tree has parts that no
- * other has.
+ * Identifies a state of the cluster file system. It holds no reference to the content, because steps are queued until
+ * they are written and would otherwise keep that content in memory.
  *
- * @param version raised by one with each change
- * @param writer node id of who made the last change, unsigned
- * @param timeSeconds of the last change, since the epoch, unsigned
+ * @param version increases by one with each change
+ * @param writer unsigned ID of the node that made the last change
+ * @param timeSeconds time of the last change, in unsigned seconds since the epoch
  */
 public record TreeVersion(long version, int writer, int timeSeconds) {}

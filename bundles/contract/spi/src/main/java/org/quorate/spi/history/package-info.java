@@ -1,8 +1,9 @@
 /**
- * The past of the tree: who keeps it is told of each step of this node's replica, and can show trees of the past.
+ * Extension point for the history of the cluster file system. A provider receives each step of this node's replica and
+ * can expose past versions.
  *
- * <p>Steps are told in the order in which they are applied. Values never change.
- * Files that exist only while a replacement is on its way are left out of everything.
+ * <p>Steps are reported in the order in which they are applied. Values are immutable. Temporary files that exist only
+ * during an atomic replacement are omitted everywhere.
  */
 @Export
 @Version("2.1.0")

@@ -1,10 +1,10 @@
 package org.quorate.spi.store;
 
-/** What a committed change survives. */
+/** The failures that a committed change survives. */
 public enum Durability {
-    /** The end of the process, however it comes. The disk need not have it yet. */
+    /** Survives any termination of the process. The change may not be on disk yet. */
     PROCESS,
 
-    /** A loss of power as well, unless the store is configured for less. */
+    /** Also survives a power failure, unless the store is configured for lower durability. */
     POWER
 }

@@ -2,18 +2,18 @@ package org.quorate.spi.store;
 
 import org.jspecify.annotations.Nullable;
 
-/** The store failed; the message names file, cause and next step. */
+/** The store failed. The message names the file, the cause and the remedy. */
 public final class StoreException extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final boolean damage;
 
-    /** With the failure below it. */
+    /** Creates an exception with a cause. */
     public StoreException(String message, Throwable cause) {
         this(message, cause, false);
     }
 
-    /** Without a failure below it. */
+    /** Creates an exception without a cause. */
     public StoreException(String message) {
         this(message, null, false);
     }
@@ -23,12 +23,15 @@ public final class StoreException extends Exception {
         this.damage = damage;
     }
 
-    /** What is stored is not what was written. With the failure below it, or null. */
+    /** Creates an exception that reports corrupt data. The cause may be null. */
     public static StoreException damaged(String message, @Nullable Throwable cause) {
         return new StoreException(message, cause, true);
     }
 
-    /** Whether what is stored is damaged: then {@link TreeStore#replace} helps, if somebody else has the tree. */
+    /**
+     * Returns whether the stored data is corrupt. If so, {@link TreeStore#replace} can repair it from another node's
+     * copy.
+     */
     public boolean isDamage() {
         return damage;
     }

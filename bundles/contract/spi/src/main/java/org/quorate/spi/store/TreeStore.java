@@ -5,28 +5,32 @@ import java.util.List;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * A durable home for the tree of one node; a service, ready for use when it is registered. One whose content is damaged is
- * registered, too, and says so when it is asked to {@link #load}: another member may have the tree.
+ * Persistent storage for one node's replica. An OSGi service that is ready for use when it is registered. A store with
+ * corrupt content is registered too and reports the corruption from {@link #load}, because another member may have an
+ * intact copy.
  */
 @ConsumerType
 public interface TreeStore {
-    /** All rows, in any order. Empty for a new store. The caller keeps their arrays, so the store must not reuse them. */
+    /**
+     * Returns all rows in any order; none for a new store. The caller keeps their arrays, so the store must not reuse
+     * them.
+     */
     List<StoredEntry> load() throws StoreException;
 
     /**
-     * Makes the changes in order, in one transaction.
+     * Applies the changes in order, in one transaction.
      *
-     * @param durability what they survive from the return on; with {@link Durability#POWER}, so does everything that was
-     *     committed before
-     * @throws StoreException nothing of the batch is stored
+     * @param durability the failures that the changes survive once the call returns; {@link Durability#POWER} also
+     *     covers all earlier commits
+     * @throws StoreException if the commit fails; no part of the batch is stored
      */
     void commit(List<StoreChange> batch, Durability durability) throws StoreException;
 
     /**
-     * Rows above an inode, ascending, to be compared with what they should be: so many that their content together
-     * reaches that size, at least one if there is one.
+     * Returns rows above an inode in ascending order, for verification. Reading stops when their total content reaches
+     * {@code bytes}; at least one row is returned if any exists.
      *
-     * @throws StoreException also if it finds damage
+     * @throws StoreException if reading fails or finds corruption
      */
     default List<StoredEntry> read(long aboveInode, int bytes) throws StoreException {
         return load().stream()
@@ -36,18 +40,15 @@ public interface TreeStore {
     }
 
     /**
-     * Looks for damage that reading rows does not show. May take long, and is called on another thread beside all other
-     * methods.
+     * Checks for corruption that reading rows does not reveal. May take a long time, and runs on another thread,
+     * concurrently with all other methods.
      *
-     * @throws StoreException if it finds some
+     * @throws StoreException if it finds corruption
      */
     default void examine() throws StoreException {}
 
-    /**
-     * Keeps what there is aside, and stores these rows in its place, forced to the disk. Either all of that is done or
-     * nothing.
-     */
+    /** Moves the existing data aside, stores these rows instead and fsyncs them. The operation is atomic. */
     default void replace(List<StoredEntry> rows) throws StoreException {
-        throw new StoreException(this + ": is damaged, and this store cannot begin anew; restore a backup");
+        throw new StoreException(this + ": is damaged, and this store cannot replace its content; restore a backup");
     }
 }

@@ -1,5 +1,6 @@
 /**
- * What a store of the tree implements: the entries as rows, changed in durable transactions.
+ * Extension point for stores of the cluster file system, which keep entries as rows and change them in durable
+ * transactions.
  *
  * <p>A store is used by one thread at a time, except for {@link org.quorate.spi.store.TreeStore#examine}.
  */
