@@ -7,13 +7,13 @@ enum Cause {
     /** One change of the tree. */
     MADE(""),
     /** The tree of other nodes took the place of this one. */
-    TAKEN_OVER("taken over from other nodes"),
+    TAKEN_OVER("synchronized from other nodes"),
     /** There was no history before. */
-    BEGUN("the history begins"),
+    BEGUN("start of history"),
     /** The tree is not what it was when the history was written last. */
-    FOUND("changed while no history was written"),
+    FOUND("changed while history was not recorded"),
     /** Changes came faster than they could be written. */
-    SEVERAL("several changes in a row");
+    SEVERAL("several consecutive changes");
 
     private final String reason;
 
@@ -23,7 +23,7 @@ enum Cause {
 
     static Cause of(int number) throws SQLException {
         if (number < 0 || number >= values().length) {
-            throw Sql.damaged("a step has cause " + number);
+            throw Sql.damaged("a step has the unknown cause " + number);
         }
         return values()[number];
     }

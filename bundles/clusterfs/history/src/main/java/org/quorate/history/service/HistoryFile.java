@@ -74,7 +74,8 @@ record HistoryFile(Path path) {
         } catch (FileAlreadyExistsException e) {
             // That of an earlier process.
         } catch (IOException e) {
-            throw new HistoryException(path + ": cannot be made (" + e + "); check folder, rights and space");
+            throw new HistoryException(
+                    path + ": cannot be created (" + e + "); check the directory, its permissions and free space");
         }
         try (var connection = connect()) {
             long version = Sql.number(connection, "PRAGMA user_version");
@@ -85,8 +86,8 @@ record HistoryFile(Path path) {
                     }
                 });
             } else if (version != VERSION) {
-                throw new HistoryException(path + ": has version " + version + ", this program knows " + VERSION
-                        + "; move the file away, and the history begins anew");
+                throw new HistoryException(path + ": has version " + version + ", but this release supports version "
+                        + VERSION + "; move the file away to start a new history");
             }
             return this;
         }
@@ -139,8 +140,8 @@ record HistoryFile(Path path) {
         var next = switch (code) {
             case SQLITE_NOTADB, SQLITE_CORRUPT ->
                 "it is damaged; the node moves it to " + kept().getFileName() + " and starts a new history";
-            case SQLITE_FULL -> "the disk is full; make room";
-            case SQLITE_READONLY, SQLITE_PERM, SQLITE_CANTOPEN -> "check the rights of the file and of its folder";
+            case SQLITE_FULL -> "the disk is full; free some space";
+            case SQLITE_READONLY, SQLITE_PERM, SQLITE_CANTOPEN -> "check the permissions of the file and its directory";
             case SQLITE_OK -> e.getMessage(); // not SQLite's
             default -> "check the disk";
         };

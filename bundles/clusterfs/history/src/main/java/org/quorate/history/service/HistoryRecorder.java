@@ -50,19 +50,20 @@ public final class HistoryRecorder implements TreeRecorder {
     private static final long FLUSH_MILLIS = 10_000;
     private static final long MOMENT_MILLIS = 200;
 
-    @ObjectClassDefinition(name = "History of the tree")
+    @ObjectClassDefinition(name = "Cluster file system history")
     @interface Config {
         @AttributeDefinition(
-                name = "Most bytes",
+                name = "Maximum size",
                 min = "1048576",
-                description = "Of the file. Beyond it the oldest versions are forgotten; the tree itself stays in it.")
+                description =
+                        "Size limit of the history file, in bytes. Above it the oldest versions are deleted; the current version is always kept.")
         long max_bytes() default 268435456;
 
         @AttributeDefinition(
-                name = "Most days",
+                name = "Maximum age",
                 min = "1",
                 max = "36500",
-                description = "Versions that are older are forgotten when the next change is written.")
+                description = "Retention time in days. Older versions are deleted when the next change is recorded.")
         int max_days() default 90;
     }
 
@@ -220,7 +221,7 @@ public final class HistoryRecorder implements TreeRecorder {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        throw new HistoryException(file.path() + ": is behind the tree; see the log, and try again");
+        throw new HistoryException(file.path() + ": lags behind the cluster file system; check the log and try again");
     }
 
     /** Trees that are in the file already. */
@@ -245,7 +246,7 @@ public final class HistoryRecorder implements TreeRecorder {
             }
             write(backlog.take(0));
         } catch (InterruptedException e) {
-            throw new AssertionError("nobody interrupts the thread of the history", e);
+            throw new AssertionError("the history thread is never interrupted", e);
         }
     }
 

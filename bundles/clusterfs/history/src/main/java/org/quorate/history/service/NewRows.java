@@ -31,7 +31,7 @@ final class NewRows {
 
     /** A query finds it after {@link #flush}. */
     void add(Object... row) throws SQLException {
-        assert row.length == columns : "a value for each column";
+        assert row.length == columns : "expected one value per column";
         Collections.addAll(values, row);
         if (values.size() == ROWS_AT_ONCE * columns) {
             flush(several, values.size());

@@ -57,7 +57,7 @@ final class Points {
 
     private String missing(String name) throws SQLException {
         if (name.matches(SNAPSHOT + "\\d{1,18}")) {
-            return "snapshot " + name + " is not kept; tree:snapshots lists those that are";
+            return "snapshot " + name + " does not exist; tree:snapshots lists the available snapshots";
         }
         if (!name.matches("\\d{1,18}")) {
             return "version " + name + ": must be a number, " + TreeHistory.NOW + ", or the name of a snapshot";
@@ -65,19 +65,19 @@ final class Points {
         long version = Long.parseLong(name);
         long newest = steps.versionUpTo(Long.MAX_VALUE);
         if (version > newest) {
-            return "version " + name + " is yet to come: the newest is " + newest;
+            return "version " + name + " does not exist yet: the newest is " + newest;
         }
         var oldest = steps.oldest().filter(step -> version < step.version());
         if (oldest.isPresent()) {
             var time = TIME.format(
                     Instant.ofEpochSecond(Integer.toUnsignedLong(oldest.get().timeSeconds())));
-            return "version " + name + " is not kept: the oldest kept is "
+            return "version " + name + " is no longer retained: the oldest is "
                     + oldest.get().version() + " of " + time + "; raise max.bytes or max.days of " + HistoryRecorder.PID
-                    + " to keep more from now on";
+                    + " to retain more in future";
         }
         long before = steps.versionUpTo(version);
         long after = Sql.number(connection, "SELECT min(version) FROM span WHERE version > " + version);
-        return "version " + name + " was never on this node, which went from " + before + " to " + after
-                + " in one step; ask another node, or name one of these";
+        return "version " + name + " never existed on this node, which went from " + before + " to " + after
+                + " in one step; use one of these versions, or try another node";
     }
 }

@@ -9,12 +9,12 @@ import java.util.TreeSet;
 import org.quorate.history.service.States.Paths;
 
 /**
- * Forgets what is beyond the budget: the oldest steps first, span by span; when one is left, the oldest snapshots. Only the paths of a span
- * are looked at, so that it takes as long in a large file as in a small one. Of their states those stay that a tree still has which is kept,
- * each with rows of its own. Used by one thread.
+ * Deletes history that exceeds the budget: first the oldest steps, span by span, and when one span is left, the oldest
+ * snapshots. It visits only the paths of a span, so the cost does not depend on the file size. States that a retained
+ * version still needs are kept, each in its own rows. Not thread safe.
  */
-final class Forgetting {
-    /** In one transaction, whose pages are all in the log of the file. */
+final class Pruner {
+    /** Maximum number of spans per transaction; all pages of a transaction are held in the write-ahead log. */
     private static final int MAX_SPANS = 64;
 
     private final Connection connection;
@@ -29,7 +29,7 @@ final class Forgetting {
     private final Prepared releaseContent;
     private final Packer packer = new Packer();
 
-    Forgetting(Connection connection, Steps steps, States states, Courtesy courtesy) {
+    Pruner(Connection connection, Steps steps, States states, Courtesy courtesy) {
         this.connection = connection;
         this.steps = steps;
         this.states = states;
@@ -47,18 +47,18 @@ final class Forgetting {
         while (isOldestSpanBeyond(budget, oldestSeconds)) {
             Sql.atomically(connection, () -> {
                 for (int i = 0; i < MAX_SPANS && isOldestSpanBeyond(budget, oldestSeconds); i++) {
-                    forgetOldestSpan();
+                    deleteOldestSpan();
                 }
             });
         }
-        forgetSnapshots("time < " + oldestSeconds);
+        deleteSnapshots("time < " + oldestSeconds);
         boolean more = true;
         while (more && bytes() > budget.maxBytes()) {
-            more = forgetSnapshots("id = (SELECT min(id) FROM snapshot)");
+            more = deleteSnapshots("id = (SELECT min(id) FROM snapshot)");
         }
     }
 
-    /** The last step that is too old stays: its tree is the one that was there when the days began. */
+    /** The last expired step is kept, because it holds the state at the start of the retention period. */
     private boolean isOldestSpanBeyond(Budget budget, long oldestSeconds) throws SQLException {
         var second = steps.spanAfter(Sql.number(connection, "SELECT min(seq) FROM span"));
         return second.isPresent()
@@ -66,33 +66,33 @@ final class Forgetting {
                         || bytes() > budget.maxBytes());
     }
 
-    /** What is used of the file, which never becomes smaller. */
+    /** Returns the bytes in use; the file itself never shrinks. */
     private long bytes() throws SQLException {
         long pages = Sql.number(connection, "PRAGMA page_count") - Sql.number(connection, "PRAGMA freelist_count");
         return pages * Sql.number(connection, "PRAGMA page_size");
     }
 
-    private void forgetOldestSpan() throws SQLException {
+    private void deleteOldestSpan() throws SQLException {
         var span = steps.spanAfter(0).orElseThrow();
         Sql.update(connection, "DELETE FROM span WHERE seq = " + span.first().seq());
-        thinOut(span.first().firstState(), span.last().endState(), span.last().seq());
+        prune(span.first().firstState(), span.last().endState(), span.last().seq());
     }
 
-    /** Answers whether there were any. */
-    private boolean forgetSnapshots(String which) throws SQLException {
+    /** Returns whether any snapshot was deleted. */
+    private boolean deleteSnapshots(String which) throws SQLException {
         if (Sql.number(connection, "SELECT count(*) FROM snapshot WHERE " + which) == 0) {
             return false;
         }
         Sql.atomically(connection, () -> {
             Sql.update(connection, "DELETE FROM snapshot WHERE " + which);
             var oldest = steps.oldest().orElseThrow(() -> Sql.damaged("a snapshot without a step"));
-            thinOut(0, oldest.firstState(), oldest.seq() - 1);
+            prune(0, oldest.firstState(), oldest.seq() - 1);
         });
         return true;
     }
 
-    /** Of the paths of these states, whose steps are forgotten, and are that one at the latest. */
-    private void thinOut(long firstId, long endId, long lastSeq) throws SQLException {
+    /** Prunes the paths of a range of states whose steps, up to {@code lastSeq}, were deleted. */
+    private void prune(long firstId, long endId, long lastSeq) throws SQLException {
         var snapshots = snapshots();
         for (long id = firstId; id < endId; ) {
             var found = states.pathsFrom(id).filter(row -> row.firstId() < endId);
@@ -102,7 +102,7 @@ final class Forgetting {
             var row = found.get();
             deletePaths.update(row.firstId());
             for (var path : new TreeSet<>(row.paths())) {
-                thinOut(path, row, lastSeq, snapshots);
+                prune(path, row, lastSeq, snapshots);
                 courtesy.giveWay();
             }
             id = row.endId();
@@ -120,8 +120,8 @@ final class Forgetting {
         return seqs;
     }
 
-    /** Of one path, its states up to the end of a row of paths that is deleted. */
-    private void thinOut(String path, Paths row, long lastSeq, NavigableSet<Long> snapshots) throws SQLException {
+    /** Prunes the states of one path, up to the end of a deleted row of paths. */
+    private void prune(String path, Paths row, long lastSeq, NavigableSet<Long> snapshots) throws SQLException {
         var old = states.newest(path, lastSeq, Integer.MAX_VALUE).reversed().stream()
                 .filter(state -> state.id() < row.endId())
                 .toList();
@@ -139,7 +139,9 @@ final class Forgetting {
         }
     }
 
-    /** The last one, and those that a snapshot has. That nothing is there needs no state where there was nothing before. */
+    /**
+     * Returns the last state and those that a snapshot needs. A deletion is needed only if the path existed before it.
+     */
     private static List<State> needed(List<State> old, NavigableSet<Long> snapshots) {
         var kept = new ArrayList<State>();
         for (int i = 0; i < old.size(); i++) {

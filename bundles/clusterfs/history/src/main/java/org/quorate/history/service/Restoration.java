@@ -111,7 +111,7 @@ final class Restoration {
                 version == before
                         ? "nothing was restored: " + why
                         : "restored in part, up to version " + version + ": " + why
-                                + "; the same command goes on, version " + before + " is the way back");
+                                + "; repeat the command to continue, or roll back to version " + before);
     }
 
     private void makeDirectories() throws ExecutionException, InterruptedException {

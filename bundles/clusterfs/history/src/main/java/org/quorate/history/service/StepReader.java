@@ -55,7 +55,7 @@ final class StepReader implements AutoCloseable {
     }
 
     private static SQLException forgotten() {
-        return new SQLException("the version was forgotten a moment ago; name a newer one");
+        return new SQLException("the version has just been deleted from the history; use a newer one");
     }
 
     /** Steps that changed something at or below a path, the newest first. */

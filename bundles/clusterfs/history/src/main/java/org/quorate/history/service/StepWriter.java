@@ -26,7 +26,7 @@ final class StepWriter implements AutoCloseable {
     private final Steps steps;
     private final States states;
     private final NewStates newStates;
-    private final Forgetting forgetting;
+    private final Pruner pruner;
     private final Prepared spanRow;
     private final Prepared shared;
     private final Prepared snapshot;
@@ -46,7 +46,7 @@ final class StepWriter implements AutoCloseable {
         steps = new Steps(connection);
         states = new States(connection);
         newStates = new NewStates(connection, courtesy::giveWay);
-        forgetting = new Forgetting(connection, steps, states, courtesy);
+        pruner = new Pruner(connection, steps, states, courtesy);
         spanRow = new Prepared(
                 connection, "INSERT INTO span (" + Span.COLUMNS + ", alone) VALUES (?, ?, ?, ?, ?, ?, ?, ?)");
         shared = new Prepared(connection, "UPDATE span SET alone = 0 WHERE alone");
@@ -201,7 +201,7 @@ final class StepWriter implements AutoCloseable {
     }
 
     void forget(Budget budget) throws SQLException {
-        forgetting.keepWithin(budget, Instant.now().getEpochSecond());
+        pruner.keepWithin(budget, Instant.now().getEpochSecond());
     }
 
     @Override

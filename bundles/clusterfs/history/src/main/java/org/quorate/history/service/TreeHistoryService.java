@@ -76,8 +76,8 @@ public final class TreeHistoryService implements TreeHistory {
 
     /** The one node that has it tells all. */
     private void lost(Lost tree) {
-        var message = "this node's copy, version " + tree.version() + ", had changes of its own when version "
-                + tree.replacedBy() + " of the other nodes replaced it; it is kept on this node as " + tree.name();
+        var message = "this node's copy, version " + tree.version() + ", had local changes when version "
+                + tree.replacedBy() + " from the other nodes replaced it; it is kept on this node as " + tree.name();
         LOG.log(Level.WARNING, "history: {0}", message);
         tellAll(ClusterLog.ERROR, "root", message);
     }
@@ -86,7 +86,7 @@ public final class TreeHistoryService implements TreeHistory {
     public List<TreeChange> changes(String path, int limit) throws HistoryException {
         var changes = ask(reader -> reader.changes(path, limit));
         if (changes.isEmpty()) {
-            throw new HistoryException(path + ": nothing is known of it in the versions that are kept");
+            throw new HistoryException(path + ": not found in any retained version");
         }
         return changes;
     }
@@ -98,7 +98,7 @@ public final class TreeHistoryService implements TreeHistory {
             long after = reader.step(to);
             var deltas = reader.differences(path, before, after);
             if (deltas.isEmpty() && !path.isEmpty() && reader.at(path, after).isEmpty()) {
-                throw new HistoryException(path + ": is neither in version " + from + " nor in " + to);
+                throw new HistoryException(path + ": exists neither in version " + from + " nor in " + to);
             }
             var differences = new ArrayList<Difference>(deltas.size());
             for (var delta : deltas) {
@@ -133,8 +133,8 @@ public final class TreeHistoryService implements TreeHistory {
 
     @Override
     public synchronized Restored restore(String path, String version, String user) throws HistoryException {
-        var what = path.isEmpty() ? "the tree" : path;
-        var author = new Author(user, "restores " + what + " from version " + version);
+        var what = path.isEmpty() ? "the cluster file system" : path;
+        var author = new Author(user, "restoring " + what + " from version " + version);
         var restoration = ask(reader -> {
             long now = reader.step(NOW);
             return new Restoration(
@@ -145,8 +145,8 @@ public final class TreeHistoryService implements TreeHistory {
             tellAll(
                     ClusterLog.INFO,
                     user,
-                    what + " is as in version " + version + " again, since version " + restored.after()
-                            + "; before: version " + restored.before());
+                    what + " was restored from version " + version + " as version " + restored.after()
+                            + "; previous version: " + restored.before());
         }
         return restored;
     }
@@ -155,8 +155,8 @@ public final class TreeHistoryService implements TreeHistory {
     private static List<Delta> way(StepReader reader, String path, long now, long then, String version)
             throws SQLException, HistoryException {
         if (!path.isEmpty() && reader.at(path, then).isEmpty()) {
-            throw new HistoryException(path + ": was not there in version " + version
-                    + "; tree:history tells when it was, tree:rm removes it");
+            throw new HistoryException(path + ": did not exist in version " + version
+                    + "; use tree:history to see when it existed, or tree:rm to remove it");
         }
         var way = new ArrayList<Delta>();
         for (int slash = path.indexOf('/'); slash > 0; slash = path.indexOf('/', slash + 1)) {

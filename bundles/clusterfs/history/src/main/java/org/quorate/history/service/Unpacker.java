@@ -30,7 +30,7 @@ final class Unpacker {
                 return number;
             }
         }
-        throw Sql.damaged("a number has no end");
+        throw Sql.damaged("a number is truncated");
     }
 
     int unsigned() throws SQLException {
@@ -50,7 +50,7 @@ final class Unpacker {
     /** Answers where they begin. */
     private int skip(int length) throws SQLException {
         if (length < 0 || length > bytes.length - position) {
-            throw Sql.damaged("a value ends too soon");
+            throw Sql.damaged("a value is truncated");
         }
         position += length;
         return position - length;

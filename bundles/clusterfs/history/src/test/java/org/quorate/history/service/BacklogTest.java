@@ -28,7 +28,7 @@ class BacklogTest {
         try (var writer = new StepWriter(file.connect());
                 var reader = new StepReader(file.connect())) {
             writer.write(waiting);
-            assertThat(reader.changes("", 100)).extracting(TreeChange::reason).contains("several changes in a row");
+            assertThat(reader.changes("", 100)).extracting(TreeChange::reason).contains("several consecutive changes");
             assertThat(reader.differences("", reader.step("1"), reader.step("now")))
                     .extracting(Delta::path)
                     .containsExactlyElementsOf(tree.files().keySet());

@@ -69,9 +69,9 @@ class BudgetTest {
             tree.put("a", "3");
             kept.recorder.reader();
             assertThatThrownBy(() -> kept.history.diff("a", "2", "now"))
-                    .hasMessageStartingWith("version 2 is not kept: the oldest kept is ")
+                    .hasMessageStartingWith("version 2 is no longer retained: the oldest is ")
                     .hasMessageEndingWith(
-                            "; raise max.bytes or max.days of org.quorate.history to keep more from now on");
+                            "; raise max.bytes or max.days of org.quorate.history to retain more in future");
             kept.history.restore("b", "now", "admin");
             assertThat(kept.history.diff("", "now", "now")).isEmpty();
         }

@@ -25,7 +25,7 @@ import org.quorate.history.service.Backlog.Waiting;
 import org.quorate.spi.history.PastEntry;
 
 /** Random changes, written in batches of random length and forgotten, against copies of the trees. */
-class ForgettingTest {
+class PrunerTest {
     private static final int DAYS = 36_500;
     private static final int NAMES = 40;
     private static final int MAX_BYTES = 520 << 10;

@@ -39,7 +39,7 @@ class RestoreTest {
         assertThat(restored.written()).isEqualTo(1);
         var change = history.changes("a", 1).getFirst();
         assertThat(change.user()).contains("admin");
-        assertThat(change.reason()).isEqualTo("restores a from version 2");
+        assertThat(change.reason()).isEqualTo("restoring a from version 2");
         history.restore("a", Long.toString(restored.before()), "admin");
         assertThat(tree.files()).containsEntry("a", "new");
     }
@@ -116,7 +116,7 @@ class RestoreTest {
     void whatWasNotThereIsToldInsteadOfRemoved() throws Exception {
         tree.put("a", "1").put("b", "1");
         assertThatThrownBy(() -> history.restore("b", "2", "admin"))
-                .hasMessageStartingWith("b: was not there in version 2; tree:history tells when it was");
+                .hasMessageStartingWith("b: did not exist in version 2; use tree:history to see when it existed");
         assertThat(tree.files()).containsEntry("b", "1");
     }
 }

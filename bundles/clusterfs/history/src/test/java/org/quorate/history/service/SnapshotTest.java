@@ -83,7 +83,7 @@ class SnapshotTest {
             tree.takeOver(others);
             var change = kept.history.changes("", 1).getFirst();
             assertThat(change.version()).isEqualTo(7);
-            assertThat(change.reason()).isEqualTo("taken over from other nodes");
+            assertThat(change.reason()).isEqualTo("synchronized from other nodes");
             assertThat(change.entries()).extracting(EntryChange::path).containsExactly("a", "b", "common", "gone");
             assertThat(kept.history.snapshots()).isEmpty();
         }

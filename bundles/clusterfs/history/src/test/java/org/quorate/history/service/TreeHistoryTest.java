@@ -73,8 +73,7 @@ class TreeHistoryTest {
         tree.put("d/e/f", "1").put("d.conf", "2").put("da", "3");
         assertThat(history.changes("d", 10)).extracting(TreeChange::version).containsExactly(4L, 3L, 2L);
         assertThat(history.changes("", 2)).extracting(TreeChange::version).containsExactly(6L, 5L);
-        assertThatThrownBy(() -> history.changes("never", 10))
-                .hasMessage("never: nothing is known of it in the versions that are kept");
+        assertThatThrownBy(() -> history.changes("never", 10)).hasMessage("never: not found in any retained version");
     }
 
     @Test
@@ -101,7 +100,7 @@ class TreeHistoryTest {
         assertThat(history.diff("", "now", "4")).hasSize(3);
         assertThat(history.diff("same", "4", "now")).isEmpty();
         assertThatThrownBy(() -> history.diff("never", "4", "now"))
-                .hasMessageContaining("is neither in version 4 nor in now");
+                .hasMessageContaining("exists neither in version 4 nor in now");
     }
 
     @Test
@@ -146,22 +145,23 @@ class TreeHistoryTest {
         kept = TestHistory.of(folder, tree);
         var change = kept.history.changes("", 10).getFirst();
         assertThat(change.version()).isEqualTo(6);
-        assertThat(change.reason()).isEqualTo("changed while no history was written");
+        assertThat(change.reason()).isEqualTo("changed while history was not recorded");
         assertThat(change.entries())
                 .extracting(EntryChange::path, EntryChange::kind)
                 .containsExactly(tuple("a", Kind.CHANGED), tuple("b", Kind.REMOVED));
         assertThatThrownBy(() -> kept.history.diff("a", "5", "now"))
-                .hasMessage("version 5 was never on this node, which went from 3 to 6 in one step;"
-                        + " ask another node, or name one of these");
+                .hasMessage("version 5 never existed on this node, which went from 3 to 6 in one step;"
+                        + " use one of these versions, or try another node");
     }
 
     @Test
     void versionsThatAreNotThereAreToldWithThoseThatAre() throws Exception {
         tree.put("a", "1");
-        assertThatThrownBy(() -> history.diff("a", "3", "now")).hasMessage("version 3 is yet to come: the newest is 2");
+        assertThatThrownBy(() -> history.diff("a", "3", "now"))
+                .hasMessage("version 3 does not exist yet: the newest is 2");
         assertThatThrownBy(() -> history.diff("a", "-1", "now")).hasMessageContaining("must be a number, now, or");
         assertThatThrownBy(() -> history.diff("a", "lost1", "now"))
-                .hasMessage("snapshot lost1 is not kept; tree:snapshots lists those that are");
+                .hasMessage("snapshot lost1 does not exist; tree:snapshots lists the available snapshots");
     }
 
     @ParameterizedTest

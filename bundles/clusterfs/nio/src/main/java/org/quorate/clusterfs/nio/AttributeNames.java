@@ -68,7 +68,7 @@ final class AttributeNames {
                 view.setPermissions(Objects.requireNonNull((Set<?>) value, name).stream()
                         .map(PosixFilePermission.class::cast)
                         .collect(Collectors.toSet()));
-            default -> throw new IllegalArgumentException("'" + name + "' is not to be set");
+            default -> throw new IllegalArgumentException("attribute '" + name + "' cannot be set");
         }
     }
 
@@ -87,11 +87,13 @@ final class AttributeNames {
                 all.putAll(POSIX);
                 yield all;
             }
-            default -> throw new UnsupportedOperationException("view '" + view + "'; there are " + VIEWS);
+            default ->
+                throw new UnsupportedOperationException("unknown view '" + view + "'; available views: " + VIEWS);
         };
     }
 
     private static IllegalArgumentException unknown(String name, Map<String, ?> known) {
-        return new IllegalArgumentException("'" + name + "'; there are " + known.keySet());
+        return new IllegalArgumentException(
+                "unknown attribute '" + name + "'; available attributes: " + known.keySet());
     }
 }

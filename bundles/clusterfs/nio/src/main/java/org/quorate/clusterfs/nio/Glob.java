@@ -62,7 +62,7 @@ final class Glob {
 
     private void openGroup() {
         if (inGroup) {
-            throw wrong("{ inside of {}");
+            throw wrong("nested { is not supported");
         }
         inGroup = true;
         regex.append("(?:");
@@ -74,7 +74,7 @@ final class Glob {
         int first = at;
         int end = glob.indexOf(']', first);
         if (end <= first || glob.substring(first, end).contains("/")) {
-            throw wrong("[ without ], or not with characters of a name");
+            throw wrong("[ without ], or invalid characters in brackets");
         }
         for (; at < end; at++) {
             if (glob.charAt(at) == '-' && at > first && at < end - 1) {

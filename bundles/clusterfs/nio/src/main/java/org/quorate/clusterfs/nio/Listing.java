@@ -32,7 +32,7 @@ final class Listing implements DirectoryStream<Path> {
     @Override
     public Iterator<Path> iterator() {
         if (begun || closed) {
-            throw new IllegalStateException("the directory was listed already, or closed");
+            throw new IllegalStateException("the directory stream is closed or was already iterated");
         }
         begun = true;
         return paths;

@@ -16,7 +16,7 @@ import org.quorate.tree.TreeException;
 record Transfer(TreeFileSystem files, TreePath source, TreePath target, Set<CopyOption> options) {
     void copy() throws IOException {
         if (options.contains(StandardCopyOption.ATOMIC_MOVE)) {
-            throw new UnsupportedOperationException("ATOMIC_MOVE of a copy");
+            throw new UnsupportedOperationException("ATOMIC_MOVE is not supported for a copy");
         }
         var from = files.lookup().existing(source, !options.contains(LinkOption.NOFOLLOW_LINKS));
         var to = files.lookup().place(target, false);

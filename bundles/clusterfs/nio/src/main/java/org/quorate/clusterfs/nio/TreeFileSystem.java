@@ -56,7 +56,7 @@ public final class TreeFileSystem extends FileSystem {
 
     @Override
     public void close() {
-        throw new UnsupportedOperationException("the file system of the tree ends with its service");
+        throw new UnsupportedOperationException("the cluster file system cannot be closed; it closes with its service");
     }
 
     @Override
@@ -107,7 +107,7 @@ public final class TreeFileSystem extends FileSystem {
             case "glob" -> Pattern.compile(Glob.regex(text), Pattern.DOTALL);
             case "regex" -> Pattern.compile(text);
             case "" -> throw new IllegalArgumentException("'" + syntaxAndPattern + "' must begin with glob: or regex:");
-            default -> throw new UnsupportedOperationException("syntax '" + syntax + "'; there are glob and regex");
+            default -> throw new UnsupportedOperationException("unknown syntax '" + syntax + "'; use glob or regex");
         };
         return path -> pattern.matcher(path.toString()).matches();
     }

@@ -44,7 +44,7 @@ final class TreePath implements Path {
         if (path instanceof TreePath own) {
             return own;
         }
-        throw new ProviderMismatchException(path + " is not a path of the tree");
+        throw new ProviderMismatchException(path + " is not a path in the cluster file system");
     }
 
     /** From the root; nothing for the root itself. */
@@ -101,7 +101,8 @@ final class TreePath implements Path {
     @Override
     public TreePath subpath(int beginIndex, int endIndex) {
         if (beginIndex < 0 || endIndex > names.size() || beginIndex >= endIndex) {
-            throw new IllegalArgumentException("names " + beginIndex + " to " + endIndex + " of '" + this + "'");
+            throw new IllegalArgumentException(
+                    "invalid name range " + beginIndex + " to " + endIndex + " of '" + this + "'");
         }
         return with(false, names.subList(beginIndex, endIndex));
     }
@@ -153,7 +154,8 @@ final class TreePath implements Path {
     public TreePath relativize(Path other) {
         var target = of(other);
         if (target.absolute != absolute) {
-            throw new IllegalArgumentException("'" + other + "' and '" + this + "' are not both absolute or relative");
+            throw new IllegalArgumentException(
+                    "'" + other + "' and '" + this + "' must both be absolute or both be relative");
         }
         if (isEmpty()) {
             return target;
@@ -167,7 +169,8 @@ final class TreePath implements Path {
         var way = new ArrayList<String>();
         for (var name : from.subList(common, from.size())) {
             if (name.equals("..")) {
-                throw new IllegalArgumentException("there is no way from '" + this + "' to '" + other + "'");
+                throw new IllegalArgumentException(
+                        "cannot compute a relative path from '" + this + "' to '" + other + "'");
             }
             way.add("..");
         }
@@ -201,7 +204,7 @@ final class TreePath implements Path {
         if (watcher instanceof TreeWatcher own) {
             return own.register(this, List.of(events));
         }
-        throw new ProviderMismatchException("a path of the tree is watched by a watch service of its file system");
+        throw new ProviderMismatchException("the watch service must belong to the cluster file system");
     }
 
     @Override

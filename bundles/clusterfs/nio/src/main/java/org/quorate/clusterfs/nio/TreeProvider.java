@@ -59,7 +59,7 @@ final class TreeProvider extends FileSystemProvider {
 
     @Override
     public FileSystem newFileSystem(URI uri, Map<String, ?> env) {
-        throw new UnsupportedOperationException("the file system of the tree is a service");
+        throw new UnsupportedOperationException("the cluster file system already exists; obtain it as an OSGi service");
     }
 
     @Override
@@ -86,7 +86,7 @@ final class TreeProvider extends FileSystemProvider {
         if (appends
                 && (options.contains(StandardOpenOption.READ)
                         || options.contains(StandardOpenOption.TRUNCATE_EXISTING))) {
-            throw new IllegalArgumentException("APPEND goes neither with READ nor with TRUNCATE_EXISTING");
+            throw new IllegalArgumentException("APPEND cannot be combined with READ or TRUNCATE_EXISTING");
         }
         boolean writes = appends || options.contains(StandardOpenOption.WRITE);
         var entry = writes ? openToWrite(own, options) : existing(own, follows(options));
@@ -144,7 +144,8 @@ final class TreeProvider extends FileSystemProvider {
     private static void checkInitial(FileAttribute<?>... attributes) {
         for (var attribute : attributes) {
             if (!attribute.name().equals("posix:permissions")) {
-                throw new UnsupportedOperationException("'" + attribute.name() + "' of a new file");
+                throw new UnsupportedOperationException(
+                        "attribute '" + attribute.name() + "' cannot be set when a file is created");
             }
         }
     }
@@ -154,7 +155,7 @@ final class TreeProvider extends FileSystemProvider {
         var own = TreePath.of(path);
         var all = Arrays.asList(options);
         if (all.contains(StandardOpenOption.READ)) {
-            throw new IllegalArgumentException("READ is not for writing");
+            throw new IllegalArgumentException("READ is not allowed for an output stream");
         }
         var set = new HashSet<>(all);
         if (all.isEmpty()) {

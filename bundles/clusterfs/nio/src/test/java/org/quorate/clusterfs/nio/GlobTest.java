@@ -97,7 +97,7 @@ class GlobTest {
     void regularExpressionsAreTheOtherSyntax() {
         assertThat(files.getPathMatcher("regex:a+").matches(files.getPath("aaa")))
                 .isTrue();
-        assertThatThrownBy(() -> files.getPathMatcher("sql:a%")).hasMessageContaining("glob and regex");
+        assertThatThrownBy(() -> files.getPathMatcher("sql:a%")).hasMessageContaining("glob or regex");
         assertThatThrownBy(() -> files.getPathMatcher("a*")).hasMessageContaining("must begin with");
     }
 }

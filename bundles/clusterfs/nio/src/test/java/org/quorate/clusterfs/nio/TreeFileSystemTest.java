@@ -100,7 +100,8 @@ class TreeFileSystemTest {
         var time = FileTime.fromMillis(4_000_000_000_000L);
         Files.setAttribute(path("f"), "basic:lastModifiedTime", time);
         assertThat(Files.getLastModifiedTime(path("f"))).isEqualTo(time);
-        assertThatThrownBy(() -> Files.getAttribute(path("f"), "colour")).hasMessageContaining("'colour'; there are");
+        assertThatThrownBy(() -> Files.getAttribute(path("f"), "colour"))
+                .hasMessageContaining("'colour'; available attributes");
         assertThatThrownBy(() -> Files.getAttribute(path("f"), "dos:hidden")).hasMessageContaining("view 'dos'");
     }
 

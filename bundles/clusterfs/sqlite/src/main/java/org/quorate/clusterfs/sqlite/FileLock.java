@@ -29,11 +29,11 @@ final class FileLock implements AutoCloseable {
         } catch (IOException e) {
             close(channel);
             throw new StoreException(
-                    path + ": cannot be locked (" + e.getMessage() + "); check the folder's rights", e);
+                    path + ": cannot be locked (" + e.getMessage() + "); check the permissions of its directory", e);
         }
         close(channel);
         throw new StoreException(
-                database + ": is in use by another process; stop that node or give this one another home");
+                database + ": is in use by another process; stop that node, or use another home directory");
     }
 
     private static void close(@Nullable FileChannel channel) {

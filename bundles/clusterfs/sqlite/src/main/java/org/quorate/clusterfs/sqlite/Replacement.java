@@ -47,7 +47,7 @@ final class Replacement {
             Files.move(next, path, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new StoreException(
-                    path + ": is damaged and cannot be replaced (" + e + "); check folder and space", e);
+                    path + ": is damaged and cannot be replaced (" + e + "); check the directory and free space", e);
         }
     }
 

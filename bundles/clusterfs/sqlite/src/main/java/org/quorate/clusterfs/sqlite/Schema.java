@@ -54,7 +54,7 @@ final class Schema {
                 && !columns(connection, "SELECT name, upper(type) FROM pragma_table_info('tree')")
                         .equals(COLUMNS)) {
             throw new StoreException(file + ": is a database with the tables " + tables.keySet()
-                    + ", not a tree of this version; move it away or name another home");
+                    + ", not a supported config.db; move it away or use another home directory");
         }
         return !tables.isEmpty();
     }
@@ -63,7 +63,7 @@ final class Schema {
     static void checkStructure(Connection connection, String file) throws SQLException, StoreException {
         try (var statement = connection.createStatement();
                 var result = statement.executeQuery("PRAGMA quick_check(1)")) {
-            var found = result.next() ? result.getString(1) : "no answer";
+            var found = result.next() ? result.getString(1) : "no result";
             if (!found.equals("ok")) {
                 var what = found.lines().findFirst().orElse(found);
                 throw StoreException.damaged(file + ": is damaged (" + what + "); " + SqliteFile.RESTORE, null);
@@ -76,7 +76,7 @@ final class Schema {
                 var result = statement.executeQuery("PRAGMA user_version")) {
             if (result.next() && result.getInt(1) != 0) {
                 throw new StoreException(file + ": has version " + result.getInt(1)
-                        + ", this program knows 0; start the newer program or move the file away");
+                        + ", but this release supports version 0; use a newer release or move the file away");
             }
         }
     }

@@ -26,7 +26,7 @@ import org.sqlite.SQLiteException;
 
 /** One open file with a tree. */
 final class SqliteFile implements AutoCloseable {
-    static final String RESTORE = "restore a backup, or move the file away to take the tree from the other members";
+    static final String RESTORE = "restore a backup, or move the file away to synchronize from the other members";
 
     private static final int BUSY_TIMEOUT_MILLIS = 10_000;
     private static final String ROW = "inode, parent, version, writer, mtime, type, CAST(name AS BLOB), data";
@@ -119,7 +119,7 @@ final class SqliteFile implements AutoCloseable {
         try (var connection = source.getConnection()) {
             Schema.checkStructure(connection, path.toString());
         } catch (SQLException e) {
-            throw failure(path, "cannot be examined", e);
+            throw failure(path, "cannot be checked", e);
         }
     }
 
@@ -154,19 +154,20 @@ final class SqliteFile implements AutoCloseable {
         } catch (FileAlreadyExistsException e) {
             checkExisting(path);
         } catch (IOException e) {
-            throw new StoreException(path + ": cannot be made (" + e + "); check folder, rights and space", e);
+            throw new StoreException(
+                    path + ": cannot be created (" + e + "); check the directory, its permissions and free space", e);
         }
     }
 
     private static void checkExisting(Path path) throws StoreException {
         if (!Files.isRegularFile(path) || !Files.isReadable(path) || !Files.isWritable(path)) {
-            throw new StoreException(path + ": is no file that this user may read and write; check its rights");
+            throw new StoreException(path + ": is not a file that this user can read and write; check its permissions");
         }
         try {
             Files.setPosixFilePermissions(
                     path, Set.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE));
         } catch (IOException | UnsupportedOperationException e) {
-            throw new StoreException(path + ": its rights cannot be set to 0600 (" + e + "); check its owner", e);
+            throw new StoreException(path + ": its permissions cannot be set to 0600 (" + e + "); check its owner", e);
         }
     }
 
@@ -184,7 +185,8 @@ final class SqliteFile implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            throw new StoreException(path + ": an old log beside it cannot be moved (" + e + "); remove it", e);
+            throw new StoreException(
+                    path + ": its stale write-ahead log cannot be moved (" + e + "); remove the log", e);
         }
     }
 
@@ -196,7 +198,7 @@ final class SqliteFile implements AutoCloseable {
         try (var statement = connection.createStatement()) {
             try (var misfit = statement.executeQuery(Schema.misfits())) {
                 if (misfit.next()) {
-                    throw damaged(path, misfit.getLong(1), "has a value of the wrong kind");
+                    throw damaged(path, misfit.getLong(1), "has a value of the wrong type");
                 }
             }
             var rows = new ArrayList<StoredEntry>();
@@ -333,10 +335,10 @@ final class SqliteFile implements AutoCloseable {
     static StoreException failure(Path path, String what, SQLException e) {
         var code = SQLiteErrorCode.getErrorCode(e.getErrorCode() & 0xFF);
         var next = switch (code) {
-            case SQLITE_NOTADB, SQLITE_CORRUPT -> "it is damaged or no database; " + RESTORE;
-            case SQLITE_BUSY, SQLITE_LOCKED -> "another program has it locked; end that program";
+            case SQLITE_NOTADB, SQLITE_CORRUPT -> "it is damaged or not a database; " + RESTORE;
+            case SQLITE_BUSY, SQLITE_LOCKED -> "another program has locked it; stop that program";
             case SQLITE_FULL -> "the disk is full; free some space";
-            case SQLITE_READONLY, SQLITE_PERM, SQLITE_CANTOPEN -> "check the rights of the file and of its folder";
+            case SQLITE_READONLY, SQLITE_PERM, SQLITE_CANTOPEN -> "check the permissions of the file and its directory";
             default -> "check the disk and its free space";
         };
         var message = path + ": " + what + " (" + code + "): " + next;

@@ -33,12 +33,13 @@ public final class SqliteTreeStore implements TreeStore {
 
     private static final System.Logger LOG = System.getLogger(SqliteTreeStore.class.getName());
 
-    @ObjectClassDefinition(name = "SQLite store of the tree")
+    @ObjectClassDefinition(name = "SQLite store of the cluster file system")
     @interface Config {
         @AttributeDefinition(
                 name = "Synchronous",
-                description = "FULL: an acknowledged write survives a power failure. NORMAL: the newest writes can be"
-                        + " lost in one, and come back from the other members.",
+                description =
+                        "FULL: an acknowledged write survives a power failure. NORMAL: a power failure can lose the"
+                                + " latest writes, which are then recovered from the other members.",
                 options = {@Option("FULL"), @Option("NORMAL")})
         String synchronous() default "FULL";
     }
@@ -136,7 +137,7 @@ public final class SqliteTreeStore implements TreeStore {
             damage = e;
             throw e;
         }
-        LOG.log(Level.WARNING, "{0}: written anew; the damaged file is kept as {1}", path, Replacement.kept(path));
+        LOG.log(Level.WARNING, "{0}: rewritten; the damaged file is kept as {1}", path, Replacement.kept(path));
     }
 
     /** The path of the file. */

@@ -62,7 +62,7 @@ public final class TreeFile implements TreeStore, AutoCloseable {
     /** All rows at one moment. The file stays as it is, and may be in use by a node. */
     public static List<StoredEntry> read(Path path) throws StoreException {
         if (!Files.isRegularFile(path)) {
-            throw new StoreException(path + ": is no file; name the config.db of a node, or a folder");
+            throw new StoreException(path + ": is not a file; specify the config.db of a node, or a directory");
         }
         try {
             return isAtRest(path) ? readCopy(path) : load(path, path, true);
@@ -82,7 +82,7 @@ public final class TreeFile implements TreeStore, AutoCloseable {
                     && header[WRITE_VERSION] == BY_LOG
                     && Files.notExists(path.resolveSibling(path.getFileName() + "-shm"));
         } catch (IOException e) {
-            throw new StoreException(path + ": cannot be read (" + e + "); check its rights", e);
+            throw new StoreException(path + ": cannot be read (" + e + "); check its permissions", e);
         }
     }
 
@@ -95,7 +95,7 @@ public final class TreeFile implements TreeStore, AutoCloseable {
         try (Connection connection = source.getConnection()) {
             connection.setAutoCommit(false); // one transaction, of one moment
             if (!Schema.check(connection, name.toString())) {
-                throw new StoreException(name + ": is empty; name a file with a tree");
+                throw new StoreException(name + ": is empty; specify a config.db with content");
             }
             return SqliteFile.load(connection, name);
         }
@@ -124,7 +124,8 @@ public final class TreeFile implements TreeStore, AutoCloseable {
                 Files.delete(folder);
             }
         } catch (IOException e) {
-            throw new StoreException(path + ": cannot be copied to be read (" + e + "); check rights and space", e);
+            throw new StoreException(
+                    path + ": cannot be copied for reading (" + e + "); check permissions and free space", e);
         } catch (SQLException e) {
             throw SqliteFile.failure(path, "cannot be read", e);
         }

@@ -138,7 +138,7 @@ class SqliteTreeStoreTest {
     void aFileThatIsNoDatabaseIsRefused() throws Exception {
         Files.createDirectories(file.getParent());
         Files.writeString(file, "this is no database, whatever its name says. ".repeat(100));
-        damaged("damaged or no database; restore a backup");
+        damaged("damaged or not a database; restore a backup");
     }
 
     @Test
@@ -201,7 +201,7 @@ class SqliteTreeStoreTest {
         sql("create table tree (inode integer primary key, name text)");
         refused("is a database with the tables [other, tree]");
         sql("pragma user_version = 3");
-        refused("has version 3, this program knows 0");
+        refused("has version 3, but this release supports version 0");
     }
 
     @Test
@@ -254,7 +254,7 @@ class SqliteTreeStoreTest {
     @Test
     void aFolderInThePlaceOfTheFileIsRefused() throws Exception {
         Files.createDirectories(file);
-        refused("is no file that this user may read and write");
+        refused("is not a file that this user can read and write");
     }
 
     @Test
@@ -276,7 +276,7 @@ class SqliteTreeStoreTest {
         "0; 0; 1; 1; 1; 8; 'wrong', row 0 is not named __version__",
         "2; 0; 1; 1; 1; 7; 'x', row 2 has type 7",
         "2; 0; 1; 1; 1; 8; '', row 2 has no name",
-        "2; 0; 1; 1; 1; 8; x'41', row 2 has a value of the wrong kind",
+        "2; 0; 1; 1; 1; 8; x'41', row 2 has a value of the wrong type",
     })
     void rowsThatCannotBeAreRefused(String values, String message) throws Exception {
         var store = open();

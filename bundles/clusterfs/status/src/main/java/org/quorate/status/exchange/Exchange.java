@@ -20,8 +20,8 @@ import org.quorate.status.wire.Epoch;
 import org.quorate.status.wire.Frame;
 import org.quorate.status.wire.FrameCodec;
 import org.quorate.status.wire.MalformedException;
-import org.quorate.status.wire.Telling;
-import org.quorate.status.wire.TellingCodec;
+import org.quorate.status.wire.StatusMessage;
+import org.quorate.status.wire.StatusMessageCodec;
 
 /**
  * One node's view of what all nodes tell.
@@ -51,7 +51,7 @@ public final class Exchange {
     /** Who has sent a packed state in this exchange. */
     private final Set<Member> packing = new HashSet<>();
 
-    private final WaitingTellings waiting = new WaitingTellings();
+    private final PendingMessages waiting = new PendingMessages();
     private final List<StatusEffect> effects = new ArrayList<>();
     private Member self;
     private Phase phase = Phase.OUT;
@@ -150,7 +150,7 @@ public final class Exchange {
         self = me;
         members.clear();
         waiting.take();
-        move(Phase.JOINING, "joins as " + me);
+        move(Phase.JOINING, "joining as " + me);
     }
 
     private void left(String why) {
@@ -170,8 +170,8 @@ public final class Exchange {
         members.addAll(all);
         version++;
         if (!member) {
-            effects.add(new StatusEffect.Leave("the group went on without this node"));
-            left("the group went on without this node");
+            effects.add(new StatusEffect.Leave("this node was removed from the group"));
+            left("this node was removed from the group");
             return;
         }
         epoch = new Epoch(++epochs, now.seconds(), self.nodeId(), self.pid());
@@ -193,9 +193,9 @@ public final class Exchange {
 
     /** Who is new has not seen what waits; so each sends its own once more, and all forget the rest. */
     private void sendAgain() {
-        for (var telling : waiting.take()) {
-            if (telling.sender().equals(self)) {
-                effects.add(new StatusEffect.Send(telling.frame()));
+        for (var statusMessage : waiting.take()) {
+            if (statusMessage.sender().equals(self)) {
+                effects.add(new StatusEffect.Send(statusMessage.frame()));
             }
         }
     }
@@ -206,7 +206,7 @@ public final class Exchange {
         }
         try {
             switch (FrameCodec.decode(message)) {
-                case Frame.Normal normal -> told(sender, normal, now);
+                case Frame.Normal normal -> apply(sender, normal, now);
                 case Frame.SyncStart(int _, var begun) -> syncStart(sender, begun, now);
                 case Frame.State(int _, var of, var ring) when of.equals(epoch) -> plain(sender, of, ring, now);
                 case Frame.PackedState(int _, var of, var ring) when of.equals(epoch) -> packed(sender, ring, now);
@@ -215,14 +215,14 @@ public final class Exchange {
                 case Frame.Foreign(int protocol) -> foreign(sender, protocol);
             }
         } catch (MalformedException e) {
-            report("message of " + sender + " passed over: " + e.getMessage());
+            report("ignored a message from " + sender + ": " + e.getMessage());
         }
     }
 
     /** Version 0 is the lowest, so another one is newer. */
     private void foreign(Member sender, int protocol) {
-        var why = sender + " speaks protocol version " + Integer.toUnsignedString(protocol) + ", this node "
-                + Frame.PROTOCOL + "; update this node";
+        var why = sender + " uses protocol version " + Integer.toUnsignedString(protocol) + ", but this node uses "
+                + Frame.PROTOCOL + "; upgrade this node";
         effects.add(new StatusEffect.Leave(why));
         left(why);
     }
@@ -233,7 +233,7 @@ public final class Exchange {
             effects.add(new StatusEffect.Arm(++timer, PATIENCE_NANOS));
         }
         if (!sender.equals(members.first())) {
-            report("exchange begun by " + sender + ", not by the lowest node");
+            report("exchange was started by " + sender + ", not by the node with the lowest ID");
         }
         // One that lost patience answers, too: the others may still wait for it.
         epoch = begun;
@@ -263,7 +263,7 @@ public final class Exchange {
         try {
             entries = LogRing.decode(ring);
         } catch (MalformedLogException e) {
-            report("log of " + sender + " passed over: " + e.getMessage());
+            report("ignored the log of " + sender + ": " + e.getMessage());
             entries = List.of();
         }
         if (phase == Phase.SYNCED) {
@@ -272,7 +272,7 @@ public final class Exchange {
         }
         states.putIfAbsent(sender, entries);
         if (missing().isEmpty()) {
-            synced("all have sent their logs", now);
+            synced("all members have sent their logs", now);
         }
     }
 
@@ -284,20 +284,20 @@ public final class Exchange {
         log.merge(states.values());
         states.clear();
         move(Phase.SYNCED, why);
-        values.of(self.nodeId()).forEach((key, value) -> send(new Telling.Value(key, value.bytes()), now));
+        values.of(self.nodeId()).forEach((key, value) -> send(new StatusMessage.Value(key, value.bytes()), now));
         var address = addresses.get(self.nodeId());
         if (address != null) {
-            send(new Telling.Value(ADDRESS, Strings.bytes(address)), now);
+            send(new StatusMessage.Value(ADDRESS, Strings.bytes(address)), now);
         }
-        for (var telling : waiting.take()) {
-            told(telling.sender(), telling.frame(), now);
+        for (var statusMessage : waiting.take()) {
+            apply(statusMessage.sender(), statusMessage.frame(), now);
         }
     }
 
     private void expired(long token, Moment now) {
         if (token == timer && phase == Phase.EXCHANGING) {
-            report("no log for too long from " + missing() + "; goes on without");
-            synced("goes on with the logs of " + states.keySet(), now);
+            report("timed out waiting for the log of " + missing() + "; continuing without it");
+            synced("continuing with the logs of " + states.keySet(), now);
         }
     }
 
@@ -312,9 +312,9 @@ public final class Exchange {
 
     private void published(String key, byte[] value, Moment now) {
         if (!take(self.nodeId(), key, value, now)) {
-            report("value " + key + " of this node is not kept: there are too many");
+            report("dropped value " + key + " of this node: too many values");
         }
-        send(new Telling.Value(key, value), now);
+        send(new StatusMessage.Value(key, value), now);
     }
 
     private void written(StatusEvent.Written written, Moment now) {
@@ -329,19 +329,19 @@ public final class Exchange {
                 written.pid(),
                 written.message());
         log.add(entry);
-        send(new Telling.Happened(entry), now);
+        send(new StatusMessage.Log(entry), now);
     }
 
-    private void send(Telling telling, Moment now) {
+    private void send(StatusMessage statusMessage, Moment now) {
         if (phase == Phase.EXCHANGING || phase == Phase.SYNCED) {
-            effects.add(new StatusEffect.Send(TellingCodec.encode(telling, now.seconds(), ++count)));
+            effects.add(new StatusEffect.Send(StatusMessageCodec.encode(statusMessage, now.seconds(), ++count)));
         }
     }
 
-    private void told(Member sender, Frame.Normal frame, Moment now) {
+    private void apply(Member sender, Frame.Normal frame, Moment now) {
         if (phase != Phase.SYNCED) {
             if (!waiting.add(sender, frame)) {
-                report("message of " + sender + " passed over: too many wait for the logs of all");
+                report("ignored a message from " + sender + ": too many messages are queued during the log exchange");
             }
             return;
         }
@@ -349,16 +349,16 @@ public final class Exchange {
             return; // taken in when it was sent
         }
         try {
-            switch (TellingCodec.decode(frame)) {
-                case Telling.Happened(var entry) -> log.add(entry);
-                case Telling.Value(var key, var value) -> {
+            switch (StatusMessageCodec.decode(frame)) {
+                case StatusMessage.Log(var entry) -> log.add(entry);
+                case StatusMessage.Value(var key, var value) -> {
                     if (isKnown(sender.nodeId()) && !take(sender.nodeId(), key, value, now)) {
-                        report("value " + key + " of " + sender + " passed over: it has too many");
+                        report("ignored value " + key + " from " + sender + ": too many values");
                     }
                 }
             }
         } catch (MalformedException e) {
-            report("message of " + sender + " passed over: " + e.getMessage());
+            report("ignored a message from " + sender + ": " + e.getMessage());
         }
     }
 

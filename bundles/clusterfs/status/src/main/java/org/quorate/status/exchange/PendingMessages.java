@@ -6,9 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.quorate.status.wire.Frame;
 
-/** What was delivered before the states of all: it is taken in when they are there, by the counts of the senders. */
-final class WaitingTellings {
-    /** An exchange takes seconds; values that are lost are sent again at its end. */
+/**
+ * Queues messages that are delivered during the state exchange. They are applied afterwards, ordered by the senders'
+ * message counters.
+ */
+final class PendingMessages {
+    /** An exchange takes seconds, and dropped values are sent again when it ends. */
     private static final int MAX_BYTES = 4 << 20;
 
     private static final int OVERHEAD_BYTES = 200;
@@ -18,7 +21,7 @@ final class WaitingTellings {
     private final List<Waiting> list = new ArrayList<>();
     private int bytes;
 
-    /** False if there is no room for it. */
+    /** Queues a copy of the frame; returns false if the queue is full. */
     boolean add(Member sender, Frame.Normal frame) {
         int size = OVERHEAD_BYTES + frame.body().remaining();
         if (bytes + size > MAX_BYTES) {

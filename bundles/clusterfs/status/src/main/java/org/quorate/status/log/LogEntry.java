@@ -87,7 +87,7 @@ public final class LogEntry {
         for (int length : entry.lengths()) {
             end += length;
             if (length == 0 || copy[end - 1] != 0) {
-                throw new MalformedLogException("log entry with a string without its NUL at " + end);
+                throw new MalformedLogException("log entry with an unterminated string at " + end);
             }
         }
         entry.bytes.putLong(0, 0); // the links of the ring

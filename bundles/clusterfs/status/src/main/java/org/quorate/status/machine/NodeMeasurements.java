@@ -62,7 +62,10 @@ public final class NodeMeasurements {
         try {
             tell();
         } catch (IOException | RuntimeException e) {
-            LOG.log(Level.WARNING, "the load of this machine is not known, and not told any more: {0}", e.toString());
+            LOG.log(
+                    Level.WARNING,
+                    "cannot read the load of this machine; it is no longer published: {0}",
+                    e.toString());
             timer.shutdown();
         }
     }

@@ -80,7 +80,7 @@ final class StatusHost {
             groups = provider;
         }
         if (other != null) {
-            end(other, "another service of the ring took over");
+            end(other, "the process group service was replaced");
         }
         later(0, this::join);
     }
@@ -90,7 +90,7 @@ final class StatusHost {
         synchronized (this) {
             groups = groups == provider ? null : groups;
         }
-        end(provider, "the service of the ring is gone");
+        end(provider, "the process group service has stopped");
     }
 
     private void end(ProcessGroups provider, String why) {
@@ -131,7 +131,7 @@ final class StatusHost {
         try {
             next.join(GROUP);
         } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, "status: cannot join the group: {0}; tries again", e.getMessage());
+            LOG.log(Level.WARNING, "status: cannot join the group: {0}; retrying", e.getMessage());
             synchronized (this) {
                 session = session == next ? null : session;
             }
@@ -154,7 +154,7 @@ final class StatusHost {
             groups = null;
         }
         if (provider != null) {
-            end(provider, "the service ends");
+            end(provider, "the service is stopping");
         }
         worker.shutdownNow();
     }
@@ -176,7 +176,7 @@ final class StatusHost {
                 case StatusEffect.Leave(var why) -> {
                     groups = null;
                     session = null;
-                    LOG.log(Level.ERROR, "status: left the group for good: {0}", why);
+                    LOG.log(Level.ERROR, "status: left the group permanently: {0}", why);
                     if (of != null) {
                         execute(of::close);
                     }
@@ -203,7 +203,9 @@ final class StatusHost {
         } catch (GroupException e) {
             LOG.log(Level.WARNING, "status: a message could not be sent: {0}", e.getMessage());
             if (!(frame instanceof Frame.Normal)) {
-                expelled(of, "the others wait for what could not be sent"); // joining again begins a new exchange
+                expelled(
+                        of,
+                        "a message that the other nodes need could not be sent"); // joining again begins a new exchange
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

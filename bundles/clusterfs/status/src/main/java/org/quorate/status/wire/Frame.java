@@ -10,7 +10,7 @@ public sealed interface Frame {
     /**
      * Something that a node tells.
      *
-     * @param subtype what {@code body} is, see {@link TellingCodec}
+     * @param subtype what {@code body} is, see {@link StatusMessageCodec}
      * @param timeSeconds of the sender, unsigned
      * @param count of the sender's messages, unsigned
      * @param body little endian; belongs to the frame

@@ -137,7 +137,7 @@ public final class FrameCodec {
                 // goes on
             }
         } catch (DataFormatException e) {
-            throw new MalformedException("log cannot be unpacked: " + e.getMessage());
+            throw new MalformedException("log cannot be decompressed: " + e.getMessage());
         }
         return ring.flip();
     }

@@ -2,11 +2,11 @@ package org.quorate.status.wire;
 
 import org.quorate.status.log.LogEntry;
 
-/** What a node tells all others. */
-public sealed interface Telling {
-    /** A value of the node; empty if it has it no more. */
-    record Value(String key, byte[] value) implements Telling {}
+/** A message that a node broadcasts to the status group. */
+public sealed interface StatusMessage {
+    /** A value of the sender; an empty value removes the key. */
+    record Value(String key, byte[] value) implements StatusMessage {}
 
-    /** Something happened. */
-    record Happened(LogEntry entry) implements Telling {}
+    /** An entry for the cluster log. */
+    record Log(LogEntry entry) implements StatusMessage {}
 }

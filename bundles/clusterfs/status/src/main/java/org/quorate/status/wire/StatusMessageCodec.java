@@ -13,26 +13,26 @@ import org.quorate.status.log.MalformedLogException;
  * subtype 3: | an entry of the cluster log       |
  * </pre>
  */
-public final class TellingCodec {
-    /** Largest value. */
+public final class StatusMessageCodec {
+    /** Maximum size of a value. */
     public static final int MAX_VALUE_BYTES = 32 * 1024;
 
     private static final int VALUE = 1;
-    private static final int HAPPENED = 3;
+    private static final int LOG = 3;
     private static final int KEY_BYTES = 256;
 
-    private TellingCodec() {}
+    private StatusMessageCodec() {}
 
     /**
-     * A whole message.
+     * Encodes a message as a frame.
      *
-     * @param timeSeconds of this node
-     * @param count of this node's messages
+     * @param timeSeconds this node's clock
+     * @param count this node's message counter
      */
-    public static Frame.Normal encode(Telling telling, int timeSeconds, long count) {
-        return switch (telling) {
-            case Telling.Happened(var entry) -> new Frame.Normal(HAPPENED, timeSeconds, count, entry.bytes());
-            case Telling.Value(var key, var value) -> {
+    public static Frame.Normal encode(StatusMessage statusMessage, int timeSeconds, long count) {
+        return switch (statusMessage) {
+            case StatusMessage.Log(var entry) -> new Frame.Normal(LOG, timeSeconds, count, entry.bytes());
+            case StatusMessage.Value(var key, var value) -> {
                 var body = ByteBuffer.allocate(KEY_BYTES + value.length).order(ByteOrder.LITTLE_ENDIAN);
                 body.put(key.getBytes(StandardCharsets.UTF_8)).put(KEY_BYTES, value);
                 yield new Frame.Normal(VALUE, timeSeconds, count, body.clear());
@@ -40,22 +40,22 @@ public final class TellingCodec {
         };
     }
 
-    /** What a node tells. Nothing of the frame's memory is kept. */
-    public static Telling decode(Frame.Normal frame) throws MalformedException {
+    /** Decodes a message. The result shares no memory with the frame. */
+    public static StatusMessage decode(Frame.Normal frame) throws MalformedException {
         return switch (frame.subtype()) {
             case VALUE -> value(frame.body().slice());
-            case HAPPENED -> {
+            case LOG -> {
                 try {
-                    yield new Telling.Happened(LogEntry.decode(frame.body()));
+                    yield new StatusMessage.Log(LogEntry.decode(frame.body()));
                 } catch (MalformedLogException e) {
                     throw new MalformedException(String.valueOf(e.getMessage()));
                 }
             }
-            default -> throw new MalformedException("message of unknown kind " + frame.subtype());
+            default -> throw new MalformedException("message of unknown subtype " + frame.subtype());
         };
     }
 
-    private static Telling value(ByteBuffer in) throws MalformedException {
+    private static StatusMessage value(ByteBuffer in) throws MalformedException {
         if (in.remaining() < KEY_BYTES || in.remaining() > KEY_BYTES + MAX_VALUE_BYTES) {
             throw new MalformedException("value of " + in.remaining() + " bytes");
         }
@@ -70,6 +70,6 @@ public final class TellingCodec {
         }
         var value = new byte[in.remaining()];
         in.get(value);
-        return new Telling.Value(new String(key, 0, length, StandardCharsets.UTF_8), value);
+        return new StatusMessage.Value(new String(key, 0, length, StandardCharsets.UTF_8), value);
     }
 }

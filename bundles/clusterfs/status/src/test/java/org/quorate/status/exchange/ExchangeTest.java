@@ -218,7 +218,7 @@ class ExchangeTest {
         group.inject(2, HexFormat.of().parseHex("000002000000000000000000000000000100000000000000"));
         group.publish(2, "k", "v");
         group.deliverAll();
-        assertThat(group.node(1).reports).hasSize(2).allMatch(text -> text.startsWith("message of node 2 passed over"));
+        assertThat(group.node(1).reports).hasSize(2).allMatch(text -> text.startsWith("ignored a message from node 2"));
         assertThat(group.node(1).value(2, "k")).isEqualTo("v");
     }
 

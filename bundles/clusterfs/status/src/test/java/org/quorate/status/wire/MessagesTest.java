@@ -28,19 +28,19 @@ class MessagesTest {
         return HexFormat.ofDelimiter(" ").formatHex(bytes, from, to);
     }
 
-    private static Telling telling(byte[] message) throws MalformedException {
-        return TellingCodec.decode((Frame.Normal) FrameCodec.decode(ByteBuffer.wrap(message)));
+    private static StatusMessage statusMessage(byte[] message) throws MalformedException {
+        return StatusMessageCodec.decode((Frame.Normal) FrameCodec.decode(ByteBuffer.wrap(message)));
     }
 
     @Test
     void aValueHasAKeyOf256BytesBeforeIt() throws MalformedException {
-        var value = new Telling.Value("tasklist", "{}".getBytes(StandardCharsets.UTF_8));
-        var bytes = message(TellingCodec.encode(value, 0x11223344, 5));
+        var value = new StatusMessage.Value("tasklist", "{}".getBytes(StandardCharsets.UTF_8));
+        var bytes = message(StatusMessageCodec.encode(value, 0x11223344, 5));
         assertThat(bytes).hasSize(24 + 256 + 2);
         assertThat(hex(bytes, 0, 24))
                 .isEqualTo("00 00 01 00 00 00 00 00 44 33 22 11 00 00 00 00 05 00 00 00 00 00 00 00");
         assertThat(hex(bytes, 24, 34)).isEqualTo("74 61 73 6b 6c 69 73 74 00 00");
-        var read = (Telling.Value) telling(bytes);
+        var read = (StatusMessage.Value) statusMessage(bytes);
         assertThat(read.key()).isEqualTo("tasklist");
         assertThat(read.value()).isEqualTo(value.value());
     }
@@ -48,10 +48,10 @@ class MessagesTest {
     @Test
     void anEntryOfTheLogIsTheBodyOfItsMessage() throws MalformedException {
         var entry = LogEntry.of(1, 2, 6, "hp1", "root", "cluster", 3, "starting cluster log");
-        var bytes = message(TellingCodec.encode(new Telling.Happened(entry), 2, 1));
+        var bytes = message(StatusMessageCodec.encode(new StatusMessage.Log(entry), 2, 1));
         assertThat(hex(bytes, 0, 4)).isEqualTo("00 00 03 00");
         assertThat(bytes).hasSize(24 + 48 + 4 + 5 + 8 + 21);
-        assertThat(((Telling.Happened) telling(bytes)).entry().message()).isEqualTo("starting cluster log");
+        assertThat(((StatusMessage.Log) statusMessage(bytes)).entry().message()).isEqualTo("starting cluster log");
     }
 
     @Test
@@ -98,19 +98,19 @@ class MessagesTest {
         begin[4] = 0;
         begin[0] = 5;
         assertThat(FrameCodec.decode(ByteBuffer.wrap(begin))).isEqualTo(new Frame.Meaningless(5));
-        var value = message(TellingCodec.encode(new Telling.Value("k", new byte[1]), 1, 1));
+        var value = message(StatusMessageCodec.encode(new StatusMessage.Value("k", new byte[1]), 1, 1));
         value[2] = 2; // a kind that nobody uses
-        assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> telling(value));
+        assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> statusMessage(value));
     }
 
     @Test
     void valuesThatAreTooLargeOrHaveNoKeyAreRefused() {
-        var value =
-                message(TellingCodec.encode(new Telling.Value("k", new byte[TellingCodec.MAX_VALUE_BYTES + 1]), 1, 1));
-        assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> telling(value));
-        var nameless = message(TellingCodec.encode(new Telling.Value("k", new byte[1]), 1, 1));
+        var value = message(StatusMessageCodec.encode(
+                new StatusMessage.Value("k", new byte[StatusMessageCodec.MAX_VALUE_BYTES + 1]), 1, 1));
+        assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> statusMessage(value));
+        var nameless = message(StatusMessageCodec.encode(new StatusMessage.Value("k", new byte[1]), 1, 1));
         nameless[24] = 0;
-        assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> telling(nameless));
+        assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> statusMessage(nameless));
     }
 
     @Test
@@ -129,7 +129,7 @@ class MessagesTest {
             }
             try {
                 if (FrameCodec.decode(ByteBuffer.wrap(bytes)) instanceof Frame.Normal normal) {
-                    TellingCodec.decode(normal);
+                    StatusMessageCodec.decode(normal);
                     read++;
                 }
             } catch (MalformedException e) {

@@ -37,11 +37,12 @@ public final class InstalledAgents {
     /** Of two agents with a name, the one with the higher ranking is used; 0 is usual. */
     private static final int RANKING = -100;
 
-    @ObjectClassDefinition(name = "Fence agents that are programs")
+    @ObjectClassDefinition(name = "External fence agents")
     @interface Config {
         @AttributeDefinition(
                 name = "Folder",
-                description = "Where the programs are. What is installed later is found, too.")
+                description =
+                        "Directory of the fence agent programs. Agents that are installed later are detected too.")
         String folder() default "/usr/sbin";
     }
 
@@ -87,7 +88,7 @@ public final class InstalledAgents {
         } catch (IOException e) {
             LOG.log(
                     Level.WARNING,
-                    "fence agents: {0} cannot be looked into, correct folder of org.quorate.fence.exec",
+                    "fence agents: cannot list {0}; correct the setting ''folder'' of org.quorate.fence.exec",
                     folder);
         }
     }

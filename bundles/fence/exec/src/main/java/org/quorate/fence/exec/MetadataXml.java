@@ -34,7 +34,7 @@ final class MetadataXml {
         try {
             return new MetadataXml(factory.createXMLStreamReader(new StringReader(text))).read();
         } catch (XMLStreamException e) {
-            throw new FenceAgentException(program + " does not say what it understands: "
+            throw new FenceAgentException(program + " returned no valid metadata: "
                     + String.valueOf(e.getMessage()).replace('\n', ' '));
         }
     }

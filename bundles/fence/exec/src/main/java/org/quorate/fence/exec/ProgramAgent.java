@@ -46,14 +46,14 @@ final class ProgramAgent implements FenceAgent {
         try {
             return Files.getLastModifiedTime(program);
         } catch (IOException e) {
-            throw new FenceAgentException(program + " is gone");
+            throw new FenceAgentException(program + " no longer exists");
         }
     }
 
     private AgentMetadata ask() throws FenceAgentException, InterruptedException {
         var run = start("metadata", Map.of(), METADATA_PATIENCE);
         if (run.silent() || run.status() != DONE) {
-            throw new FenceAgentException(program + " does not say what it understands: " + run.reason());
+            throw new FenceAgentException(program + " returned no valid metadata: " + run.reason());
         }
         return MetadataXml.parse(run.output(), program.toString());
     }

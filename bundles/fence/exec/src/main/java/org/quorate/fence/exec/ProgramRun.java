@@ -42,7 +42,7 @@ record ProgramRun(boolean silent, int status, String output, String errors) {
                 // ended before it read all: its exit status tells
             }
             if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
-                return new ProgramRun(true, -1, "", "no answer in " + patience.toSeconds() + " s");
+                return new ProgramRun(true, -1, "", "no response within " + patience.toSeconds() + " s");
             }
             return new ProgramRun(false, process.exitValue(), whole(output), whole(errors));
         } finally {

@@ -107,9 +107,9 @@ class ProgramAgentTest {
 
     @ParameterizedTest
     @CsvSource({
-        "exit 1, does not say what it understands: exit status 1",
-        "echo no xml, does not say what it understands",
-        "'echo \"<!DOCTYPE a [<!ENTITY b SYSTEM \\\"file:///etc/passwd\\\">]><a>&b;</a>\"', does not say what"
+        "exit 1, returned no valid metadata: exit status 1",
+        "echo no xml, returned no valid metadata",
+        "'echo \"<!DOCTYPE a [<!ENTITY b SYSTEM \\\"file:///etc/passwd\\\">]><a>&b;</a>\"', returned no valid metadata"
     })
     void whoHasNoMetadataCannotBeUsed(String script, String problem) throws IOException {
         var agent = agent(script);

@@ -35,16 +35,18 @@ public final class IpmiAgent implements FenceAgent {
     private static final String VERSION_2 = "lanplus";
 
     private static final AgentMetadata METADATA = new AgentMetadata(
-            "IPMI 2.0 over the network",
+            "IPMI 2.0 over LAN",
             false,
             List.of(
-                    new Parameter(ADDRESS, List.of("ipaddr", "a"), "address of the service processor"),
-                    new Parameter(PORT, List.of("u"), "its port; 623"),
-                    new Parameter(USER, List.of("login", "l"), "a user of it"),
-                    new Parameter(PASSWORD, List.of("passwd", "p"), "better in priv/fence/NAME.pw"),
-                    new Parameter(VERSION_2, List.of("P"), "use IPMI 2.0; by default the BMC is asked"),
-                    new Parameter(SUITE, List.of("C"), "cipher suite, 17 or 3; the first that it has"),
-                    new Parameter(PRIVILEGE, List.of("L"), "USER, OPERATOR or ADMINISTRATOR; that one")));
+                    new Parameter(ADDRESS, List.of("ipaddr", "a"), "address of the BMC"),
+                    new Parameter(PORT, List.of("u"), "UDP port of the BMC; default 623"),
+                    new Parameter(USER, List.of("login", "l"), "BMC user name"),
+                    new Parameter(
+                            PASSWORD, List.of("passwd", "p"), "BMC password; preferably stored in priv/fence/NAME.pw"),
+                    new Parameter(VERSION_2, List.of("P"), "use IPMI 2.0; detected by default"),
+                    new Parameter(
+                            SUITE, List.of("C"), "cipher suite, 17 or 3; default: the first that the BMC supports"),
+                    new Parameter(PRIVILEGE, List.of("L"), "USER, OPERATOR or ADMINISTRATOR (default)")));
 
     private static final String DEFAULT_PORT = "623";
     private static final Map<String, Suite> SUITES = Map.of("17", Suite.SHA256, "3", Suite.SHA1);
@@ -101,11 +103,12 @@ public final class IpmiAgent implements FenceAgent {
         var host = parameters.getOrDefault(ADDRESS, "");
         var port = parameters.getOrDefault(PORT, DEFAULT_PORT);
         if (host.isEmpty() || !port.matches("[1-9][0-9]{0,4}") || Integer.parseInt(port) > 0xffff) {
-            throw new IpmiException(host.isEmpty() ? "parameter ip is missing" : "ipport " + port + " is no port");
+            throw new IpmiException(
+                    host.isEmpty() ? "parameter ip is missing" : "ipport " + port + " is not a valid port");
         }
         var address = new InetSocketAddress(host, Integer.parseInt(port));
         if (address.isUnresolved()) {
-            throw new IpmiException("there is no host " + host);
+            throw new IpmiException("unknown host " + host);
         }
         return address;
     }
@@ -153,7 +156,7 @@ public final class IpmiAgent implements FenceAgent {
     private static boolean isOn(Session session) throws IpmiException {
         var status = session.command(CHASSIS, STATUS);
         if (status.length == 0) {
-            throw new IpmiException("the service processor does not say whether the node is on");
+            throw new IpmiException("the BMC did not report the power state");
         }
         return (status[0] & 1) == 1;
     }

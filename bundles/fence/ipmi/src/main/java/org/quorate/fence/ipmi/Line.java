@@ -41,7 +41,7 @@ final class Line implements AutoCloseable {
     private IpmiException failed(IOException e) {
         return new IpmiException(place() + ": "
                 + (e instanceof PortUnreachableException
-                        ? "nothing listens there; is IPMI over LAN enabled?"
+                        ? "port unreachable; check that IPMI over LAN is enabled"
                         : e.getMessage()));
     }
 
@@ -61,7 +61,7 @@ final class Line implements AutoCloseable {
      * @param answer what a packet says, if it is the answer
      */
     <T> T ask(Supplier<byte[]> question, Function<byte[], Optional<T>> answer) throws IpmiException {
-        return askUntil(deadline, question, answer).orElseThrow(() -> new IpmiException(place() + " does not answer"));
+        return askUntil(deadline, question, answer).orElseThrow(() -> new IpmiException(place() + " does not respond"));
     }
 
     /** Sends an optional request: waits for at most {@code limit}, and for at most half of the remaining time. */

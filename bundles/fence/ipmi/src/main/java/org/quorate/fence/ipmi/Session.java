@@ -73,7 +73,7 @@ final class Session implements AutoCloseable {
         var confirmed = ask(RAKP_3, last.array(), 8 + suite.tagBytes, "the password");
         var expected = suite.sum(sessionKey, ownRandom, Arrays.copyOfRange(ids, 4, 8), machine);
         if (!Arrays.equals(expected, 0, suite.tagBytes, confirmed, 8, 8 + suite.tagBytes)) {
-            throw new IpmiException("the service processor does not know the password");
+            throw new IpmiException("the BMC failed to authenticate itself");
         }
         packets.secure(other, suite, sessionKey);
     }
@@ -83,10 +83,10 @@ final class Session implements AutoCloseable {
         var answer = line.ask(() -> packets.encode(type, content), packet -> packets.decode(type + 1, packet));
         int status = answer.length < 2 ? 0 : Byte.toUnsignedInt(answer[1]);
         if (status == UNKNOWN_NAME) {
-            throw new IpmiException("there is no such user, or not with that privilege");
+            throw new IpmiException("unknown user, or the user lacks the requested privilege level");
         }
         if (status != 0 || answer.length < leastBytes) {
-            var message = "the service processor refuses " + what + " (status " + status + ")";
+            var message = "the BMC rejected " + what + " (status " + status + ")";
             throw type == OPEN ? new UnknownSuiteException(message) : new IpmiException(message);
         }
         return answer;
@@ -111,8 +111,8 @@ final class Session implements AutoCloseable {
                 () -> packets.encode(MESSAGE, request),
                 packet -> packets.decode(MESSAGE, packet).flatMap(content -> answer(content, asked, command)));
         if (answer[6] != 0) {
-            throw new IpmiException("the service processor refuses command %02x/%02x with code %02x"
-                    .formatted(function, command, answer[6]));
+            throw new IpmiException(
+                    "the BMC rejected command %02x/%02x with code %02x".formatted(function, command, answer[6]));
         }
         return Arrays.copyOfRange(answer, 7, answer.length - 1);
     }

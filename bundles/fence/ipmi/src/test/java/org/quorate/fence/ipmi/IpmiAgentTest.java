@@ -142,11 +142,11 @@ class IpmiAgentTest {
             delimiter = '|',
             value = {
                 "password | wrong   | the password is wrong",
-                "username | nobody  | there is no such user, or not with that privilege",
-                "cipher   | 17      | the service processor refuses the cipher suite (status 4)",
+                "username | nobody  | unknown user, or the user lacks the requested privilege level",
+                "cipher   | 17      | the BMC rejected the cipher suite (status 4)",
                 "cipher   | 5       | the built-in agent does not support cipher=5 (only 17, 3)",
                 "privlvl  | KING    | the built-in agent does not support privlvl=KING (only ADMINISTRATOR, OPERATOR, USER)",
-                "ipport   | 70000   | ipport 70000 is no port",
+                "ipport   | 70000   | ipport 70000 is not a valid port",
                 "ip       | ''      | parameter ip is missing"
             })
     void whatIsWrongIsNamed(String parameter, String value, String problem) throws Exception {
@@ -157,7 +157,8 @@ class IpmiAgentTest {
     void thatNobodyListensIsTold() throws Exception {
         var port = freePort();
         assertThat(run(AgentAction.STATUS, "ipport", port))
-                .isEqualTo(new Failed(ADDRESS + ":" + port + ": nothing listens there; is IPMI over LAN enabled?"));
+                .isEqualTo(
+                        new Failed(ADDRESS + ":" + port + ": port unreachable; check that IPMI over LAN is enabled"));
     }
 
     @Test
@@ -166,7 +167,7 @@ class IpmiAgentTest {
             var parameters = Map.of("ip", ADDRESS, "ipport", Integer.toString(deaf.getLocalPort()));
             assertThat(agent.run(AgentAction.OFF, parameters, Duration.ofMillis(300)))
                     .isInstanceOfSatisfying(
-                            Failed.class, failed -> assertThat(failed.reason()).endsWith("does not answer"));
+                            Failed.class, failed -> assertThat(failed.reason()).endsWith("does not respond"));
         }
     }
 }

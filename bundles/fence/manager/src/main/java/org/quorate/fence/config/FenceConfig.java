@@ -45,7 +45,7 @@ public final class FenceConfig {
         for (var line : text.lines().toList()) {
             number++;
             try {
-                config.add(Words.split(line));
+                config.add(LineTokenizer.split(line));
             } catch (FenceConfigException e) {
                 problems.add("line " + number + ": " + e.getMessage());
             }
@@ -68,7 +68,7 @@ public final class FenceConfig {
             case DEVICE -> {
                 var device = new Device(name, words.get(2), parameters(words.subList(3, words.size())));
                 if (devices.putIfAbsent(name, device) != null) {
-                    throw new FenceConfigException("there is a device " + name + " already");
+                    throw new FenceConfigException("device " + name + " is already defined");
                 }
             }
             case CONNECT -> {
@@ -78,7 +78,7 @@ public final class FenceConfig {
                     throw new FenceConfigException("node=NODE is missing");
                 }
                 if (!devices.containsKey(name)) {
-                    throw new FenceConfigException("there is no device " + name + " above");
+                    throw new FenceConfigException("device " + name + " is not defined before this line");
                 }
                 connections.add(new Connection(name, node, parameters));
             }
@@ -90,7 +90,7 @@ public final class FenceConfig {
 
     private static String name(String word) throws FenceConfigException {
         if (!word.matches("[A-Za-z0-9][A-Za-z0-9_.-]*(:[1-9][0-9]?)?")) {
-            throw new FenceConfigException("'" + word + "' is no name of a device");
+            throw new FenceConfigException("'" + word + "' is not a valid device name");
         }
         return word;
     }
@@ -104,10 +104,10 @@ public final class FenceConfig {
                 throw new FenceConfigException("'" + word + "' has no key");
             }
             if (key.equals(ACTION)) {
-                throw new FenceConfigException("the action is that of each call, and not of the file");
+                throw new FenceConfigException("'action' cannot be set in this file; each request supplies it");
             }
             if (parameters.put(key, equals < 0 ? ON : word.substring(equals + 1)) != null) {
-                throw new FenceConfigException(key + " stands there twice");
+                throw new FenceConfigException(key + " is set twice");
             }
         }
         return parameters;

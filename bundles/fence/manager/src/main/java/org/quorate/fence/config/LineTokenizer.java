@@ -3,18 +3,18 @@ package org.quorate.fence.config;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A line in words, as a shell has them: quotes hold a word together, and {@code #} begins a comment. */
-final class Words {
+/** Splits a line into tokens as a shell does: quotes group characters, and {@code #} starts a comment. */
+final class LineTokenizer {
     private static final char NONE = 0;
 
     private final List<String> words = new ArrayList<>();
     private final StringBuilder word = new StringBuilder();
     private boolean begun;
 
-    private Words() {}
+    private LineTokenizer() {}
 
     static List<String> split(String line) throws FenceConfigException {
-        return new Words().read(line);
+        return new LineTokenizer().read(line);
     }
 
     private List<String> read(String line) throws FenceConfigException {
@@ -23,7 +23,7 @@ final class Words {
             char next = line.charAt(at);
             if (next == '\\' && quote != '\'') {
                 if (++at == line.length()) {
-                    throw new FenceConfigException("a backslash ends the line");
+                    throw new FenceConfigException("the line ends with a backslash");
                 }
                 put(line.charAt(at));
             } else if (quote != NONE) {

@@ -57,7 +57,7 @@ public final class Escalation {
     public void switched(List<String> failures) {
         if (confirmed) { // the node is fenced, so staying off is only worth a remark
             if (!failures.isEmpty()) {
-                problems.add("it was not switched on again: " + String.join("; ", failures));
+                problems.add("the node was not powered on again: " + String.join("; ", failures));
             }
             ended = true;
         } else if (failures.isEmpty()) {
@@ -65,7 +65,7 @@ public final class Escalation {
             problems.clear();
             ended = action != FenceAction.REBOOT || fabric.get(level);
             if (ended && action == FenceAction.REBOOT) {
-                problems.add("it stays cut off until it has been restarted and 'fence:on' lets it in");
+                problems.add("the node stays isolated; restart it, then run 'fence:on'");
             }
         } else {
             problems.addAll(failures);

@@ -16,19 +16,17 @@ public final class Permit {
      */
     public static Optional<String> refusal(FenceRequest request, boolean quorate, boolean self, boolean member) {
         if (!quorate) {
-            return Optional.of(
-                    "this partition is not quorate, so the others may be at work; nothing is fenced from here."
-                            + " If they are not, switch " + request.node() + " off by hand");
+            return Optional.of("this partition is not quorate and cannot fence: the other nodes may still be running."
+                    + " If they are not, power off " + request.node() + " manually");
         }
         if (request.action() == FenceAction.ON) {
             return Optional.empty();
         }
         if (self) {
-            return Optional.of("this node cannot see itself off; do it on another one");
+            return Optional.of("a node cannot fence itself; run this command on another node");
         }
         return member && !request.member()
-                ? Optional.of(request.node()
-                        + " is a member of this cluster and works; with --force it is switched nevertheless")
+                ? Optional.of(request.node() + " is an active member of this cluster; use --force to fence it anyway")
                 : Optional.empty();
     }
 }

@@ -4,18 +4,20 @@ import java.util.Optional;
 import org.quorate.spi.fence.AgentAction;
 import org.quorate.spi.fence.AgentAnswer;
 
-/** Switches one outlet. It succeeds only if the device reports the new state afterwards. Not thread safe. */
-public final class Switching {
+/**
+ * Sets the power state of one outlet. It succeeds only if the device reports the new state afterwards. Not thread safe.
+ */
+public final class PowerSequence {
     private static final int TRIES = 2;
 
     private final boolean on;
     private int failures;
     private boolean verifying;
     private boolean confirmed;
-    private String problem = "there was no time to call it";
+    private String problem = "timed out before the agent was called";
 
     /** Creates a sequence that switches on, or off. */
-    public Switching(boolean on) {
+    public PowerSequence(boolean on) {
         this.on = on;
     }
 
@@ -37,8 +39,8 @@ public final class Switching {
             if (!confirmed) {
                 fail(
                         answer instanceof AgentAnswer.Power(boolean state)
-                                ? "it says that it was done, and then that the node is " + word(state)
-                                : "it does not tell whether the node is " + word(on) + ": " + problem(answer));
+                                ? "the agent reported success, but the node is still " + word(state)
+                                : "cannot verify that the node is " + word(on) + ": " + problem(answer));
             }
         } else if (answer instanceof AgentAnswer.Done) {
             verifying = true;
@@ -69,8 +71,8 @@ public final class Switching {
     public static String problem(AgentAnswer answer) {
         return switch (answer) {
             case AgentAnswer.Failed(var reason) -> reason;
-            case AgentAnswer.Silent(var after) -> "no answer in " + after.toSeconds() + " s";
-            case AgentAnswer.Done _, AgentAnswer.Power _ -> "an answer to another question";
+            case AgentAnswer.Silent(var after) -> "no response within " + after.toSeconds() + " s";
+            case AgentAnswer.Done _, AgentAnswer.Power _ -> "unexpected response from the agent";
         };
     }
 }

@@ -41,8 +41,9 @@ final class Agents {
         given.putAll(secrets);
         var candidates = named(step.agent());
         if (candidates.isEmpty()) {
-            throw new FenceRefusedException("device " + step.device() + ": there is no agent " + step.agent()
-                    + " on this node; install the package fence-agents, or the bundle that has it");
+            throw new FenceRefusedException(
+                    "device " + step.device() + ": agent " + step.agent()
+                            + " is not installed on this node; install the package fence-agents, or the bundle that provides it");
         }
         boolean hasProgram = candidates.getLast().getValue().ranking() < 0; // programs rank below built-in agents
         var remedy = hasProgram

@@ -100,7 +100,7 @@ final class Attempt {
             }
             return problems;
         } catch (ExecutionException e) {
-            throw new IllegalStateException("an agent broke its contract", e.getCause());
+            throw new IllegalStateException("a fence agent violated its contract", e.getCause());
         }
     }
 }

@@ -3,7 +3,7 @@ package org.quorate.fence.service;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.fence.sequence.Switching;
+import org.quorate.fence.sequence.PowerSequence;
 import org.quorate.spi.fence.AgentAction;
 import org.quorate.spi.fence.AgentAnswer;
 import org.quorate.spi.fence.FenceAgent;
@@ -26,7 +26,7 @@ record Call(String device, FenceAgent agent, boolean fabric, Map<String, String>
         try {
             return agent.run(action, parameters, patience);
         } catch (RuntimeException e) {
-            return new AgentAnswer.Failed("its agent broke down (" + e + "); report it to its author");
+            return new AgentAnswer.Failed("its agent crashed (" + e + "); report this to the agent's author");
         }
     }
 
@@ -38,14 +38,14 @@ record Call(String device, FenceAgent agent, boolean fabric, Map<String, String>
      */
     Optional<String> switchTo(boolean on, Duration patience) throws InterruptedException {
         long deadline = System.nanoTime() + patience.toNanos();
-        var switching = new Switching(on);
+        var sequence = new PowerSequence(on);
         while (true) {
             var left = Duration.ofNanos(deadline - System.nanoTime());
-            var action = switching.next(left.isPositive());
+            var action = sequence.next(left.isPositive());
             if (action.isEmpty()) {
-                return switching.failure().map(text -> device + ": " + text);
+                return sequence.failure().map(text -> device + ": " + text);
             }
-            switching.answered(run(action.get(), left));
+            sequence.answered(run(action.get(), left));
         }
     }
 }

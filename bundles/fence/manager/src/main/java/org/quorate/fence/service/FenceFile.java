@@ -43,7 +43,7 @@ final class FenceFile {
                     .nodes();
         } catch (FenceConfigException e) {
             throw new FenceRefusedException(
-                    PATH + ": " + e.getMessage() + "; nothing of the file is used until it is mended");
+                    PATH + ": " + e.getMessage() + "; the whole file is ignored until this is fixed");
         } catch (TreeException e) {
             throw new FenceRefusedException(PATH + " cannot be read: " + e.getMessage());
         }

@@ -57,14 +57,15 @@ public final class FenceService implements Fencing {
     @interface Config {
         @AttributeDefinition(
                 name = "Timeout",
-                description = "Seconds that the devices of a level have to switch a node and to say that it is so.",
+                description = "Time in seconds for the devices of one level to fence a node and confirm the result.",
                 min = "1",
                 max = "100")
         int timeout_seconds() default 60;
 
         @AttributeDefinition(
                 name = "Check interval",
-                description = "Minutes after which each node asks all devices for the power of the nodes; 0: never.",
+                description =
+                        "Minutes between the power status checks that each node runs on all devices. 0 disables the checks.",
                 min = "0")
         int check_minutes() default 60;
     }
@@ -159,7 +160,8 @@ public final class FenceService implements Fencing {
         try (var lock = tree.lock("fence-" + request.node(), LOCK_PATIENCE)) {
             var other = last(request.node()).filter(proof -> does(proof, request));
             if (other.isPresent() && !other.equals(before)) { // it switched the node while this one waited
-                return new FenceOutcome.Confirmed(other.get(), other.get().by() + " has done it at the same time");
+                return new FenceOutcome.Confirmed(
+                        other.get(), other.get().by() + " completed the same action concurrently");
             }
             permit(request); // meanwhile the node may have come back
             long version = version();
@@ -168,7 +170,7 @@ public final class FenceService implements Fencing {
             // The only trace if this process is killed before the devices answer.
             LOG.log(
                     Level.INFO,
-                    "fence: {0} begins to switch {1} ({2})",
+                    "fence: {0} started fencing {1} ({2})",
                     request.user(),
                     request.node(),
                     word(request.action()));
@@ -237,16 +239,16 @@ public final class FenceService implements Fencing {
     private void keep(FenceProof proof) throws InterruptedException {
         var how = switch (proof.evidence()) {
             case POWER, FABRIC -> "by " + String.join(" and ", proof.devices());
-            case WATCHDOG -> "by itself, as it was cut off";
-            case OPERATOR -> "as somebody says";
+            case WATCHDOG -> "self-fenced after losing contact";
+            case OPERATOR -> "confirmed by the operator";
         };
         var message = proof.node() + " " + word(proof.action()) + ", " + how;
-        LOG.log(Level.WARNING, "fence: {0}, for {1}", message, proof.user());
+        LOG.log(Level.WARNING, "fence: {0}, requested by {1}", message, proof.user());
         log(ClusterLog.INFO, proof.user(), message);
         try {
             proofs.write(proof);
         } catch (TreeException e) {
-            LOG.log(Level.ERROR, "fence: the proof for {0} cannot be kept: {1}", proof.node(), e.getMessage());
+            LOG.log(Level.ERROR, "fence: cannot store the fencing record of {0}: {1}", proof.node(), e.getMessage());
         }
     }
 
@@ -260,7 +262,7 @@ public final class FenceService implements Fencing {
         try {
             return keep(node, FenceEvidence.OPERATOR, user, version());
         } catch (TreeException e) {
-            throw new FenceRefusedException("that " + node + " is off cannot be kept: " + e.getMessage());
+            throw new FenceRefusedException("cannot record that " + node + " is off: " + e.getMessage());
         }
     }
 

@@ -14,7 +14,7 @@ record KnownNames(KnownNodes nodes) {
         return known.stream()
                 .filter(candidate -> name(candidate).equals(node))
                 .findFirst()
-                .orElseThrow(() -> new FenceRefusedException("there is no node " + node + "; there are "
+                .orElseThrow(() -> new FenceRefusedException("unknown node " + node + "; known nodes: "
                         + known.stream().map(KnownNames::name).collect(Collectors.joining(", "))))
                 .nodeId();
     }

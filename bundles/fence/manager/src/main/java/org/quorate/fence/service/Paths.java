@@ -17,19 +17,19 @@ final class Paths {
     private final Agents agents;
     private final KnownNames names;
     private final Duration patience;
-    private final Looks looks;
-    private final BiConsumer<Level, String> news;
+    private final ProbeResults probes;
+    private final BiConsumer<Level, String> listener;
 
     private long checkedVersion = FenceFile.MISSING;
     private long checkedNanos;
 
-    Paths(FenceFile file, Agents agents, KnownNames names, Duration patience, BiConsumer<Level, String> news) {
+    Paths(FenceFile file, Agents agents, KnownNames names, Duration patience, BiConsumer<Level, String> listener) {
         this.file = file;
         this.agents = agents;
         this.names = names;
         this.patience = patience;
-        this.looks = new Looks(news);
-        this.news = news;
+        this.probes = new ProbeResults(listener);
+        this.listener = listener;
     }
 
     List<FencePath> all() throws FenceRefusedException {
@@ -37,7 +37,7 @@ final class Paths {
         file.nodes().forEach((node, levels) -> {
             for (int level = 0; level < levels.size(); level++) {
                 for (var step : levels.get(level).steps()) {
-                    var look = looks.last(node, step.device());
+                    var look = probes.last(node, step.device());
                     paths.add(new FencePath(node, level + 1, step.device(), step.agent(), look));
                 }
             }
@@ -67,9 +67,9 @@ final class Paths {
     private void look(String node, Step step) throws InterruptedException {
         try {
             names.id(node);
-            looks.ask(node, agents.call(step, file.secrets(step.device())), patience);
+            probes.ask(node, agents.call(step, file.secrets(step.device())), patience);
         } catch (FenceRefusedException e) {
-            looks.put(node, step.device(), Power.UNKNOWN, String.valueOf(e.getMessage()));
+            probes.put(node, step.device(), Power.UNKNOWN, String.valueOf(e.getMessage()));
         }
     }
 
@@ -85,7 +85,7 @@ final class Paths {
         try {
             check(Set.of());
         } catch (FenceRefusedException e) {
-            news.accept(Level.ERROR, String.valueOf(e.getMessage()));
+            listener.accept(Level.ERROR, String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // the service goes
         }

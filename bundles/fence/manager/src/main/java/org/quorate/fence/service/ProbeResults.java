@@ -9,22 +9,24 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import org.quorate.fence.FencePath.Look;
 import org.quorate.fence.FencePath.Power;
-import org.quorate.fence.sequence.Switching;
+import org.quorate.fence.sequence.PowerSequence;
 import org.quorate.spi.fence.AgentAnswer;
 
-/** What devices said when they were last asked from here. Whoever needs to know is told when one stops working, and when it works again. */
-final class Looks {
-    private final Map<Place, Look> looks = new ConcurrentHashMap<>();
-    private final BiConsumer<Level, String> news;
+/**
+ * The results of this node's last probe of each device. Notifies a listener when a device fails and when it recovers.
+ */
+final class ProbeResults {
+    private final Map<Place, Look> probes = new ConcurrentHashMap<>();
+    private final BiConsumer<Level, String> listener;
 
     private record Place(String node, String device) {}
 
-    Looks(BiConsumer<Level, String> news) {
-        this.news = news;
+    ProbeResults(BiConsumer<Level, String> listener) {
+        this.listener = listener;
     }
 
     Optional<Look> last(String node, String device) {
-        return Optional.ofNullable(looks.get(new Place(node, device)));
+        return Optional.ofNullable(probes.get(new Place(node, device)));
     }
 
     void ask(String node, Call call, Duration patience) throws InterruptedException {
@@ -32,17 +34,17 @@ final class Looks {
         if (answer instanceof AgentAnswer.Power(boolean on)) {
             put(node, call.device(), on ? Power.ON : Power.OFF, "");
         } else {
-            put(node, call.device(), Power.UNKNOWN, Switching.problem(answer));
+            put(node, call.device(), Power.UNKNOWN, PowerSequence.problem(answer));
         }
     }
 
     void put(String node, String device, Power power, String problem) {
-        var before = looks.put(new Place(node, device), new Look(Instant.now(), power, problem));
+        var before = probes.put(new Place(node, device), new Look(Instant.now(), power, problem));
         var known = before == null ? "" : before.problem();
         if (!problem.isEmpty() && !problem.equals(known)) {
-            news.accept(Level.ERROR, "node " + node + " could not be fenced by " + device + ": " + problem);
+            listener.accept(Level.ERROR, "device " + device + " is unable to fence node " + node + ": " + problem);
         } else if (problem.isEmpty() && !known.isEmpty()) {
-            news.accept(Level.INFO, "node " + node + " can be fenced by " + device + " again");
+            listener.accept(Level.INFO, "node " + node + " can be fenced by " + device + " again");
         }
     }
 }

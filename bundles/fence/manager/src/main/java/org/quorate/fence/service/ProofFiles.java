@@ -64,7 +64,12 @@ final class ProofFiles {
                 try (var reader = JSON.createReader(new ByteArrayInputStream(tree.content(file.inode())))) {
                     proofs.add(proof(file.name(), reader.readObject()));
                 } catch (RuntimeException e) { // also the limits of the parser, which are not JsonExceptions
-                    LOG.log(Level.WARNING, "{0}/{1} is no proof: {2}", FOLDER, file.name(), e.getMessage());
+                    LOG.log(
+                            Level.WARNING,
+                            "{0}/{1} is not a valid fencing record: {2}",
+                            FOLDER,
+                            file.name(),
+                            e.getMessage());
                 }
             }
         } catch (TreeException e) {

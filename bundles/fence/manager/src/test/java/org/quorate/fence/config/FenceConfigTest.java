@@ -52,16 +52,16 @@ class FenceConfigTest {
             value = {
                 "device a              | line 3: must be 'device NAME AGENT",
                 "devise a fence_x      | line 3: 'devise' must be 'device' or 'connect'",
-                "device a/b fence_x    | line 3: 'a/b' is no name of a device",
-                "device a:0 fence_x    | line 3: 'a:0' is no name of a device",
-                "device known fence_x  | line 3: there is a device known already",
+                "device a/b fence_x    | line 3: 'a/b' is not a valid device name",
+                "device a:0 fence_x    | line 3: 'a:0' is not a valid device name",
+                "device known fence_x  | line 3: device known is already defined",
                 "device a fence_x =1   | line 3: '=1' has no key",
-                "device a fence_x b b  | line 3: b stands there twice",
-                "device a fence_x action=off | line 3: the action is that of each call",
-                "connect a node=n      | line 3: there is no device a above",
+                "device a fence_x b b  | line 3: b is set twice",
+                "device a fence_x action=off | line 3: 'action' cannot be set in this file",
+                "connect a node=n      | line 3: device a is not defined before this line",
                 "connect known plug=1  | line 3: node=NODE is missing",
                 "device a 'fence_x     | line 3: the quote ' is not closed",
-                "device a fence_x \\   | line 3: a backslash ends the line"
+                "device a fence_x \\   | line 3: the line ends with a backslash"
             })
     void aWrongLineIsNamed(String line, String problem) {
         assertThatThrownBy(() -> FenceConfig.parse("device known fence_y\n\n" + line + "\nconnect known\n"))

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.config.Step;
-import org.quorate.fence.sequence.Switching;
+import org.quorate.fence.sequence.PowerSequence;
 import org.quorate.spi.fence.AgentAction;
 import org.quorate.spi.fence.AgentAnswer;
 import org.quorate.spi.fence.AgentMetadata;
@@ -75,7 +75,7 @@ class AgentsTest {
         agents.remove(program);
         agents.remove(inBundle);
         assertThatThrownBy(() -> agents.call(step(Map.of()), Map.of()))
-                .hasMessageContaining("there is no agent fence_x on this node");
+                .hasMessageContaining("agent fence_x is not installed on this node");
     }
 
     @Test
@@ -108,6 +108,6 @@ class AgentsTest {
     }
 
     private String status(Map<String, String> parameters) throws Exception {
-        return Switching.problem(agents.call(step(parameters), Map.of()).power(Duration.ofMinutes(1)));
+        return PowerSequence.problem(agents.call(step(parameters), Map.of()).power(Duration.ofMinutes(1)));
     }
 }

@@ -123,7 +123,7 @@ class AttemptTest {
         };
         var result = run(FenceAction.OFF, List.of(List.of(call(liar))));
         assertThat(result.calls()).isEmpty();
-        assertThat(result.text()).contains("says that it was done, and then that the node is on");
+        assertThat(result.text()).contains("reported success, but the node is still on");
     }
 
     @Test
@@ -168,7 +168,7 @@ class AttemptTest {
                 return new Silent(Duration.ofSeconds(7));
             }
         };
-        assertThat(run(FenceAction.OFF, List.of(List.of(call(silent)))).text()).contains("no answer in 7 s");
+        assertThat(run(FenceAction.OFF, List.of(List.of(call(silent)))).text()).contains("no response within 7 s");
     }
 
     @Test
@@ -195,7 +195,7 @@ class AttemptTest {
         };
         var result = run(FenceAction.REBOOT, List.of(List.of(call(tired))));
         assertThat(result.calls()).hasSize(1);
-        assertThat(result.text()).isEqualTo("it was not switched on again: tired: too hot");
+        assertThat(result.text()).isEqualTo("the node was not powered on again: tired: too hot");
     }
 
     /** It has not been restarted yet: what ran there would write to the storage again. */

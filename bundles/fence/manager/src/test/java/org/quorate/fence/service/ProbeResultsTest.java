@@ -7,21 +7,21 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.fence.FencePath.Power;
 
-class LooksTest {
-    private final List<String> news = new ArrayList<>();
-    private final Looks looks = new Looks((level, text) -> news.add(level + " " + text));
+class ProbeResultsTest {
+    private final List<String> listener = new ArrayList<>();
+    private final ProbeResults probes = new ProbeResults((level, text) -> listener.add(level + " " + text));
 
     @Test
     void aDeviceThatStopsWorkingIsToldOnceAndSoIsThatItWorksAgain() {
-        looks.put("n1", "ipmi", Power.ON, "");
-        looks.put("n1", "ipmi", Power.UNKNOWN, "wrong password");
-        looks.put("n1", "ipmi", Power.UNKNOWN, "wrong password");
-        looks.put("n1", "ipmi", Power.ON, "");
-        assertThat(news)
+        probes.put("n1", "ipmi", Power.ON, "");
+        probes.put("n1", "ipmi", Power.UNKNOWN, "wrong password");
+        probes.put("n1", "ipmi", Power.UNKNOWN, "wrong password");
+        probes.put("n1", "ipmi", Power.ON, "");
+        assertThat(listener)
                 .containsExactly(
-                        "ERROR node n1 could not be fenced by ipmi: wrong password",
+                        "ERROR device ipmi is unable to fence node n1: wrong password",
                         "INFO node n1 can be fenced by ipmi again");
-        assertThat(looks.last("n1", "ipmi")).get().hasFieldOrPropertyWithValue("power", Power.ON);
-        assertThat(looks.last("n2", "ipmi")).isEmpty();
+        assertThat(probes.last("n1", "ipmi")).get().hasFieldOrPropertyWithValue("power", Power.ON);
+        assertThat(probes.last("n2", "ipmi")).isEmpty();
     }
 }

@@ -66,7 +66,7 @@ public final class ArbiterSetup implements QuorumDeviceSetup {
         if (isOdd(cluster) && !force) {
             throw new QuorumRefusedException(
                     "the cluster has " + cluster.nodes().size()
-                            + " nodes, and of an odd number one part is always the greater one; --force adds a device for the last node standing");
+                            + " nodes; a QDevice is not recommended for an odd number. Use --force to add one with the last-man-standing algorithm");
         }
         try {
             ClusterTree.await(tree.sync()); // without quorum all else would be for nothing
@@ -81,8 +81,8 @@ public final class ArbiterSetup implements QuorumDeviceSetup {
     @Override
     public synchronized void add(String host, byte[] authority, byte[] certificate)
             throws QuorumRefusedException, InterruptedException {
-        var request = begun.orElseThrow(
-                () -> new QuorumRefusedException("this node has made no key for it, or was started again; begin anew"));
+        var request = begun.orElseThrow(() -> new QuorumRefusedException(
+                "this node has no pending certificate request, or was restarted; repeat the QDevice setup"));
         byte[] keys = keys(request, authority, certificate);
         try (var _ = tree.lock(LOCK, PATIENCE)) {
             if (file().sections(DEVICE).stream()
@@ -118,7 +118,8 @@ public final class ArbiterSetup implements QuorumDeviceSetup {
             signed.verify(signer.getPublicKey());
             var requested = new PKCS10CertificationRequest(request.content()).getSubjectPublicKeyInfo();
             if (!Arrays.equals(requested.getEncoded(), signed.getPublicKey().getEncoded())) {
-                throw new QuorumRefusedException("the certificate is of another key; was this begun twice? Begin anew");
+                throw new QuorumRefusedException(
+                        "the certificate is for another key, possibly from a concurrent setup; repeat the QDevice setup");
             }
             var keys = KeyStore.getInstance("PKCS12");
             keys.load(null, null);
@@ -127,7 +128,8 @@ public final class ArbiterSetup implements QuorumDeviceSetup {
             keys.store(content, Certificates.NO_PASSWORD);
             return content.toByteArray();
         } catch (GeneralSecurityException | IOException e) {
-            throw new QuorumRefusedException("the certificates of the arbiter cannot be used: " + e.getMessage());
+            throw new QuorumRefusedException(
+                    "the certificates from the QNetd server cannot be used: " + e.getMessage());
         }
     }
 
@@ -187,7 +189,7 @@ public final class ArbiterSetup implements QuorumDeviceSetup {
 
     private static QuorumRefusedException hasOne() {
         return new QuorumRefusedException(
-                "the cluster has a quorum device; remove it first, with 'pvecm qdevice remove'");
+                "the cluster already has a quorum device; remove it first with 'pvecm qdevice remove'");
     }
 
     private static boolean isOdd(ClusterConfig cluster) {

@@ -55,7 +55,7 @@ record Certificates(Path folder, Supplier<@Nullable ClusterTree> tree) {
             context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IOException("the certificates for it cannot be used: " + e.getMessage());
+            throw new IOException("the QDevice certificates cannot be used: " + e.getMessage());
         }
     }
 
@@ -77,8 +77,8 @@ record Certificates(Path folder, Supplier<@Nullable ClusterTree> tree) {
             // It is nowhere.
         }
         throw new IOException(SHARED + "/" + name
-                + " is missing in the tree, and without it there is no TLS; 'pvecm qdevice remove' and"
-                + " 'setup' make it anew");
+                + " is missing from the cluster file system, and TLS requires it; run 'pvecm qdevice remove' and"
+                + " 'pvecm qdevice setup' to create it again");
     }
 
     /** As DER or PEM. */
@@ -92,7 +92,7 @@ record Certificates(Path folder, Supplier<@Nullable ClusterTree> tree) {
         var certificate = (X509Certificate) socket.getSession().getPeerCertificates()[0];
         if (!certificate.getSubjectX500Principal().getName().equals(NAME)) {
             throw new SSLPeerUnverifiedException(
-                    "it is " + certificate.getSubjectX500Principal() + ", and not " + NAME);
+                    "the server certificate is for " + certificate.getSubjectX500Principal() + ", not " + NAME);
         }
     }
 }

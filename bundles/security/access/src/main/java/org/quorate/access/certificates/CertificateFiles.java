@@ -73,7 +73,7 @@ public final class CertificateFiles implements NodeCertificates {
                 update(false).forEach(made -> LOG.log(System.Logger.Level.INFO, "renewed {0}", made));
             }
         } catch (CertificatesException e) {
-            LOG.log(System.Logger.Level.WARNING, "certificates: {0}; it is tried again", e.getMessage());
+            LOG.log(System.Logger.Level.WARNING, "certificates: {0}; renewal will be retried", e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -91,7 +91,7 @@ public final class CertificateFiles implements NodeCertificates {
             if (authority.remaining(now).compareTo(RENEWAL) < 0) {
                 throw new CertificatesException(AUTHORITY + ": expires "
                         + authority.certificate().getNotAfter().toInstant()
-                        + ", too soon to sign with it; remove it, and run 'pvecm updatecerts' on each node");
+                        + ", too soon to sign certificates; remove it and run 'pvecm updatecerts' on each node");
             }
             var present = identity(key(), certificate());
             if (force
@@ -113,7 +113,7 @@ public final class CertificateFiles implements NodeCertificates {
         var node = nodes.members().local().name();
         var path = ofServer(node)
                 .orElseThrow(() ->
-                        new CertificatesException(certificate() + " is missing; make it with 'pvecm updatecerts'"));
+                        new CertificatesException(certificate() + " is missing; create it with 'pvecm updatecerts'"));
         try {
             var store = KeyStore.getInstance("PKCS12");
             store.load(null, null);
@@ -223,7 +223,7 @@ public final class CertificateFiles implements NodeCertificates {
         } catch (GeneralSecurityException e) {
             throw new GeneralSecurityException(
                     keyPath + " and " + certificatePath + ": cannot be read (" + e.getMessage()
-                            + "); correct them, or remove them to have new ones",
+                            + "); repair them, or remove them to have new ones created",
                     e);
         }
     }

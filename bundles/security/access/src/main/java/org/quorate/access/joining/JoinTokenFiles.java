@@ -153,14 +153,14 @@ public final class JoinTokenFiles implements JoinTokens {
 
     private static Line find(List<Line> lines, String token, String node) throws AccessRefusedException {
         if (!node.matches(NODE)) {
-            throw new AccessRefusedException("a node cannot have the name " + node);
+            throw new AccessRefusedException("invalid node name: " + node);
         }
         var hash = hash(token);
         return lines.stream()
                 .filter(line -> line.hash().equals(hash))
                 .findFirst()
                 .orElseThrow(() -> new AccessRefusedException(
-                        "there is no such token, or it has expired; create a new one with 'pvecm token'"));
+                        "the token is unknown or has expired; create a new one with 'pvecm token'"));
     }
 
     private interface Edit {
@@ -202,7 +202,7 @@ public final class JoinTokenFiles implements JoinTokens {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(token.getBytes(UTF_8)));
         } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("each JDK has SHA-256", e);
+            throw new AssertionError("every JDK has SHA-256", e);
         }
     }
 }

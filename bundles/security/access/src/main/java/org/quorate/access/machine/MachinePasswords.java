@@ -42,7 +42,7 @@ public final class MachinePasswords implements RealmPasswords {
             return false;
         }
         if (!Files.isExecutable(program)) {
-            throw new RealmException(program + " is missing, and with it the passwords of the machine");
+            throw new RealmException(program + " is missing, so system passwords cannot be checked");
         }
         try {
             var check = new ProcessBuilder(program.toString(), user, "nonull")
@@ -52,7 +52,7 @@ public final class MachinePasswords implements RealmPasswords {
             hand(password, check);
             if (!check.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
                 check.destroyForcibly();
-                throw new RealmException(program + " does not end");
+                throw new RealmException(program + " timed out");
             }
             return check.exitValue() == 0;
         } catch (IOException e) {

@@ -47,10 +47,10 @@ public final class SshKeyFiles implements SshKeys {
     public int publish(List<String> users, List<String> hosts) throws AccessRefusedException, InterruptedException {
         var node = nodes.members().local().name();
         var known = new StringBuilder();
-        for (var key : keys(hosts, "the machine's")) {
+        for (var key : keys(hosts, "host")) {
             known.append("%s %s %s\n".formatted(node, key.group(2), key.group(3)));
         }
-        var allowed = keys(users, "the users'");
+        var allowed = keys(users, "user");
         try (var _ = tree.lock(LOCK, PATIENCE)) {
             var lines = new ArrayList<>(files.text(AUTHORIZED).lines().toList());
             int added = merge(allowed, "root@" + node, lines);
@@ -100,8 +100,7 @@ public final class SshKeyFiles implements SshKeys {
         for (var line : lines) {
             var key = KEY.matcher(line.strip());
             if (!key.matches()) {
-                throw new AccessRefusedException(
-                        "number " + (keys.size() + 1) + " of " + whose + " keys is no public key");
+                throw new AccessRefusedException(whose + " key " + (keys.size() + 1) + " is not a valid public key");
             }
             keys.add(key);
         }

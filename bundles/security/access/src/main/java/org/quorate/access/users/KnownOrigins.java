@@ -41,7 +41,7 @@ final class KnownOrigins {
         try {
             files.put(FILE, (String.join("\n", newest) + "\n").getBytes(UTF_8));
         } catch (TreeException e) {
-            LOG.log(Level.DEBUG, "{0} is not written: {1}", FILE, e.getMessage());
+            LOG.log(Level.DEBUG, "cannot write {0}: {1}", FILE, e.getMessage());
         }
     }
 }

@@ -80,7 +80,7 @@ final class Tickets {
             var time = ticket.split(":", 4)[2];
             return time + ":" + Base64.getEncoder().withoutPadding().encodeToString(digest);
         } catch (GeneralSecurityException e) {
-            throw new AssertionError("each JDK has SHA-256", e);
+            throw new AssertionError("every JDK has SHA-256", e);
         }
     }
 }

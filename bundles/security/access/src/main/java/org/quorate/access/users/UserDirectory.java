@@ -123,7 +123,7 @@ public final class UserDirectory implements AccessControl {
             var text = Tickets.issue(user, now, keys.signing(now));
             return new Ticket(user, text, Tickets.csrfToken(text));
         } catch (GeneralSecurityException | TreeException e) {
-            throw new AccessRefusedException("no ticket can be made: " + e.getMessage());
+            throw new AccessRefusedException("cannot create a ticket: " + e.getMessage());
         }
     }
 
@@ -235,7 +235,7 @@ public final class UserDirectory implements AccessControl {
         int length = password.getBytes(UTF_8).length;
         if (length < SHORTEST_PASSWORD || length > LONGEST_PASSWORD) {
             throw new AccessRefusedException(
-                    "a password has " + SHORTEST_PASSWORD + " to " + LONGEST_PASSWORD + " bytes, not " + length);
+                    "a password must have " + SHORTEST_PASSWORD + " to " + LONGEST_PASSWORD + " bytes, not " + length);
         }
         try (var _ = tree.lock(AccountFiles.LOCK, PATIENCE)) {
             passwords.set(user, password);

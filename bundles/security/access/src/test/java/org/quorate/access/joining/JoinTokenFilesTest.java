@@ -42,8 +42,8 @@ class JoinTokenFilesTest {
     void aNameCannotWriteIntoTheFile() throws Exception {
         var token = tokens.issue(Duration.ofMinutes(10));
         assertThatThrownBy(() -> tokens.redeem(token.text(), "n2\nabc 9999999999 -"))
-                .hasMessageContaining("cannot have the name");
-        assertThatThrownBy(() -> tokens.redeem("", "n2")).hasMessageContaining("no such token");
+                .hasMessageContaining("invalid node name");
+        assertThatThrownBy(() -> tokens.redeem("", "n2")).hasMessageContaining("token is unknown");
     }
 
     private String issue() throws Exception {
