@@ -15,6 +15,8 @@ import org.quorate.netcheck.CheckPlan;
 import org.quorate.netcheck.CheckReport;
 import org.quorate.netcheck.Finding;
 import org.quorate.netcheck.PairReport;
+import org.quorate.netcheck.command.NetcheckJson;
+import org.quorate.netcheck.command.NetcheckText;
 import org.quorate.netcheck.host.Bonds;
 import org.quorate.netcheck.host.Exchange;
 import org.quorate.netcheck.host.Places;
@@ -23,8 +25,6 @@ import org.quorate.netcheck.probe.Check;
 import org.quorate.netcheck.probe.Check.Place;
 import org.quorate.netcheck.probe.Seal;
 import org.quorate.netcheck.probe.Session;
-import org.quorate.shell.result.NetcheckJson;
-import org.quorate.shell.result.NetcheckText;
 
 /** Measures before there is a cluster; the report on standard output, everything else on standard error. */
 public final class NetcheckProgram {
