@@ -67,10 +67,10 @@ class FencingTest {
     @Order(1)
     void whatWorksIsLeftAlone() throws Exception {
         assertThat(cluster.shell(1, "fence:check").output()).containsPattern("n2 +1 +pdu +fence_dummy +\\S+ \\S+ +on");
-        assertThat(refused("fence:off n2")).contains("n2 is a member of this cluster and works");
-        assertThat(refused("fence:ack n2")).contains("n2 is a member of this cluster and works");
-        assertThat(refused("fence:off -f n1")).contains("do it on another one");
-        assertThat(refused("fence:off n7")).contains("there is no node n7; there are n1, n2, n3");
+        assertThat(refused("fence:off n2")).contains("n2 is an active member of this cluster");
+        assertThat(refused("fence:ack n2")).contains("n2 is an active member of this cluster");
+        assertThat(refused("fence:off -f n1")).contains("a node cannot fence itself");
+        assertThat(refused("fence:off n7")).contains("unknown node n7; known nodes: n1, n2, n3");
         assertThat(power(2)).hasContent("on");
     }
 
@@ -95,7 +95,7 @@ class FencingTest {
         Await.until("it is told", () -> cluster.log(2).contains("ha/fence.cfg: line 3: 'devise'"));
         configure("device pdu fence_dummy password=x\nconnect pdu node=n3\n");
         assertThat(refused("fence:off n3")).contains("its agent has no parameter 'password'");
-        assertThat(refused("fence:off n2")).contains("n2 is a member");
+        assertThat(refused("fence:off n2")).contains("n2 is an active member");
     }
 
     @Test

@@ -52,11 +52,12 @@ class HistoryTest {
             Await.until("the folder is gone on n1", () -> Files.notExists(cluster.file(1, "priv/keys")));
             assertThat(shell(cluster, 1, "tree:rollback " + all)).contains("1 directories created");
             cluster.awaitContent(3, "priv/keys/one", "secret");
-            assertThat(shell(cluster, 3, "status:log")).contains("the tree is as in version " + all + " again");
+            assertThat(shell(cluster, 3, "status:log"))
+                    .contains("the cluster file system was restored from version " + all + " as");
 
             var past = cluster.file(2, ".history").resolve(good);
             assertThat(Files.readString(past.resolve("storage.cfg"))).isEqualTo("dir: local\n\tpath /srv\n");
-            assertThat(shell(cluster, 2, "tree:history 'no such file'")).contains("nothing is known of it");
+            assertThat(shell(cluster, 2, "tree:history 'no such file'")).contains("not found in any retained version");
         }
     }
 

@@ -142,7 +142,7 @@ class QuorumDeviceTest {
             arbiter = arbiter("req", DEFAULT_PORT);
             awaitVotes(cluster, "3");
             assertThat(cluster.pvecm(2, "status").output()).contains("Qdevice");
-            assertThat(setUp(cluster, ADDRESS)).contains("has a quorum device; remove it first");
+            assertThat(setUp(cluster, ADDRESS)).contains("already has a quorum device; remove it first");
 
             assertThat(cluster.pvecm(2, "qdevice", "remove").exitCode()).isZero();
             awaitVotes(cluster, "2");

@@ -425,7 +425,7 @@ class RestApiTest {
         api.headers = Arrays.copyOf(known, 2);
         expect(401, "csrf", api.call("DELETE", "cluster/config/nodes/n2", ""));
         api.headers = new String[] {"Authorization", "QuorateJoinToken 0"};
-        expect(401, "no such token", api.call("POST", "cluster/config/nodes/n2", "link0=" + address(2)));
+        expect(401, "token is unknown", api.call("POST", "cluster/config/nodes/n2", "link0=" + address(2)));
         expect(401, "no ticket", api.call("GET", "cluster/config", ""));
         api.headers = known;
     }

@@ -232,7 +232,7 @@ class ThreeNodesTest {
         cluster.kill(3);
         cluster.restart(3);
         cluster.awaitContent(3, "hello", "from n3\n");
-        assertThat(cluster.log(3)).containsOnlyOnce("config.db: written anew");
+        assertThat(cluster.log(3)).containsOnlyOnce("config.db: rewritten");
     }
 
     private static void assertIdentical(TestCluster cluster) throws IOException {

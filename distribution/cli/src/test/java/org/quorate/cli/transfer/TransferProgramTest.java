@@ -162,7 +162,7 @@ class TransferProgramTest {
                     .contains("damaged");
         }
         assertThat(refusal("export", "--db", path("missing.db"), path("end")).getFirst())
-                .contains("missing.db: is no file");
+                .contains("missing.db: is not a file");
         assertThat(path("end")).doesNotExist();
         assertThat(path("home/db/config.db")).doesNotExist();
     }
@@ -218,7 +218,7 @@ class TransferProgramTest {
                     .singleElement()
                     .asString()
                     .startsWith(file + ": ")
-                    .contains("end that program");
+                    .contains("stop that program");
         }
         run("import", "--db", file, source);
     }

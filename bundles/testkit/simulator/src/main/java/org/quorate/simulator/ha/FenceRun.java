@@ -5,11 +5,11 @@ import java.util.Collections;
 import java.util.function.Consumer;
 import org.quorate.fence.FenceAction;
 import org.quorate.fence.sequence.Escalation;
-import org.quorate.fence.sequence.Switching;
+import org.quorate.fence.sequence.PowerSequence;
 import org.quorate.spi.fence.AgentAction;
 import org.quorate.spi.fence.AgentAnswer;
 
-/** One attempt to fence a machine: drives the production {@link Escalation} and {@link Switching} against simulated devices. */
+/** One attempt to fence a machine: drives the production {@link Escalation} and {@link PowerSequence} against simulated devices. */
 final class FenceRun {
     /** Each machine has this many levels of one power device. */
     static final int LEVELS = 2;
@@ -44,7 +44,7 @@ final class FenceRun {
             devices.refusal(victim).ifPresent(escalation::refused);
         }
         if (!escalation.hasEnded()) {
-            nextCall(new Switching(escalation.switchesOn()));
+            nextCall(new PowerSequence(escalation.switchesOn()));
         } else if (escalation.confirmedBy().isPresent()) {
             devices.prove(victim, version, "by a device");
             done.accept("");
@@ -53,7 +53,7 @@ final class FenceRun {
         }
     }
 
-    private void nextCall(Switching switching) {
+    private void nextCall(PowerSequence switching) {
         var action = switching.next(true);
         if (action.isEmpty()) {
             escalation.switched(switching.failure().stream().toList());

@@ -137,7 +137,7 @@ class HaMutantTest {
                         HaInvariant.ONE_NODE),
                 argumentSet(
                         "a fence device is believed without asking for the power state",
-                        Edit.answer("fence.sequence.Switching", "answered", "confirms", 1),
+                        Edit.answer("fence.sequence.PowerSequence", "answered", "confirms", 1),
                         "MAJORITY",
                         "BROKEN_LINK,FENCE_DEVICE",
                         HaInvariant.ONE_NODE));
