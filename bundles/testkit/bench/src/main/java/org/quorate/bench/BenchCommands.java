@@ -18,6 +18,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.group.ProcessGroups;
 import org.quorate.ring.ClusterRing;
 import org.quorate.ring.RingStatus;
+import org.quorate.spi.command.Audited;
 import org.quorate.tree.ClusterTree;
 
 /**
@@ -142,6 +143,7 @@ public final class BenchCommands {
 
     /** Measures the file system service without the overhead of the mount. */
     @Descriptor("Measures cluster file system writes by concurrent clients in this node, then deletes the files")
+    @Audited
     public BenchResult tree(
             @Descriptor("warm-up time in seconds")
                     @Parameter(

@@ -13,6 +13,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.access.Invitation;
 import org.quorate.node.NodeProcess;
+import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.ProgramResult;
 
@@ -32,6 +33,7 @@ public final class MachineCommands {
 
     /** Runs {@code pvecm create}. */
     @Descriptor("Creates a cluster with this node as its only member; the node restarts, which closes this session")
+    @Audited
     public ProgramResult create(@Descriptor("NAME and the options of 'pvecm create'") String[] words)
             throws CommandFailedException, InterruptedException {
         return run("create", words);
@@ -39,6 +41,7 @@ public final class MachineCommands {
 
     /** Runs {@code pvecm add}. */
     @Descriptor("Joins this node to a cluster with a token; the node restarts, which closes this session")
+    @Audited(arguments = 0) // the arguments contain the join token
     public ProgramResult add(
             @Descriptor("HOST --fingerprint FP --token TOKEN, as printed by 'pvecm:token' on a member") String[] words)
             throws CommandFailedException, InterruptedException {
