@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The seconds that an empty node took to receive the cluster file system.
@@ -12,13 +13,14 @@ import java.util.Optional;
  * @param fromStart measured from the process start
  */
 record StateTransfer(double fromRing, double fromStart) {
-    private static final String TAKEN_OVER = "clusterfs: UPDATE -> SYNCED: took over version";
+    /** Release 0.1.0 logs "took over". */
+    private static final Pattern ADOPTED = Pattern.compile("clusterfs: UPDATE -> SYNCED: (adopted|took over) version");
 
     /** Parses a node's log; empty if the transfer is not complete. */
     static Optional<StateTransfer> of(List<String> log, int members, LocalDateTime started) {
         return FormedRing.of(log, members)
                 .flatMap(ring -> log.stream()
-                        .filter(line -> line.contains(TAKEN_OVER))
+                        .filter(ADOPTED.asPredicate())
                         .findFirst()
                         .flatMap(FormedRing::time)
                         .map(done -> new StateTransfer(seconds(ring.formed(), done), seconds(started, done))));

@@ -33,7 +33,7 @@ class FormedRingTest {
                 "2026-11-30 04:00:01.000 " + OPEN,
                 "2026-11-30 04:00:01.100 " + replica + "START -> SYNCED: members node 2",
                 "2026-11-30 04:00:01.900 " + RING + "8: members [1, 2]",
-                "2026-11-30 04:00:02.400 " + replica + "UPDATE -> SYNCED: took over version 7 of node 1");
+                "2026-11-30 04:00:02.400 " + replica + "UPDATE -> SYNCED: adopted version 7 of node 1");
         assertThat(StateTransfer.of(log, 2, started)).contains(new StateTransfer(0.5, 2.4));
         assertThat(StateTransfer.of(log.subList(0, 3), 2, started)).isEmpty();
     }
