@@ -28,7 +28,7 @@ import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 
-/** Key and certificates are files of the tree: nodes that are off now have them later, and so have those that join. */
+/** Adds and removes the QDevice. Key and certificates are in the cluster file system, so offline and future nodes get them. */
 @Component
 public final class ArbiterSetup implements QuorumDeviceSetup {
     private static final String DEVICE = "quorum.device";
@@ -36,7 +36,7 @@ public final class ArbiterSetup implements QuorumDeviceSetup {
     private static final String MODEL = "model";
     private static final String FILE = "corosync.conf";
     private static final String LOCK = "qdevice";
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(10);
 
     private final ClusterTree tree;
     private final NodeCertificates certificates;
@@ -44,7 +44,7 @@ public final class ArbiterSetup implements QuorumDeviceSetup {
     private final ActiveConfiguration configuration;
     private Optional<SigningRequest> begun = Optional.empty();
 
-    /** Changes nothing unless asked. */
+    /** Creates the service without changing the configuration. */
     @Activate
     public ArbiterSetup(
             @Reference ClusterTree tree,
@@ -69,7 +69,7 @@ public final class ArbiterSetup implements QuorumDeviceSetup {
                             + " nodes; a QDevice is not recommended for an odd number. Use --force to add one with the last-man-standing algorithm");
         }
         try {
-            ClusterTree.await(tree.sync()); // without quorum all else would be for nothing
+            ClusterTree.await(tree.sync()); // fail early without quorum
             var request = certificates.request(cluster.clusterName());
             begun = Optional.of(request);
             return new Request(cluster.clusterName(), request.content());
@@ -84,10 +84,10 @@ public final class ArbiterSetup implements QuorumDeviceSetup {
         var request = begun.orElseThrow(() -> new QuorumRefusedException(
                 "this node has no pending certificate request, or was restarted; repeat the QDevice setup"));
         byte[] keys = keys(request, authority, certificate);
-        try (var _ = tree.lock(LOCK, PATIENCE)) {
+        try (var _ = tree.lock(LOCK, LOCK_TIMEOUT)) {
             if (file().sections(DEVICE).stream()
                     .anyMatch(device -> device.value(MODEL).isPresent())) {
-                throw hasOne(); // since this was begun
+                throw hasOne(); // added since begin()
             }
             tree.makeFolders(Certificates.SHARED);
             ClusterTree.await(tree.put(path(Certificates.AUTHORITY), authority));
@@ -99,7 +99,7 @@ public final class ArbiterSetup implements QuorumDeviceSetup {
         }
     }
 
-    /** As all nodes have it, though this one may not use it yet; not in the tree before its first change. */
+    /** Returns the shared corosync.conf, which may not be active here yet; the local one until it is first shared. */
     private CorosyncConf file() throws TreeException, ConfigurationException {
         return tree.has(FILE)
                 ? CorosyncConf.parse(new String(tree.content(FILE), UTF_8), FILE)
@@ -133,7 +133,7 @@ public final class ArbiterSetup implements QuorumDeviceSetup {
         }
     }
 
-    /** Instead of {@code two_node}. Who has certificates must not be taken in by an arbiter that has none. */
+    /** Replaces {@code two_node} with the device. TLS is required, so that a server without a certificate is rejected. */
     private static CorosyncConf with(CorosyncConf present, String host) {
         boolean odd = present.sections("nodelist.node").size() % 2 > 0;
         var next = withoutTwoNode(present).with(DEVICE + "." + MODEL, "net");
@@ -155,7 +155,7 @@ public final class ArbiterSetup implements QuorumDeviceSetup {
 
     @Override
     public synchronized void remove() throws QuorumRefusedException, InterruptedException {
-        try (var _ = tree.lock(LOCK, PATIENCE)) {
+        try (var _ = tree.lock(LOCK, LOCK_TIMEOUT)) {
             if (file().sections(DEVICE).isEmpty() && !tree.has(Certificates.SHARED)) {
                 throw new QuorumRefusedException("the cluster has no quorum device");
             }
@@ -176,7 +176,7 @@ public final class ArbiterSetup implements QuorumDeviceSetup {
         return next;
     }
 
-    /** Somebody may have had them elsewhere. */
+    /** Ignores a missing file, because the certificates may be stored locally, and a directory that is not empty. */
     private void remove(String path) throws TreeException, InterruptedException {
         try {
             ClusterTree.await(tree.delete(path));

@@ -21,25 +21,25 @@ import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
 /**
- * The certificates of the cluster for its arbiter: that of the arbiter's authority, and that of the cluster with its key, as {@code
- * corosync-qdevice-net-certutil} leaves them.
+ * The QNetd CA certificate and the cluster's client certificate with its key, in the files that {@code
+ * corosync-qdevice-net-certutil} creates.
  *
- * @param folder of this node, whose files count before those of the tree
- * @param tree if there is one yet
+ * @param folder a local directory, whose files take precedence over the shared ones
+ * @param tree the cluster file system; null until it is available
  */
 record Certificates(Path folder, Supplier<@Nullable ClusterTree> tree) {
-    /** In the tree. */
+    /** Directory in the cluster file system. */
     static final String SHARED = "priv/qdevice";
 
     static final String AUTHORITY = "qnetd-cacert.crt";
     static final String CLUSTER = "qdevice-net-node.p12";
 
-    /** The one name that certificates of arbiters have. */
+    /** The subject of every QNetd server certificate. */
     private static final String NAME = "CN=Qnetd Server";
 
     static final char[] NO_PASSWORD = {};
 
-    /** Read anew each time, so that new ones are used without a restart. */
+    /** Reads the files on each call, so that new certificates take effect without a restart. */
     SSLContext context() throws IOException {
         try {
             var trusted = KeyStore.getInstance("PKCS12");
@@ -74,20 +74,20 @@ record Certificates(Path folder, Supplier<@Nullable ClusterTree> tree) {
                 return shared.content(SHARED + "/" + name);
             }
         } catch (TreeException e) {
-            // It is nowhere.
+            // Reported as missing below.
         }
         throw new IOException(SHARED + "/" + name
                 + " is missing from the cluster file system, and TLS requires it; run 'pvecm qdevice remove' and"
                 + " 'pvecm qdevice setup' to create it again");
     }
 
-    /** As DER or PEM. */
+    /** Parses a certificate in DER or PEM. */
     static X509Certificate certificate(byte[] content) throws CertificateException {
         return (X509Certificate)
                 CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(content));
     }
 
-    /** Its address is in no certificate, so who answers is known by the name that arbiters have. */
+    /** Verifies the subject of the server certificate, which contains no address to check. */
     static void check(SSLSocket socket) throws SSLPeerUnverifiedException {
         var certificate = (X509Certificate) socket.getSession().getPeerCertificates()[0];
         if (!certificate.getSubjectX500Principal().getName().equals(NAME)) {
