@@ -50,7 +50,7 @@ public final class Ring {
     private final int self;
     private final TokenPath path;
     private final TokenWatch watch;
-    private final Search search;
+    private final GatherState gatherState;
     private final Formation formation;
     private final Peers peers = new Peers();
     private final List<RingEffect> effects = new ArrayList<>();
@@ -70,7 +70,7 @@ public final class Ring {
     public Ring(RingSettings settings) {
         this.settings = settings;
         this.self = settings.self();
-        this.search = new Search(settings, peers);
+        this.gatherState = new GatherState(settings, peers);
         this.path = new TokenPath(settings, effects, peers);
         this.formation = new Formation(self, path, peers, effects);
         this.watch = new TokenWatch(settings, path, effects);
@@ -226,7 +226,7 @@ public final class Ring {
         }
         int stranger = multicast.originator();
         if (isNews(multicast.ring(), stranger)) {
-            search.found(stranger);
+            gatherState.found(stranger);
             gather("foreign message from node " + Integer.toUnsignedString(stranger));
         } else {
             inviteIfLeftOut(stranger);
@@ -242,8 +242,8 @@ public final class Ring {
             case OPERATIONAL ->
                 node != 0
                         && !(formation.installed().contains(node) && other.sequence() < ring().sequence())
-                        && !search.leavesOut(node, now);
-            case GATHER -> node != 0 && !search.knows(node);
+                        && !gatherState.excludes(node, now);
+            case GATHER -> node != 0 && !gatherState.knows(node);
             case COMMIT, RECOVERY -> false; // it will be found when the ring is there
         };
     }
@@ -260,7 +260,7 @@ public final class Ring {
             return; // nobody would raise the mark of what all have again
         }
         if (watch.returned(now)) {
-            search.areAllThere();
+            gatherState.areAllThere();
         }
         path.returned(token);
         visit(token);
@@ -283,7 +283,7 @@ public final class Ring {
             return;
         }
         if (path.failedToReceive(next)) {
-            search.failToReceive();
+            gatherState.failToReceive();
             gather("failed to receive: this node lacks a packet that others have");
             return;
         }
@@ -305,7 +305,7 @@ public final class Ring {
         path.closePacket();
         formation.forgetToken();
         watch.stop();
-        search.askAll();
+        gatherState.askAll();
         disarm(RingTimer.MERGE);
         mergeArmed = false;
         arm(RingTimer.CONSENSUS, settings.consensusNanos());
@@ -313,7 +313,7 @@ public final class Ring {
             formation.restore();
         }
         if (phase != Phase.GATHER) {
-            search.begin();
+            gatherState.begin();
         }
         enter(Phase.GATHER, why);
         sendJoin();
@@ -321,7 +321,7 @@ public final class Ring {
     }
 
     private void sendJoin() {
-        effects.add(new Broadcast(search.join(ring().sequence())));
+        effects.add(new Broadcast(gatherState.join(ring().sequence())));
         arm(RingTimer.JOIN, settings.joinNanos());
     }
 
@@ -341,26 +341,26 @@ public final class Ring {
                 if (join.failed().contains(self) || isStale(join)) {
                     return;
                 }
-                if (search.passesOver(join, now)) {
+                if (gatherState.ignores(join, now)) {
                     return; // it waits in vain: to answer would be to condemn it, though it may be about to be taken in
                 }
-                weigh(join);
+                merge(join);
             }
-            case GATHER -> weigh(join);
+            case GATHER -> merge(join);
             case COMMIT, RECOVERY -> {
                 if (formation.members().contains(join.originator())
                         && (join.ringSequence() >= ring().sequence() || hasGoneOn(join))) {
                     gather("join of node " + Integer.toUnsignedString(join.originator()) + " in phase " + phase);
-                    weigh(join);
+                    merge(join);
                 }
             }
         }
-        search.hear(join.originator());
+        gatherState.hear(join.originator());
     }
 
     /** A member of the ring to be has heard of others since it agreed, so that it will not take the commit token. */
     private boolean hasGoneOn(Join join) {
-        return phase == Phase.COMMIT && !join.isLeave() && search.isBehind(join);
+        return phase == Phase.COMMIT && !join.isLeave() && gatherState.isBehind(join);
     }
 
     /** From before the present ring, and with nothing that the ring does not know. */
@@ -370,17 +370,17 @@ public final class Ring {
                 && (members.contains(join.originator()) || (join.isLeave() && members.containsAll(join.candidates())));
     }
 
-    private void weigh(Join join) {
+    private void merge(Join join) {
         int sender = join.originator();
-        var news = search.weigh(join, formation.installed(), ring().sequence());
-        if (news == Search.News.NOT_OURS) {
+        var news = gatherState.merge(join, formation.installed(), ring().sequence());
+        if (news == GatherState.News.NOT_OURS) {
             return;
         }
-        if (news == Search.News.SOME || phase == Phase.OPERATIONAL) {
+        if (news == GatherState.News.SOME || phase == Phase.OPERATIONAL) {
             gather("join of node " + Integer.toUnsignedString(sender));
         }
-        if (phase == Phase.GATHER && search.believesTheSame(join) && !join.isLeave()) {
-            search.agrees(sender);
+        if (phase == Phase.GATHER && gatherState.hasSameSets(join) && !join.isLeave()) {
+            gatherState.agrees(sender);
             commitIfAgreed();
         }
     }
@@ -389,7 +389,7 @@ public final class Ring {
         if (phase != Phase.GATHER) {
             return;
         }
-        var next = search.agreement();
+        var next = gatherState.agreement();
         if (!next.isEmpty() && next.getFirst() == self) {
             commit(CommitToken.first(self, new RingId(self, highestSequence + 4), next));
         }
@@ -398,7 +398,7 @@ public final class Ring {
     private void commitToken(CommitToken token) {
         switch (phase) {
             case GATHER -> {
-                if (search.wants(token.members())
+                if (gatherState.wants(token.members())
                         && token.ring().sequence() > ring().sequence()
                         && token.ring().sequence() <= highestSequence + MOST_AHEAD
                         && token.filled() < token.members().size()
@@ -440,7 +440,7 @@ public final class Ring {
             return;
         }
         if (isNews(detect.ring(), other)) {
-            search.found(other);
+            gatherState.found(other);
             gather("found the ring of node " + Integer.toUnsignedString(other));
         } else {
             inviteIfLeftOut(other);
@@ -448,15 +448,15 @@ public final class Ring {
     }
 
     private void inviteIfLeftOut(int node) {
-        if (phase == Phase.OPERATIONAL && search.invites(node, now)) {
-            effects.add(new Send(node, search.invitation(node, formation.installed(), ring().sequence())));
+        if (phase == Phase.OPERATIONAL && gatherState.invites(node, now)) {
+            effects.add(new Send(node, gatherState.invitation(node, formation.installed(), ring().sequence())));
         }
     }
 
     // ---- recovery (paper, section 6)
 
     private void recover(CommitToken token) {
-        search.settle(token.members(), now);
+        gatherState.settle(token.members(), now);
         var who = formation.recover(token);
         watch.sent(now);
         enter(Phase.RECOVERY, who);
@@ -465,13 +465,13 @@ public final class Ring {
     private void operational() {
         formation.install();
         var members = formation.installed();
-        search.end(members);
-        enter(Phase.OPERATIONAL, members.size() + " members" + search.whoIsLeftOut());
+        gatherState.end(members);
+        enter(Phase.OPERATIONAL, members.size() + " members" + gatherState.describeExclusions());
     }
 
     private void leave() {
         path.closePacket();
-        effects.add(new Broadcast(search.goodbye(ring().sequence())));
+        effects.add(new Broadcast(gatherState.leaveJoin(ring().sequence())));
         for (var timer : RingTimer.values()) {
             disarm(timer);
         }
@@ -494,14 +494,14 @@ public final class Ring {
             }
             case JOIN -> {
                 if (phase == Phase.GATHER) {
-                    search.repeat();
+                    gatherState.repeat();
                     askAgain();
                 }
             }
             case CONSENSUS -> noConsensus();
             case MERGE -> {
                 mergeArmed = false;
-                if (phase == Phase.OPERATIONAL && (formation.isRepresentative() || search.leavesOutAny(now))) {
+                if (phase == Phase.OPERATIONAL && (formation.isRepresentative() || gatherState.excludesAny(now))) {
                     effects.add(new Broadcast(new MergeDetect(self, self, ring())));
                 }
             }
@@ -516,19 +516,19 @@ public final class Ring {
             case COMMIT -> gather("commit token lost");
             case RECOVERY -> gather("token lost in recovery");
             case GATHER -> {
-                if (search.isWaitingForCommit()) {
-                    giveUpTheSilent("commit token timeout");
+                if (gatherState.isWaitingForCommit()) {
+                    failUnresponsive("commit token timeout");
                 }
             }
         }
     }
 
     private void askAgain() {
-        if (search.misses(patienceNanos(), watch.isLost(now))) {
-            giveUpTheSilent("no response");
+        if (gatherState.misses(patienceNanos(), watch.isLost(now))) {
+            failUnresponsive("no response");
             return;
         }
-        var others = search.takeSides(patienceNanos());
+        var others = gatherState.takeSides(patienceNanos());
         if (others.isEmpty()) {
             sendJoin();
         } else {
@@ -544,30 +544,30 @@ public final class Ring {
         if (phase != Phase.GATHER) {
             return;
         }
-        if (search.awaitCommit()) {
+        if (gatherState.awaitCommit()) {
             arm(RingTimer.TOKEN, settings.tokenNanos());
         } else {
-            giveUpTheSilent("no consensus");
+            failUnresponsive("no consensus");
         }
     }
 
     /** If it is so, the token does not come, and neither does a join. */
     private void refused(int node) {
-        search.isSaidToBeGone(node);
+        gatherState.isSaidToBeGone(node);
         if (phase != Phase.GATHER && node != self && formation.members().contains(node) && watch.hurry(now)) {
             wake();
         }
     }
 
-    private void giveUpTheSilent(String why) {
-        gather(why + "; declared failed: " + search.giveUpTheSilent());
+    private void failUnresponsive(String why) {
+        gather(why + "; declared failed: " + gatherState.failUnresponsive());
     }
 
     /** Timers that run keep their deadlines; but a pause is told from the ticks, which have to be as frequent as is expected. */
     private void use(RingSettings next) {
         assert next.self() == self : "the node id cannot change at run time";
         settings = next;
-        search.use(next);
+        gatherState.use(next);
         path.use(next);
         watch.use(next);
         tick();

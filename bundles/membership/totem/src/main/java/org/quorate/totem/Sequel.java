@@ -1,13 +1,16 @@
 package org.quorate.totem;
 
-/** What the sender of a message does next, as far as it is known. The order is the same whichever it is; only packets and times differ. */
+/** Indicates what the sender of a message will do next. The hint affects packing and timing, never the order. */
 public enum Sequel {
-    /** Whatever it likes: the message is sent as soon as it can be. */
+    /** Unknown: the message is sent as soon as possible. */
     ANY,
 
-    /** Sends another one that belongs to it, in a moment: the token is not to leave between them. */
+    /** A related message follows shortly, so the token should not leave between the two. */
     MESSAGE,
 
-    /** Waits until all members have it, which only the token tells: the message need not leave before that does. */
+    /**
+     * The sender waits until all members have the message. Only the token confirms that, so the message need not leave
+     * before the token.
+     */
     ANSWER
 }

@@ -20,7 +20,7 @@ final class Reception implements FrameReceiver {
     private final RingHost host;
     private final Counters counters;
     private final RemovedNodes removed;
-    private Misfits misfits;
+    private IncompatiblePeers incompatiblePeers;
     private boolean discarding;
     private boolean discardedAny;
 
@@ -28,11 +28,11 @@ final class Reception implements FrameReceiver {
         this.host = host;
         this.counters = counters;
         this.removed = removed;
-        this.misfits = new Misfits(settings.links());
+        this.incompatiblePeers = new IncompatiblePeers(settings.links());
     }
 
     void settled(NodeSettings settings) {
-        misfits = new Misfits(settings.links());
+        incompatiblePeers = new IncompatiblePeers(settings.links());
     }
 
     /** What has come until now is too old. */
@@ -68,7 +68,7 @@ final class Reception implements FrameReceiver {
                         case VERSION -> Counter.DROPPED_VERSION;
                     });
             LOG.log(Level.DEBUG, "ring: packet dropped: {0}", e.getMessage());
-            misfits.name(e).ifPresent(line -> LOG.log(Level.WARNING, line));
+            incompatiblePeers.name(e).ifPresent(line -> LOG.log(Level.WARNING, line));
         }
     }
 

@@ -70,10 +70,10 @@ final class RingHost implements Executive.Host {
     private final Counters counters = new Counters();
     private final Outgoing outgoing = new Outgoing();
     private final Receipts receipts = new Receipts();
-    private final Detours detours = new Detours(this::schedule, this::log);
+    private final RelayLog relayLog = new RelayLog(this::schedule, this::log);
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Queue<Frame> toSelf = new ArrayDeque<>();
-    private final Hearers hearers = new Hearers();
+    private final PendingWakeups wakeups = new PendingWakeups();
     private final Departures departures = new Departures();
     private final Intake intake;
     private final StandIn standIn;
@@ -126,7 +126,7 @@ final class RingHost implements Executive.Host {
                 .priority(Thread.MAX_PRIORITY)
                 .unstarted(Supervised.vital(this::run));
         this.intake = new Intake(outgoing, executive, counters);
-        this.standIn = new StandIn(this, thread, executive, timers, intake, hearers, departures);
+        this.standIn = new StandIn(this, thread, executive, timers, intake, wakeups, departures);
     }
 
     void start() {
@@ -391,7 +391,7 @@ final class RingHost implements Executive.Host {
     }
 
     void signalLater(LocalProcess process) {
-        hearers.add(process);
+        wakeups.add(process);
     }
 
     private void run() {
@@ -433,11 +433,11 @@ final class RingHost implements Executive.Host {
     private void flush() {
         departures.keptBack(executive.ring().keepsBack());
         if (tokenMayRest()) {
-            hearers.signal(); // before the others take the processors: an idle ring has time
+            wakeups.signal(); // before the others take the processors: an idle ring has time
         }
         wire.flush();
         departures.runDue();
-        hearers.signal();
+        wakeups.signal();
     }
 
     private void sleep() {
@@ -551,7 +551,7 @@ final class RingHost implements Executive.Host {
             }
             case RingEffect.DiscardReceived() -> reception.discard();
             case RingEffect.PhaseChanged(var from, var to, var why) -> phaseChanged(from, to, why);
-            case RingEffect.WaysChanged(var ways) -> detours.changed(ways);
+            case RingEffect.WaysChanged(var ways) -> relayLog.changed(ways);
             case RingEffect.Deliver _,
                     RingEffect.DeliverAhead _,
                     RingEffect.InstallTransitional _,

@@ -30,7 +30,7 @@ final class StandIn {
     private final Executive executive;
     private final Timers timers;
     private final Intake intake;
-    private final Hearers hearers;
+    private final PendingWakeups wakeups;
     private final Departures departures;
     private final ReentrantLock core = new ReentrantLock();
 
@@ -47,14 +47,14 @@ final class StandIn {
             Executive executive,
             Timers timers,
             Intake intake,
-            Hearers hearers,
+            PendingWakeups wakeups,
             Departures departures) {
         this.host = host;
         this.ringThread = ringThread;
         this.executive = executive;
         this.timers = timers;
         this.intake = intake;
-        this.hearers = hearers;
+        this.wakeups = wakeups;
         this.departures = departures;
     }
 
@@ -138,7 +138,7 @@ final class StandIn {
             actedNanos = System.nanoTime();
             drive(intake::take);
             departures.keptBack(executive.ring().keepsBack());
-            untold = hearers.take();
+            untold = wakeups.take();
             sends = !unsent.isEmpty();
             oversleeps = timers.untilNext(sleepsSinceNanos) < sleepsForNanos;
             sleepsForNanos = sends || oversleeps ? 0 : sleepsForNanos;

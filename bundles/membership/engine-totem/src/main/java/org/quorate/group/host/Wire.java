@@ -39,10 +39,10 @@ final class Wire {
     private String name = "";
 
     /** All is sent by this one. */
-    private volatile @Nullable Line line;
+    private volatile @Nullable ProbedSession active;
 
     /** The one that is to follow, or the one before; it only receives. */
-    private @Nullable Line beside;
+    private @Nullable ProbedSession beside;
 
     /** Which of the two that is. */
     private boolean turned;
@@ -59,7 +59,7 @@ final class Wire {
 
     /** Ends the waiting of the ring thread. */
     void wakeup() {
-        var current = line;
+        var current = active;
         if (current != null) {
             current.session().wakeup();
         }
@@ -67,23 +67,23 @@ final class Wire {
 
     /** Name of the transport, while it is open. */
     Optional<String> openName() {
-        return Optional.ofNullable(line).map(Line::name);
+        return Optional.ofNullable(active).map(ProbedSession::name);
     }
 
     List<LinkStatus> links() {
-        var current = line;
+        var current = active;
         var failed = failure;
         return current != null ? current.session().links() : failed == null ? List.of() : failed.links();
     }
 
     Map<Integer, String> linkProblems() {
-        var current = line;
+        var current = active;
         var failed = failure;
         return current != null ? current.session().linkProblems() : failed == null ? Map.of() : failed.problems();
     }
 
     boolean isOpen() {
-        return line != null;
+        return active != null;
     }
 
     // ---- on the ring thread
@@ -108,7 +108,7 @@ final class Wire {
             return false;
         }
         try {
-            line = open(next, name, settings);
+            active = open(next, name, settings);
         } catch (IOException e) {
             var failed = new OpenFailure(settings.local(), String.valueOf(e.getMessage()));
             if (!failed.equals(failure)) {
@@ -124,21 +124,21 @@ final class Wire {
         return true;
     }
 
-    private Line open(Transport next, String nextName, TransportSettings with) throws IOException {
-        var opened = Line.open(nextName, next, with, receiver);
+    private ProbedSession open(Transport next, String nextName, TransportSettings with) throws IOException {
+        var opened = ProbedSession.open(nextName, next, with, receiver);
         LOG.log(Level.INFO, "transport {0}: open", nextName);
         return opened;
     }
 
     /** Whether {@link #update} can lead to these settings. */
     boolean canUpdate(TransportSettings next) {
-        var current = line;
+        var current = active;
         return current == null || current.session().canUpdate(next);
     }
 
     /** Other settings, of the session that is open and of those to come. */
     void update(TransportSettings next) throws IOException {
-        var current = line;
+        var current = active;
         if (current != null && !next.equals(settings)) {
             current.session().update(next);
         }
@@ -178,8 +178,8 @@ final class Wire {
         var following = beside;
         if (following != null) {
             flush();
-            beside = line;
-            line = following;
+            beside = active;
+            active = following;
             turned = true;
             transport = following.transport();
             name = following.name();
@@ -207,7 +207,7 @@ final class Wire {
 
     /** The members that the session beside does not reach, though the present one does; all, until something came by it. */
     List<Integer> unreached(Collection<Integer> members) {
-        var present = line;
+        var present = active;
         var following = beside;
         var others =
                 members.stream().filter(node -> node != settings.localNodeId()).toList();
@@ -221,8 +221,8 @@ final class Wire {
     }
 
     /** A node is connected unless links to it are watched, and none is up. */
-    private static List<Integer> unconnected(Line line, Collection<Integer> members) {
-        var links = line.session().links();
+    private static List<Integer> unconnected(ProbedSession active, Collection<Integer> members) {
+        var links = active.session().links();
         return members.stream()
                 .filter(node -> links.stream()
                                 .anyMatch(link ->
@@ -241,7 +241,7 @@ final class Wire {
 
     /** The session beside goes on where the present one is. */
     void handOver() {
-        var present = line;
+        var present = active;
         var following = beside;
         if (present != null && following != null) {
             following.session().takeOver(present.session().handOver());
@@ -271,14 +271,14 @@ final class Wire {
 
     void close() {
         closeBeside();
-        var current = line;
+        var current = active;
         if (current != null) {
-            line = null;
+            active = null;
             close(current);
         }
     }
 
-    private static void close(Line over) {
+    private static void close(ProbedSession over) {
         over.session().close();
         LOG.log(Level.INFO, "transport {0}: closed", over.name());
     }
@@ -287,7 +287,7 @@ final class Wire {
 
     /** Hands what arrives to the receiver, waiting so long for the first. Answers false if there is no transport. */
     boolean receive(long timeoutNanos) {
-        var current = line;
+        var current = active;
         var other = beside;
         if (current != null) {
             long most = other == null ? timeoutNanos : turned ? TURN_NANOS : LOOK_NANOS;
@@ -301,7 +301,7 @@ final class Wire {
 
     /** To all others. */
     void broadcast(Frame frame) {
-        var current = line;
+        var current = active;
         if (current != null) {
             current.session().broadcast(encode(frame));
         }
@@ -309,7 +309,7 @@ final class Wire {
 
     /** To one other, at once. */
     void send(int node, Frame frame) {
-        var current = line;
+        var current = active;
         if (current != null) {
             current.session().send(node, encode(frame));
             current.session().flush();
@@ -317,7 +317,7 @@ final class Wire {
     }
 
     void flush() {
-        var current = line;
+        var current = active;
         if (current != null) {
             current.session().flush();
         }

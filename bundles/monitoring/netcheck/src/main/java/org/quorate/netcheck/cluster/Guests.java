@@ -16,7 +16,7 @@ import org.quorate.netcheck.Reception;
 import org.quorate.netcheck.host.Exchange;
 import org.quorate.netcheck.probe.Check;
 import org.quorate.netcheck.probe.Check.Place;
-import org.quorate.netcheck.probe.Seal;
+import org.quorate.netcheck.probe.PacketAuthenticator;
 import org.quorate.netcheck.probe.Session;
 import org.quorate.threads.Supervised;
 
@@ -38,8 +38,13 @@ final class Guests implements AutoCloseable {
         byte[] secret = new byte[CODE_BYTES];
         random.nextBytes(secret);
         var code = HexFormat.of().formatHex(secret);
-        var check =
-                new Check(members.local().name(), random.nextLong(), Seal.ofCode(code), CheckPlan.USUAL, OPEN, true);
+        var check = new Check(
+                members.local().name(),
+                random.nextLong(),
+                PacketAuthenticator.ofCode(code),
+                CheckPlan.USUAL,
+                OPEN,
+                true);
         try {
             var exchange = new Exchange(check, Participation.places(members));
             open.add(exchange);

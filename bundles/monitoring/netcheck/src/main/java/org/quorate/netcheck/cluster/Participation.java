@@ -24,7 +24,7 @@ import org.quorate.netcheck.host.Places;
 import org.quorate.netcheck.host.Reachability;
 import org.quorate.netcheck.probe.Check;
 import org.quorate.netcheck.probe.Check.Place;
-import org.quorate.netcheck.probe.Seal;
+import org.quorate.netcheck.probe.PacketAuthenticator;
 import org.quorate.netcheck.probe.Session;
 
 /** This node in one round, on a thread of its own. */
@@ -71,7 +71,7 @@ final class Participation implements Runnable {
         var check = new Check(
                 members.local().name(),
                 new SecureRandom().nextLong(),
-                new Seal(begin.key()),
+                new PacketAuthenticator(begin.key()),
                 begin.plan(),
                 PATIENCE,
                 false);

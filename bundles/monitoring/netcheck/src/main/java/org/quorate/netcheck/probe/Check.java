@@ -41,10 +41,16 @@ public final class Check {
      * @param patience how long another node is waited for
      * @param listening whether a session begins for each node that asks for one
      */
-    public Check(String name, long instance, Seal seal, CheckPlan plan, Duration patience, boolean listening) {
+    public Check(
+            String name,
+            long instance,
+            PacketAuthenticator authenticator,
+            CheckPlan plan,
+            Duration patience,
+            boolean listening) {
         this.name = ProbeCodec.shortened(name);
         this.instance = instance;
-        this.codec = new ProbeCodec(seal);
+        this.codec = new ProbeCodec(authenticator);
         this.plan = plan;
         this.patienceNanos = patience.toNanos();
         this.listening = listening;

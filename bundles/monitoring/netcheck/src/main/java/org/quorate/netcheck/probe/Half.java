@@ -19,4 +19,4 @@ record Half(
         InetSocketAddress own,
         InetSocketAddress target,
         Sender sender,
-        Heard heard) {}
+        ReceiveStats heard) {}

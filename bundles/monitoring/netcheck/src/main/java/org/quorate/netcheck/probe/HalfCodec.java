@@ -26,7 +26,7 @@ final class HalfCodec {
     private static final int MOST_BYTES = 3 * (1 + ProbeCodec.MOST_NAME_BYTES)
             + 3 * Addresses.MOST_BYTES
             + Sent.BYTES
-            + Heard.MOST_BYTES
+            + ReceiveStats.MOST_BYTES
             + 4
             + 4 * 8
             + 2 * 4
@@ -97,7 +97,7 @@ final class HalfCodec {
         var claimed = Addresses.get(in);
         boolean answers = in.get() != 0;
         var sender = new Sender(sent, trips, unreachable, denied, refusal, claimed, answers);
-        return new Half(node, other, link, own, target, sender, Heard.get(in));
+        return new Half(node, other, link, own, target, sender, ReceiveStats.get(in));
     }
 
     private static InetSocketAddress address(ByteBuffer in) throws MalformedProbeException {

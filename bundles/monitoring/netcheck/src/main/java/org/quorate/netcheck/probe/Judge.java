@@ -57,7 +57,7 @@ public final class Judge {
 
     private PairReport judge(Half half, Optional<Half> opposite) {
         var heard = opposite.map(Half::heard);
-        boolean arrives = heard.map(Heard::anything).orElse(false);
+        boolean arrives = heard.map(ReceiveStats::anything).orElse(false);
         var findings = new ArrayList<Finding>();
         if (arrives) {
             new Quality(
@@ -82,7 +82,7 @@ public final class Judge {
                 findings);
     }
 
-    private static Measures measures(Sender sender, Heard heard) {
+    private static Measures measures(Sender sender, ReceiveStats heard) {
         var sent = sender.sent();
         var trips = sender.trips();
         return new Measures(

@@ -30,4 +30,4 @@ record Probe(
         String to,
         InetSocketAddress address,
         Sent sent,
-        Heard heard) {}
+        ReceiveStats heard) {}

@@ -26,16 +26,20 @@ final class ProbeCodec {
     private static final int FIXED_BYTES = 8 + 8 + 4 + 3 * 8 + 4 * 4;
 
     /** No packet is smaller, so that each part of the test has packets of one size. */
-    static final int LEAST_BYTES =
-            FIXED_BYTES + 2 * (1 + MOST_NAME_BYTES) + Addresses.MOST_BYTES + Sent.BYTES + Heard.MOST_BYTES + Seal.BYTES;
+    static final int LEAST_BYTES = FIXED_BYTES
+            + 2 * (1 + MOST_NAME_BYTES)
+            + Addresses.MOST_BYTES
+            + Sent.BYTES
+            + ReceiveStats.MOST_BYTES
+            + PacketAuthenticator.BYTES;
 
     /** A jumbo frame of any make. */
     static final int MOST_BYTES = 9216;
 
-    private final Seal seal;
+    private final PacketAuthenticator authenticator;
 
-    ProbeCodec(Seal seal) {
-        this.seal = seal;
+    ProbeCodec(PacketAuthenticator authenticator) {
+        this.authenticator = authenticator;
     }
 
     /** Of that many bytes, at least {@link #LEAST_BYTES}. */
@@ -54,7 +58,7 @@ final class ProbeCodec {
         Addresses.put(out, Optional.of(probe.address()));
         probe.sent().put(out);
         probe.heard().put(out);
-        seal.close(packet, packet.length - Seal.BYTES);
+        authenticator.close(packet, packet.length - PacketAuthenticator.BYTES);
         return packet;
     }
 
@@ -66,11 +70,11 @@ final class ProbeCodec {
         }
         var packet = new byte[length];
         in.get(packet);
-        if (!seal.holds(packet, length - Seal.BYTES)) {
+        if (!authenticator.holds(packet, length - PacketAuthenticator.BYTES)) {
             throw new MalformedProbeException("the packet does not belong to this check");
         }
         try {
-            return fields(ByteBuffer.wrap(packet, 0, length - Seal.BYTES));
+            return fields(ByteBuffer.wrap(packet, 0, length - PacketAuthenticator.BYTES));
         } catch (BufferUnderflowException | IllegalArgumentException e) {
             throw new MalformedProbeException("malformed packet: " + e.getMessage());
         }
@@ -94,7 +98,18 @@ final class ProbeCodec {
         var to = name(in);
         var address = Addresses.get(in).orElseThrow(() -> new MalformedProbeException("no address"));
         return new Probe(
-                kind, instance, sequence, sent, echo, held, plan, from, to, address, Sent.get(in), Heard.get(in));
+                kind,
+                instance,
+                sequence,
+                sent,
+                echo,
+                held,
+                plan,
+                from,
+                to,
+                address,
+                Sent.get(in),
+                ReceiveStats.get(in));
     }
 
     /** Cut to what fits; names are compared after that. */

@@ -46,12 +46,12 @@ final class Quality {
     private final CheckPlan plan;
     private final Half half;
     private final Sent sent;
-    private final Heard heard;
+    private final ReceiveStats heard;
 
     /** Of both machines together: as much of the jitter may be theirs. */
     private final long lateNanos;
 
-    Quality(CheckPlan plan, Half half, Heard heard, Optional<Sent> back) {
+    Quality(CheckPlan plan, Half half, ReceiveStats heard, Optional<Sent> back) {
         this.plan = plan;
         this.half = half;
         this.sent = half.sender().sent();

@@ -51,7 +51,7 @@ public final class Session {
     private final CheckPlan plan;
     private final boolean obliging;
     private final int interfaceBytes;
-    private final Hearing hearing = new Hearing();
+    private final ReceiveCounter receiveCounter = new ReceiveCounter();
     private final RoundTrips trips = new RoundTrips();
 
     /** Of this machine: how long after its time a packet is sent. What comes is read as late. */
@@ -164,7 +164,7 @@ public final class Session {
     // ---- what the network says
 
     void received(Probe probe, int ipBytes, InetSocketAddress source, long nowNanos) {
-        boolean isNew = hearing.add(probe, ipBytes, source, nowNanos);
+        boolean isNew = receiveCounter.add(probe, ipBytes, source, nowNanos);
         if (!isNew || probe.kind() == ProbeKind.GROUP) {
             return;
         }
@@ -344,7 +344,7 @@ public final class Session {
                 name,
                 own,
                 sent(),
-                hearing.heard());
+                receiveCounter.heard());
     }
 
     // ---- what is known
@@ -366,8 +366,8 @@ public final class Session {
         return sent[kind.ordinal()];
     }
 
-    Heard heard() {
-        return hearing.heard();
+    ReceiveStats heard() {
+        return receiveCounter.heard();
     }
 
     RoundTrips.Summary trips() {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.netcheck.CheckPlan;
 
 class ProbeCodecTest {
-    private final ProbeCodec codec = new ProbeCodec(Seal.ofCode("ABCD-EFGH-JKLM"));
+    private final ProbeCodec codec = new ProbeCodec(PacketAuthenticator.ofCode("ABCD-EFGH-JKLM"));
 
     private static InetSocketAddress address(String text) {
         try {
@@ -41,8 +41,8 @@ class ProbeCodecTest {
                 heard());
     }
 
-    private static Heard heard() {
-        return new Heard(9, 8, 7, 6, 5, 4, 3, 2, 1400, 12, true, Optional.of(address("10.0.0.9")));
+    private static ReceiveStats heard() {
+        return new ReceiveStats(9, 8, 7, 6, 5, 4, 3, 2, 1400, 12, true, Optional.of(address("10.0.0.9")));
     }
 
     @Test
@@ -59,7 +59,7 @@ class ProbeCodecTest {
     @Test
     void theCodeMayBeTypedInAnyWay() throws MalformedProbeException {
         var packet = codec.encode(probe(ProbeKind.SLOW), 0);
-        assertThat(new ProbeCodec(Seal.ofCode(" abcdefghjklm ")).decode(ByteBuffer.wrap(packet)))
+        assertThat(new ProbeCodec(PacketAuthenticator.ofCode(" abcdefghjklm ")).decode(ByteBuffer.wrap(packet)))
                 .isEqualTo(probe(ProbeKind.SLOW));
     }
 
@@ -77,14 +77,14 @@ class ProbeCodecTest {
 
     @Test
     void nonsenseWithAGoodSealIsRefusedAsWell() {
-        var seal = Seal.ofCode("ABCDEFGHJKLM");
+        var authenticator = PacketAuthenticator.ofCode("ABCDEFGHJKLM");
         var random = new Random(4);
         for (int i = 0; i < 5000; i++) {
             var packet = codec.encode(probe(ProbeKind.GREETING), 0);
             for (int k = random.nextInt(6); k >= 0; k--) {
-                packet[random.nextInt(packet.length - Seal.BYTES)] = (byte) random.nextInt();
+                packet[random.nextInt(packet.length - PacketAuthenticator.BYTES)] = (byte) random.nextInt();
             }
-            seal.close(packet, packet.length - Seal.BYTES);
+            authenticator.close(packet, packet.length - PacketAuthenticator.BYTES);
             try {
                 var plan = codec.decode(ByteBuffer.wrap(packet)).plan();
                 assertThat(plan.count()).isBetween(1, CheckPlan.MOST_COUNT);

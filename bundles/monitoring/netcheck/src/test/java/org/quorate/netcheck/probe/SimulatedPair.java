@@ -81,7 +81,7 @@ final class SimulatedPair {
     }
 
     private static Check check(String name, long instance, String code, CheckPlan plan, boolean listening) {
-        return new Check(name, instance, Seal.ofCode(code), plan, Duration.ofSeconds(5), listening);
+        return new Check(name, instance, PacketAuthenticator.ofCode(code), plan, Duration.ofSeconds(5), listening);
     }
 
     private static Place place(String address) {

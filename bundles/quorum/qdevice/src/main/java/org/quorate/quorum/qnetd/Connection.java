@@ -6,7 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import javax.net.ssl.SSLSocket;
 
-/** A connection to an arbiter, after both have agreed whether it is secured. */
+/** A connection to a QNetd server, after both have agreed whether it is secured. */
 final class Connection implements AutoCloseable {
     private static final int NOT_SUPPORTED = 0;
     private static final int REQUIRED = 2;
@@ -19,21 +19,21 @@ final class Connection implements AutoCloseable {
         this.in = new DataInputStream(socket.getInputStream());
     }
 
-    static Connection open(Arbiter arbiter, Certificates certificates) throws IOException {
+    static Connection open(QnetdSettings settings, Certificates certificates) throws IOException {
         var plain = new Socket();
         try {
             plain.connect(
-                    new InetSocketAddress(arbiter.net().host(), arbiter.net().port()), arbiter.heartbeatMillis());
-            plain.setSoTimeout(arbiter.heartbeatMillis());
+                    new InetSocketAddress(settings.net().host(), settings.net().port()), settings.heartbeatMillis());
+            plain.setSoTimeout(settings.heartbeatMillis());
             var connection = new Connection(plain);
             connection.send(
-                    Message.of(Kind.PREINIT).number(Option.SEQUENCE, 1).text(Option.CLUSTER_NAME, arbiter.cluster()));
+                    Message.of(Kind.PREINIT).number(Option.SEQUENCE, 1).text(Option.CLUSTER_NAME, settings.cluster()));
             var reply = connection.read();
             if (reply.kind() != Kind.PREINIT_REPLY) {
                 throw new IOException("unexpected reply " + reply + "; check that the server is corosync-qnetd");
             }
-            if (isSecured(arbiter, (int) reply.number(Option.TLS_SUPPORTED).orElse(NOT_SUPPORTED))) {
-                connection = connection.secured(arbiter, certificates);
+            if (isSecured(settings, (int) reply.number(Option.TLS_SUPPORTED).orElse(NOT_SUPPORTED))) {
+                connection = connection.secured(settings, certificates);
             }
             connection.socket.setSoTimeout(0);
             return connection;
@@ -43,8 +43,8 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    private static boolean isSecured(Arbiter arbiter, int offered) throws IOException {
-        var wanted = arbiter.net().tls();
+    private static boolean isSecured(QnetdSettings settings, int offered) throws IOException {
+        var wanted = settings.net().tls();
         if (wanted.equals("required") && offered == NOT_SUPPORTED) {
             throw new IOException("the QNetd server does not support TLS, but quorum.device.net.tls is required");
         }
@@ -54,11 +54,11 @@ final class Connection implements AutoCloseable {
         return !wanted.equals("off") && offered != NOT_SUPPORTED;
     }
 
-    private Connection secured(Arbiter arbiter, Certificates certificates) throws IOException {
+    private Connection secured(QnetdSettings settings, Certificates certificates) throws IOException {
         var context = certificates.context();
         send(Message.of(Kind.START_TLS).number(Option.SEQUENCE, 2));
         var secure = (SSLSocket) context.getSocketFactory()
-                .createSocket(socket, arbiter.net().host(), arbiter.net().port(), true);
+                .createSocket(socket, settings.net().host(), settings.net().port(), true);
         secure.startHandshake();
         Certificates.check(secure);
         return new Connection(secure);

@@ -5,13 +5,13 @@ import org.quorate.spi.quorum.DeviceVotes.Opinion;
 
 /** What a conversation asks of its host, in this order. */
 sealed interface Effect {
-    /** To the arbiter. */
+    /** To the QNetd server. */
     record Send(Message message) implements Effect {}
 
     /** To whoever counts the votes. */
     record Say(Opinion opinion, RingId ring) implements Effect {}
 
-    /** The arbiter is ready for what was counted. */
+    /** The QNetd server is ready for what was counted. */
     record Accepted() implements Effect {}
 
     /**

@@ -26,7 +26,7 @@ import org.quorate.spi.quorum.DeviceVotes.Opinion;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 
-/** Asks the arbiter of {@code quorum.device}, if there is one, and tells whoever counts the votes what it says. */
+/** Asks the QNetd server of {@code quorum.device}, if there is one, and tells whoever counts the votes what it says. */
 @Component(
         service = {},
         immediate = true)
@@ -66,7 +66,7 @@ public final class QnetdDevice {
             policyOption = ReferencePolicyOption.GREEDY)
     volatile @Nullable ClusterTree tree;
 
-    private volatile Optional<Arbiter> wanted = Optional.empty();
+    private volatile Optional<QnetdSettings> wanted = Optional.empty();
 
     // Of the worker.
 
@@ -90,7 +90,7 @@ public final class QnetdDevice {
         wanted = cluster.quorum()
                 .device()
                 .flatMap(device -> device.net()
-                        .map(net -> Arbiter.of(net, device.timeoutMillis(), cluster, configuration.members())));
+                        .map(net -> QnetdSettings.of(net, device.timeoutMillis(), cluster, configuration.members())));
         events.add(new Event.Changed());
     }
 
@@ -105,11 +105,11 @@ public final class QnetdDevice {
     private void run() {
         try {
             while (true) {
-                var arbiter = wanted;
-                if (arbiter.isPresent()) {
+                var server = wanted;
+                if (server.isPresent()) {
                     votes.say(Opinion.SILENT, RingId.NONE);
-                    boolean again = ask(arbiter.get());
-                    boolean changed = !wanted.equals(arbiter);
+                    boolean again = ask(server.get());
+                    boolean changed = !wanted.equals(server);
                     int pause = again ? ThreadLocalRandom.current().nextInt(MAX_PAUSE_MILLIS) : LONG_PAUSE_MILLIS;
                     pause(changed ? 0 : pause);
                 } else {
@@ -140,17 +140,17 @@ public final class QnetdDevice {
     }
 
     /** As long as it answers. Whether it is worth to ask again soon. */
-    private boolean ask(Arbiter arbiter) throws InterruptedException {
-        try (var connection = Connection.open(arbiter, certificates)) {
+    private boolean ask(QnetdSettings server) throws InterruptedException {
+        try (var connection = Connection.open(server, certificates)) {
             Thread.ofVirtual().name("quorate-qnetd-reader").start(() -> read(connection));
             try {
-                return converse(arbiter, connection);
+                return converse(server, connection);
             } finally {
                 votes.say(
                         Opinion.SILENT, RingId.NONE); // before the arbiter sees that this node is gone, and asks others
             }
         } catch (IOException e) {
-            tell(arbiter, String.valueOf(e.getMessage()));
+            tell(server, String.valueOf(e.getMessage()));
             return true;
         }
     }
@@ -169,25 +169,25 @@ public final class QnetdDevice {
         }
     }
 
-    private boolean converse(Arbiter arbiter, Connection connection) throws IOException, InterruptedException {
-        var conversation = new Conversation(arbiter);
-        long period = TimeUnit.MILLISECONDS.toNanos(arbiter.heartbeatMillis()) / BEATS;
+    private boolean converse(QnetdSettings server, Connection connection) throws IOException, InterruptedException {
+        var session = new QnetdSession(server);
+        long period = TimeUnit.MILLISECONDS.toNanos(server.heartbeatMillis()) / BEATS;
         long beat = System.nanoTime() + period;
-        var effects = conversation.opened(System.nanoTime());
+        var effects = session.opened(System.nanoTime());
         while (true) {
             for (var effect : effects) {
                 switch (effect) {
                     case Effect.Send(var message) -> connection.send(message);
                     case Effect.Say(var opinion, var ring) -> say(opinion, ring);
                     case Effect.Accepted() -> {
-                        LOG.log(Level.INFO, "quorum device: connected to {0}", arbiter);
+                        LOG.log(Level.INFO, "quorum device: connected to {0}", server);
                         problem = "";
                         if (status != null) {
                             events.add(new Event.Counted(status));
                         }
                     }
                     case Effect.End(var why, boolean again) -> {
-                        tell(arbiter, why);
+                        tell(server, why);
                         return again;
                     }
                 }
@@ -197,35 +197,34 @@ public final class QnetdDevice {
             effects = switch (left <= 0 ? null : events.poll(left, TimeUnit.NANOSECONDS)) {
                 case null -> {
                     beat += period;
-                    yield conversation.beat(System.nanoTime());
+                    yield session.beat(System.nanoTime());
                 }
                 case Event.Changed _ ->
-                    wanted.filter(arbiter::isSame)
-                            .map(conversation::configured)
+                    wanted.filter(server::isSame)
+                            .map(session::configured)
                             .orElse(List.of(new Effect.End("the configuration has changed", true)));
                 case Event.Counted(var next) -> {
                     status = next;
-                    yield conversation.counted(next);
+                    yield session.counted(next);
                 }
-                case Event.Came(var from, var message) ->
-                    from == connection ? conversation.received(message) : List.of();
+                case Event.Came(var from, var message) -> from == connection ? session.received(message) : List.of();
                 case Event.Broke(var from, var why) ->
                     from == connection ? List.of(new Effect.End(why, true)) : List.of();
             };
         }
     }
 
-    /** What was taken back must not be given to others before this node knows it: so the arbiter hears nothing more then. */
+    /** What was taken back must not be given to others before this node knows it: so the QNetd server hears nothing more then. */
     private void say(Opinion opinion, RingId ring) throws IOException, InterruptedException {
         if (!votes.say(opinion, ring)) {
             throw new IOException("the local ring is not responding");
         }
     }
 
-    private void tell(Arbiter arbiter, String why) {
+    private void tell(QnetdSettings server, String why) {
         if (!why.equals(problem) && !Thread.currentThread().isInterrupted()) {
             problem = why;
-            LOG.log(Level.WARNING, "quorum device: no vote from {0}: {1}", arbiter, why);
+            LOG.log(Level.WARNING, "quorum device: no vote from {0}: {1}", server, why);
         }
     }
 }

@@ -64,7 +64,7 @@ public final class VotequorumEngine implements ServiceEngine, Quorum, DeviceVote
     private static final long LOG_EVERY = 1000;
 
     private final ExpectedVotesFile file;
-    private final Audience audience;
+    private final QuorumListeners listeners;
     private final List<Abstention> abstentions = new CopyOnWriteArrayList<>();
     private volatile VoteRules rules;
     private volatile ClusterMembers members;
@@ -87,7 +87,7 @@ public final class VotequorumEngine implements ServiceEngine, Quorum, DeviceVote
         members = configuration.members();
         file = new ExpectedVotesFile(home.state());
         storedVotes = rules.tracking() ? file.read() : 0;
-        audience = new Audience(CountedStatus.of(new VoteQuorum(rules, storedVotes).count(), ring, members));
+        listeners = new QuorumListeners(CountedStatus.of(new VoteQuorum(rules, storedVotes).count(), ring, members));
     }
 
     @Deactivate
@@ -140,18 +140,18 @@ public final class VotequorumEngine implements ServiceEngine, Quorum, DeviceVote
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     void addListener(QuorumListener listener) {
-        audience.add(listener);
+        listeners.add(listener);
     }
 
     void removeListener(QuorumListener listener) {
-        audience.remove(listener);
+        listeners.remove(listener);
     }
 
     // ---- Quorum
 
     @Override
     public QuorumStatus status() {
-        return audience.status();
+        return listeners.status();
     }
 
     @Override
@@ -351,6 +351,6 @@ public final class VotequorumEngine implements ServiceEngine, Quorum, DeviceVote
 
     private void publish(VoteCount count) {
         LOG.log(Level.INFO, () -> CountedStatus.line(count, ring));
-        audience.tell(CountedStatus.of(count, ring, members));
+        listeners.tell(CountedStatus.of(count, ring, members));
     }
 }

@@ -11,32 +11,35 @@ import org.quorate.totem.frame.MalformedFrameException;
 import org.quorate.totem.frame.MalformedFrameException.Kind;
 
 /**
- * Names each node that speaks otherwise, once: the operator must know who cannot take part, and a line for each packet
- * would hide it. All that are not in the nodelist count as one.
+ * Reports each node with an incompatible protocol once per kind of mismatch. The operator must know which node cannot
+ * join, and a log line per packet would bury that. All nodes outside the nodelist count as one.
  */
-final class Misfits {
+final class IncompatiblePeers {
     private final int[] ids;
     private final TransportSettings settings;
-    private final List<Set<Kind>> named = new ArrayList<>();
+    private final List<Set<Kind>> reported = new ArrayList<>();
 
-    Misfits(TransportSettings settings) {
+    IncompatiblePeers(TransportSettings settings) {
         this.settings = settings;
         this.ids = settings.nodes().stream()
                 .mapToInt(TransportSettings.Node::nodeId)
                 .sorted()
                 .toArray();
         for (int i = 0; i <= ids.length; i++) {
-            named.add(EnumSet.noneOf(Kind.class));
+            reported.add(EnumSet.noneOf(Kind.class));
         }
     }
 
-    /** What is to be said of the sender of a packet, unless it has been said, or the packet is of nobody. */
+    /**
+     * Returns the warning about the sender of a packet; empty if it was already reported or the packet has no
+     * identifiable sender.
+     */
     Optional<String> name(MalformedFrameException e) {
         if (e.kind() == Kind.GARBAGE) {
             return Optional.empty();
         }
         int place = Arrays.binarySearch(ids, e.sender());
-        return named.get(place < 0 ? ids.length : place).add(e.kind())
+        return reported.get(place < 0 ? ids.length : place).add(e.kind())
                 ? Optional.of("ring: " + nameOf(e.sender()) + " " + e.getMessage()
                         + "; its packets are ignored, and it cannot join until both nodes match")
                 : Optional.empty();

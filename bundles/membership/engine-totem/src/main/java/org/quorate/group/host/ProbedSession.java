@@ -13,8 +13,8 @@ import org.quorate.spi.transport.Transport;
 import org.quorate.spi.transport.TransportSession;
 import org.quorate.spi.transport.TransportSettings;
 
-/** A session that is open, and who was heard by it when that was asked. On the ring thread. */
-final class Line implements FrameReceiver {
+/** Holds an open transport session and the nodes whose probes have arrived on it. Used on the ring thread. */
+final class ProbedSession implements FrameReceiver {
     private final String name;
     private final Transport transport;
     private final TransportSettings settings;
@@ -24,7 +24,7 @@ final class Line implements FrameReceiver {
     private long asked;
     private boolean carrying;
 
-    private Line(String name, Transport transport, TransportSettings settings, FrameReceiver receiver)
+    private ProbedSession(String name, Transport transport, TransportSettings settings, FrameReceiver receiver)
             throws IOException {
         this.name = name;
         this.transport = transport;
@@ -33,16 +33,16 @@ final class Line implements FrameReceiver {
         this.session = transport.open(settings, this);
     }
 
-    static Line open(String name, Transport transport, TransportSettings settings, FrameReceiver receiver)
+    static ProbedSession open(String name, Transport transport, TransportSettings settings, FrameReceiver receiver)
             throws IOException {
-        return new Line(name, transport, settings, receiver);
+        return new ProbedSession(name, transport, settings, receiver);
     }
 
     String name() {
         return name;
     }
 
-    /** What it was opened with. */
+    /** Returns the settings with which the session was opened. */
     TransportSettings settings() {
         return settings;
     }
@@ -55,26 +55,29 @@ final class Line implements FrameReceiver {
         return transport;
     }
 
-    /** Says to all others that this node hears by this line what is to be used under these settings. */
+    /**
+     * Broadcasts a probe, which announces that this node receives on this session with the settings that the
+     * fingerprint identifies.
+     */
     void ask(int self, long fingerprint) {
         asked = fingerprint;
         session.broadcast(Probe.encode(self, fingerprint));
         session.flush();
     }
 
-    /** Those who were not heard by this line, under the same settings. */
+    /** Returns the nodes from which no probe with the same fingerprint has arrived on this session. */
     List<Integer> unheard(int self, Collection<Integer> nodes) {
         return nodes.stream()
                 .filter(node -> node != self && !heard.contains(node))
                 .toList();
     }
 
-    /** Whether anything of the ring has come by it. */
+    /** Returns whether any ring frame has arrived on this session. */
     boolean isCarrying() {
         return carrying;
     }
 
-    /** Probes end here, also those for another session that hears the same sockets. */
+    /** Forwards ring frames and consumes probes, including those for another session that shares the sockets. */
     @Override
     public void received(ByteBuffer frame) {
         if (!Probe.isOne(frame)) {

@@ -14,10 +14,10 @@ import org.quorate.ring.RingId;
 import org.quorate.spi.quorum.DeviceVotes.Opinion;
 
 /**
- * What is said over one connection, from {@link Kind#INIT} on. A vote counts for the ring that this node has told last; until there is one,
- * the arbiter has not decided.
+ * Implements the client protocol of one QNetd connection, from {@link Kind#INIT} onwards. A vote applies to the ring
+ * that this node reported last. Until such a vote arrives, the server counts as undecided.
  */
-final class Conversation {
+final class QnetdSession {
     private static final int INITIAL_LIST = 0;
     private static final int CHANGED_LIST = 1;
     private static final int MEMBERSHIP = 2;
@@ -31,43 +31,46 @@ final class Conversation {
     private static final int TIE_NODE = 3;
 
     /**
-     * Heartbeats for which a vote is good after a question that was answered. The arbiter gives a silent node up after one and a half, and
-     * its vote to others, so that the node must have let go of it before.
+     * Validity of a vote, in heartbeat intervals after the last answered echo request was sent. The server declares a
+     * silent node failed after 1.5 intervals and gives its vote to others, so the node must drop the vote earlier.
      */
     private static final double LEASE = 1.2;
 
     private static final long NANOS_OF_MILLI = 1_000_000;
 
-    /** Errors after which the same may succeed: the server has not noticed yet that the connection before is over. */
-    private static final List<Integer> PASSING = List.of(15, 16, 17);
+    /**
+     * Errors after which a retry may succeed, because the server has not yet noticed that the previous connection
+     * closed.
+     */
+    private static final List<Integer> TRANSIENT_ERRORS = List.of(15, 16, 17);
 
-    private Arbiter arbiter;
+    private QnetdSettings settings;
     private int sequence = 1;
     private boolean accepted;
 
-    /** When each question was asked that has no answer yet. */
-    private final SortedMap<Integer, Long> asked = new TreeMap<>();
+    /** The send time of each unanswered echo request, by sequence number. */
+    private final SortedMap<Integer, Long> pendingEchoes = new TreeMap<>();
 
     private long answeredNanos;
-    private RingId told = RingId.NONE;
+    private RingId reportedRing = RingId.NONE;
     private List<Integer> members = List.of();
     private boolean decided;
 
-    Conversation(Arbiter arbiter) {
-        this.arbiter = arbiter;
+    QnetdSession(QnetdSettings settings) {
+        this.settings = settings;
     }
 
-    /** The connection is there, and secured if it is to be. */
+    /** Starts the session once the connection is open and, if required, uses TLS. */
     List<Effect> opened(long now) {
         answeredNanos = now;
         return List.of(new Send(next(Kind.INIT)
                 .medium(Option.SUPPORTED_MESSAGES, numbers(Kind.values().length))
                 .medium(Option.SUPPORTED_OPTIONS, numbers(Option.values().length))
-                .number(Option.NODE_ID, arbiter.nodeId())
+                .number(Option.NODE_ID, settings.nodeId())
                 .medium(Option.ALGORITHM, algorithm())
-                .number(Option.HEARTBEAT_MILLIS, arbiter.heartbeatMillis())
+                .number(Option.HEARTBEAT_MILLIS, settings.heartbeatMillis())
                 .bytes(Option.TIE_BREAKER, tieBreaker())
-                .ring(told)));
+                .ring(reportedRing)));
     }
 
     private static int[] numbers(int count) {
@@ -75,11 +78,11 @@ final class Conversation {
     }
 
     private int algorithm() {
-        return arbiter.net().algorithm().equals("lms") ? 3 : 1;
+        return settings.net().algorithm().equals("lms") ? 3 : 1;
     }
 
     private byte[] tieBreaker() {
-        var word = arbiter.net().tieBreaker();
+        var word = settings.net().tieBreaker();
         int mode = word.equals("lowest") ? TIE_LOWEST : word.equals("highest") ? TIE_HIGHEST : TIE_NODE;
         int node = mode == TIE_NODE ? Integer.parseUnsignedInt(word) : 0;
         return ByteBuffer.allocate(5).put((byte) mode).putInt(node).array();
@@ -89,36 +92,36 @@ final class Conversation {
         return Message.of(kind).number(Option.SEQUENCE, ++sequence);
     }
 
-    /** There are other nodes. */
-    List<Effect> configured(Arbiter next) {
-        arbiter = next;
+    /** Handles a change of the configured nodes. */
+    List<Effect> configured(QnetdSettings next) {
+        settings = next;
         return accepted ? List.of(configuration(CHANGED_LIST)) : List.of();
     }
 
     private Send configuration(int type) {
         var list = next(Kind.NODE_LIST)
                 .small(Option.LIST_TYPE, type)
-                .large(Option.CONFIG_VERSION, arbiter.configVersion());
-        arbiter.nodes().forEach(id -> node(list, id, 0));
+                .large(Option.CONFIG_VERSION, settings.configVersion());
+        settings.nodes().forEach(id -> node(list, id, 0));
         return new Send(list);
     }
 
-    /** This node's votes were counted. */
+    /** Handles a new vote tally of this node. */
     List<Effect> counted(QuorumStatus status) {
         var effects = new ArrayList<Effect>();
         if (!accepted || status.ring().equals(RingId.NONE)) {
             return effects;
         }
-        if (!status.ring().equals(told)) {
-            told = status.ring();
+        if (!status.ring().equals(reportedRing)) {
+            reportedRing = status.ring();
             members = status.nodes().stream().map(QuorumStatus.Node::nodeId).toList();
             decided = false;
-            effects.add(new Say(Opinion.UNDECIDED, told));
+            effects.add(new Say(Opinion.UNDECIDED, reportedRing));
             effects.add(membership());
         }
         var quorum =
                 next(Kind.NODE_LIST).small(Option.LIST_TYPE, QUORUM).small(Option.QUORATE, status.quorate() ? 1 : 0);
-        for (int id : arbiter.nodes()) {
+        for (int id : settings.nodes()) {
             node(quorum, id, members.contains(id) ? MEMBER : DEAD);
         }
         effects.add(new Send(quorum));
@@ -126,7 +129,7 @@ final class Conversation {
     }
 
     private Send membership() {
-        var list = next(Kind.NODE_LIST).small(Option.LIST_TYPE, MEMBERSHIP).ring(told);
+        var list = next(Kind.NODE_LIST).small(Option.LIST_TYPE, MEMBERSHIP).ring(reportedRing);
         members.forEach(id -> node(list, id, 0));
         return new Send(list);
     }
@@ -136,13 +139,14 @@ final class Conversation {
         list.nested(Option.NODE_INFO, state == 0 ? info : info.small(Option.NODE_STATE, state));
     }
 
-    /** A message has come. After {@link Kind#INIT_REPLY} the votes are to be told as they were counted last. */
+    /** Handles a message from the server. After {@link Kind#INIT_REPLY}, the caller must pass in the latest tally. */
     List<Effect> received(Message message) {
         return switch (message.kind()) {
             case INIT_REPLY -> accepted(message);
-            case SERVER_ERROR -> List.of(new End("refused with error " + error(message), isPassing(message)));
+            case SERVER_ERROR -> List.of(new End("refused with error " + error(message), isTransient(message)));
             case ECHO_REPLY -> {
-                var sent = asked.remove((int) message.number(Option.SEQUENCE).orElse(0));
+                var sent = pendingEchoes.remove(
+                        (int) message.number(Option.SEQUENCE).orElse(0));
                 answeredNanos = sent == null ? answeredNanos : Math.max(answeredNanos, sent);
                 yield List.of();
             }
@@ -151,8 +155,8 @@ final class Conversation {
                 var effects = new ArrayList<>(vote(message));
                 int number = (int) message.number(Option.SEQUENCE).orElse(0);
                 effects.add(new Send(Message.of(Kind.VOTE_INFO_REPLY).number(Option.SEQUENCE, number)));
-                if (!message.isOf(told) && !members.isEmpty()) {
-                    // It takes that answer for one about the new ring, and decides nothing more unless it is asked
+                if (!message.isOf(reportedRing) && !members.isEmpty()) {
+                    // The server applies this reply to the new ring and makes no further decision until it is asked
                     // again.
                     effects.add(membership());
                 }
@@ -177,8 +181,8 @@ final class Conversation {
         return message.number(Option.ERROR).orElse(0);
     }
 
-    private static boolean isPassing(Message message) {
-        return PASSING.contains((int) error(message));
+    private static boolean isTransient(Message message) {
+        return TRANSIENT_ERRORS.contains((int) error(message));
     }
 
     private List<Effect> accepted(Message reply) {
@@ -187,19 +191,19 @@ final class Conversation {
                 case 3 -> "the QNetd server requires TLS; set tls: on";
                 case 12 ->
                     "the QNetd server does not support algorithm "
-                            + arbiter.net().algorithm();
+                            + settings.net().algorithm();
                 case 15 -> "another node uses a different tie_breaker";
                 case 16 -> "another node uses a different algorithm";
                 case 17 ->
-                    "node " + Integer.toUnsignedString(arbiter.nodeId()) + " is already connected to the QNetd server";
+                    "node " + Integer.toUnsignedString(settings.nodeId()) + " is already connected to the QNetd server";
                 default -> "error " + error(reply);
             };
-            return List.of(new End(why, isPassing(reply)));
+            return List.of(new End(why, isTransient(reply)));
         }
         if (!reply.lists(Option.SUPPORTED_ALGORITHMS, algorithm())) {
             return List.of(new End(
                     "the QNetd server does not support algorithm "
-                            + arbiter.net().algorithm(),
+                            + settings.net().algorithm(),
                     false));
         }
         accepted = true;
@@ -207,29 +211,32 @@ final class Conversation {
     }
 
     private List<Effect> vote(Message message) {
-        if (!message.isOf(told)) {
-            return List.of(); // of a ring that is over
+        if (!message.isOf(reportedRing)) {
+            return List.of(); // the vote is for an earlier ring
         }
         int vote = (int) message.number(Option.VOTE).orElse(0);
         decided |= vote == 1 || vote == 2;
         return switch (vote) {
-            case 1 -> List.of(new Say(Opinion.FOR, told));
-            case 2 -> List.of(new Say(Opinion.AGAINST, told));
-            case 3, 4 -> List.of(new Say(Opinion.UNDECIDED, told));
-            default -> List.of(); // as before
+            case 1 -> List.of(new Say(Opinion.FOR, reportedRing));
+            case 2 -> List.of(new Say(Opinion.AGAINST, reportedRing));
+            case 3, 4 -> List.of(new Say(Opinion.UNDECIDED, reportedRing));
+            default -> List.of(); // no change
         };
     }
 
-    /** To be called several times in a heartbeat. Who has not decided is asked once more. */
+    /**
+     * Checks the lease and sends an echo request. Call it several times per heartbeat interval. An undecided server is
+     * asked again.
+     */
     List<Effect> beat(long now) {
-        if (now - answeredNanos > LEASE * arbiter.heartbeatMillis() * NANOS_OF_MILLI) {
+        if (now - answeredNanos > LEASE * settings.heartbeatMillis() * NANOS_OF_MILLI) {
             return List.of(new End("the QNetd server is not responding", true));
         }
         if (!accepted) {
             return List.of();
         }
         var echo = new Send(next(Kind.ECHO));
-        asked.put(sequence, now);
+        pendingEchoes.put(sequence, now);
         return decided || members.isEmpty() ? List.of(echo) : List.of(echo, membership());
     }
 }

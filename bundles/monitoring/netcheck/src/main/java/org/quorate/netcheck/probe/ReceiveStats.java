@@ -5,22 +5,22 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * What one node has heard of another; each packet counts once.
+ * Holds the statistics of the packets that one node received from another. Each packet counts once.
  *
- * @param greetings packets before the two had found each other
- * @param slow packets of the first two seconds
+ * @param greetings packets received before the two nodes had established contact
+ * @param slow packets of the first 2 seconds
  * @param fast packets of the rate test
  * @param lengthy packets of the long test
- * @param group packets to the multicast group
- * @param lastGroup number of the last of these
- * @param duplicated packets that came again
- * @param reordered packets that were overtaken
- * @param largestBytes size of the largest packet, headers of IP included
- * @param fastMicros from the first packet of the rate test to the last
- * @param ended whether the last figures have come
- * @param seenFrom where packets come from, if that is not where they were sent from
+ * @param group multicast packets
+ * @param lastGroup sequence number of the last multicast packet
+ * @param duplicated duplicate packets
+ * @param reordered packets that arrived out of order
+ * @param largestBytes size of the largest packet, including IP headers
+ * @param fastMicros time from the first packet of the rate test to the last, in microseconds
+ * @param ended whether the peer's final statistics have arrived
+ * @param seenFrom the observed source address, if it differs from the sender's own address
  */
-record Heard(
+record ReceiveStats(
         int greetings,
         int slow,
         int fast,
@@ -33,7 +33,7 @@ record Heard(
         int fastMicros,
         boolean ended,
         Optional<InetSocketAddress> seenFrom) {
-    static final Heard NOTHING = new Heard(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, Optional.empty());
+    static final ReceiveStats NOTHING = new ReceiveStats(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false, Optional.empty());
 
     static final int MOST_BYTES = 10 * Integer.BYTES + 1 + Addresses.MOST_BYTES;
 
@@ -53,8 +53,8 @@ record Heard(
         Addresses.put(out, seenFrom);
     }
 
-    static Heard get(ByteBuffer in) throws MalformedProbeException {
-        return new Heard(
+    static ReceiveStats get(ByteBuffer in) throws MalformedProbeException {
+        return new ReceiveStats(
                 in.getInt(),
                 in.getInt(),
                 in.getInt(),

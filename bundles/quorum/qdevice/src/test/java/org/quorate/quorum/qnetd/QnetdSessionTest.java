@@ -21,15 +21,15 @@ import org.quorate.ring.RingId;
 import org.quorate.spi.quorum.DeviceVotes.Opinion;
 
 /** With what a real arbiter said, as bytes. */
-class ConversationTest {
+class QnetdSessionTest {
     private static final RingId RING = new RingId(1, 4);
     private static final String RING_OPTION = "000d000c000000010000000000000004";
 
-    private final Conversation conversation = new Conversation(arbiter(List.of(1, 2), 1));
+    private final QnetdSession session = new QnetdSession(arbiter(List.of(1, 2), 1));
 
-    private static Arbiter arbiter(List<Integer> nodes, long version) {
+    private static QnetdSettings arbiter(List<Integer> nodes, long version) {
         var net = new QuorumOptions.Net("host", 5403, "off", "ffsplit", "lowest");
-        return new Arbiter(net, "testclu", 1, nodes, version, 8000);
+        return new QnetdSettings(net, "testclu", 1, nodes, version, 8000);
     }
 
     private static Message message(String hex) throws IOException {
@@ -48,14 +48,14 @@ class ConversationTest {
 
     @BeforeEach
     void isAccepted() throws IOException {
-        conversation.opened(0);
-        var effects = conversation.received(
-                message("0004 00000018 0006 0002 0000 0000 0004 00000002 000a 0006 000000010002"));
+        session.opened(0);
+        var effects =
+                session.received(message("0004 00000018 0006 0002 0000 0000 0004 00000002 000a 0006 000000010002"));
         assertThat(hex(effects.getFirst()))
                 .isEqualTo("000a00000031" + "0000000400000003" + "0012000100" + "000e00080000000000000001"
                         + "001100080009000400000001" + "001100080009000400000002");
         assertThat(effects.getLast()).isEqualTo(new Effect.Accepted());
-        effects = conversation.counted(status(RING, false));
+        effects = session.counted(status(RING, false));
         assertThat(effects.getFirst()).isEqualTo(new Say(Opinion.UNDECIDED, RING));
         assertThat(hex(effects.get(1)))
                 .isEqualTo("000a00000029" + "0000000400000004" + "0012000102" + RING_OPTION + "0011000800090004"
@@ -64,11 +64,11 @@ class ConversationTest {
 
     @Test
     void aVoteIsAnsweredWhateverItsRing() throws IOException {
-        var effects = conversation.received(message("000e 0000001d 0000 0004 00000001 0013 0001 01" + RING_OPTION));
+        var effects = session.received(message("000e 0000001d 0000 0004 00000001 0013 0001 01" + RING_OPTION));
         assertThat(effects.getFirst()).isEqualTo(new Say(Opinion.FOR, RING));
         assertThat(hex(effects.getLast())).isEqualTo("000f00000008" + "0000000400000001");
         var other = "000d000c000000010000000000000008";
-        effects = conversation.received(message("000e 0000001d 0000 0004 00000007 0013 0001 01" + other));
+        effects = session.received(message("000e 0000001d 0000 0004 00000007 0013 0001 01" + other));
         assertThat(hex(effects.getFirst())).isEqualTo("000f00000008" + "0000000400000007");
         assertThat(hex(effects.getLast()))
                 .as("asked about its own again")
@@ -77,10 +77,10 @@ class ConversationTest {
 
     @Test
     void whatChangesNothingIsNoVote() throws IOException {
-        assertThat(conversation.received(
+        assertThat(session.received(
                         message("000b 00000022 0000 0004 00000005 0012 0001 02 0013 0001 05" + RING_OPTION)))
                 .isEmpty();
-        assertThat(conversation.received(
+        assertThat(session.received(
                         message("000b 00000022 0000 0004 00000005 0012 0001 02 0013 0001 02" + RING_OPTION)))
                 .containsExactly(new Say(Opinion.AGAINST, RING));
     }
@@ -89,17 +89,17 @@ class ConversationTest {
     @Test
     void aVoteIsGoodUntilSoLongAfterTheLastQuestionThatWasAnswered() throws IOException {
         long second = 1_000_000_000;
-        assertThat(hex(conversation.beat(2 * second).getFirst())).isEqualTo("000800000008" + "0000000400000006");
-        conversation.beat(4 * second);
-        conversation.received(message("0009 00000008 0000 0004 00000006"));
-        assertThat(hex(conversation.beat(11 * second).getFirst())).startsWith("0008");
-        assertThat(conversation.beat(12 * second))
+        assertThat(hex(session.beat(2 * second).getFirst())).isEqualTo("000800000008" + "0000000400000006");
+        session.beat(4 * second);
+        session.received(message("0009 00000008 0000 0004 00000006"));
+        assertThat(hex(session.beat(11 * second).getFirst())).startsWith("0008");
+        assertThat(session.beat(12 * second))
                 .containsExactly(new Effect.End("the QNetd server is not responding", true));
     }
 
     @Test
     void otherNodesAreToldOverTheSameConnection() {
-        var effects = conversation.configured(arbiter(List.of(1), 2));
+        var effects = session.configured(arbiter(List.of(1), 2));
         assertThat(hex(effects.getFirst()))
                 .isEqualTo("000a00000025" + "0000000400000006" + "0012000101" + "000e00080000000000000002"
                         + "001100080009000400000001");

@@ -6,26 +6,26 @@ import org.quorate.config.ClusterMembers;
 import org.quorate.config.QuorumOptions;
 
 /**
- * What a node has to know to ask for a vote.
+ * Holds the settings that a node needs to request a vote from the QNetd server.
  *
  * @param nodes ids of the configured nodes
- * @param heartbeatMillis after one and a half of which the arbiter gives up a node that says nothing
+ * @param heartbeatMillis heartbeat interval; the server declares a silent node failed after 1.5 intervals
  */
-record Arbiter(
+record QnetdSettings(
         QuorumOptions.Net net,
         String cluster,
         int nodeId,
         List<Integer> nodes,
         long configVersion,
         int heartbeatMillis) {
-    /** Of the time after which corosync gives a device up. */
+    /** The heartbeat interval as a fraction of corosync's device timeout. */
     private static final double HEARTBEAT_SHARE = 0.8;
 
     private static final int MIN_HEARTBEAT_MILLIS = 1000;
     private static final int MAX_HEARTBEAT_MILLIS = 120_000;
 
-    static Arbiter of(QuorumOptions.Net net, int timeoutMillis, ClusterConfig cluster, ClusterMembers members) {
-        return new Arbiter(
+    static QnetdSettings of(QuorumOptions.Net net, int timeoutMillis, ClusterConfig cluster, ClusterMembers members) {
+        return new QnetdSettings(
                 net,
                 cluster.clusterName(),
                 members.localNodeId(),
@@ -36,8 +36,8 @@ record Arbiter(
                 Math.clamp((long) (HEARTBEAT_SHARE * timeoutMillis), MIN_HEARTBEAT_MILLIS, MAX_HEARTBEAT_MILLIS));
     }
 
-    /** Whether the other one is asked over the same connection, though the nodes may be others. */
-    boolean isSame(Arbiter other) {
+    /** Returns whether the other settings can use the same connection. The node list may differ. */
+    boolean isSame(QnetdSettings other) {
         return net.equals(other.net)
                 && cluster.equals(other.cluster)
                 && nodeId == other.nodeId

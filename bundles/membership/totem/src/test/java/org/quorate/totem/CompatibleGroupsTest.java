@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class SidesTest {
+class CompatibleGroupsTest {
     @Test
     void whoHasNotGivenUpAnybodyGoesTogether() {
         var givenUp = Map.of(1, Set.<Integer>of(), 2, Set.<Integer>of(), 3, Set.<Integer>of());
@@ -64,6 +64,6 @@ class SidesTest {
     private static List<Integer> sideOf(int node, Map<Integer, Set<Integer>> givenUp) {
         var sorted = new TreeMap<Integer, Set<Integer>>(Integer::compareUnsigned);
         sorted.putAll(givenUp);
-        return Sides.of(node, sorted);
+        return CompatibleGroups.of(node, sorted);
     }
 }

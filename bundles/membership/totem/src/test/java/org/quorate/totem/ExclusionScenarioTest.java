@@ -9,7 +9,7 @@ import org.quorate.totem.frame.FrameCodec;
 import org.quorate.totem.frame.Join;
 
 /** Who is left out of a ring by mistake comes back soon. */
-class HearsayScenarioTest {
+class ExclusionScenarioTest {
     private static final int MERGE_DETECT = 2;
     private static final int STEP_MICROS = 10;
     private static final int MOST_STEPS = 500_000;

@@ -10,14 +10,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-class DetoursTest {
+class RelayLogTest {
     private static final SortedMap<Integer, Integer> NONE = Collections.emptySortedMap();
     private static final SortedMap<Integer, Integer> TO_3_BY_2 = new TreeMap<>(Map.of(3, 2));
 
     private final List<Runnable> later = new ArrayList<>();
     private final List<String> log = new ArrayList<>();
-    private final Detours detours =
-            new Detours((_, task) -> later.add(task), (level, text) -> log.add(level + " " + text));
+    private final RelayLog relayLog =
+            new RelayLog((_, task) -> later.add(task), (level, text) -> log.add(level + " " + text));
 
     private void aMomentPasses() {
         List.copyOf(later).forEach(Runnable::run);
@@ -26,23 +26,23 @@ class DetoursTest {
 
     @Test
     void aLinkThatIsGoneIsToldOnceAndSoIsItsReturn() {
-        detours.changed(TO_3_BY_2);
+        relayLog.changed(TO_3_BY_2);
         aMomentPasses();
-        detours.changed(NONE);
-        detours.changed(TO_3_BY_2);
+        relayLog.changed(NONE);
+        relayLog.changed(TO_3_BY_2);
         aMomentPasses();
         assertThat(log)
                 .containsExactly(
                         "WARNING node 3 does not receive from this node; its frames are relayed through node 2");
-        detours.changed(NONE);
+        relayLog.changed(NONE);
         aMomentPasses();
         assertThat(log).hasSize(2).last().isEqualTo("INFO all nodes are reached directly");
     }
 
     @Test
     void whoHasJustComeIsNoNews() {
-        detours.changed(TO_3_BY_2);
-        detours.changed(NONE);
+        relayLog.changed(TO_3_BY_2);
+        relayLog.changed(NONE);
         aMomentPasses();
         assertThat(log).isEmpty();
     }

@@ -4,9 +4,9 @@ import java.net.InetSocketAddress;
 import java.util.BitSet;
 import java.util.Optional;
 
-/** Counts what comes from one node: each packet once, whatever the order. */
-final class Hearing {
-    /** A packet that is overtaken by more than these is not told from one that comes again. */
+/** Counts the packets from one node, each once regardless of arrival order. */
+final class ReceiveCounter {
+    /** A packet that is late by more than this many sequence numbers cannot be distinguished from a duplicate. */
     private static final int WINDOW = 4096;
 
     private final int[] counts = new int[ProbeKind.values().length];
@@ -17,7 +17,7 @@ final class Hearing {
     private long lastFastNanos;
     private Optional<InetSocketAddress> seenFrom = Optional.empty();
 
-    /** Whether the packet is new. */
+    /** Counts a packet and returns whether it is new. */
     boolean add(Probe probe, int ipBytes, InetSocketAddress source, long nowNanos) {
         var window = probe.kind() == ProbeKind.GROUP ? group : single;
         if (!window.add(probe.sequence())) {
@@ -37,8 +37,8 @@ final class Hearing {
         return true;
     }
 
-    Heard heard() {
-        return new Heard(
+    ReceiveStats heard() {
+        return new ReceiveStats(
                 count(ProbeKind.GREETING),
                 count(ProbeKind.SLOW),
                 count(ProbeKind.FAST),
@@ -57,7 +57,7 @@ final class Hearing {
         return counts[kind.ordinal()];
     }
 
-    /** The last sequence numbers of one kind of way. */
+    /** Tracks the recent sequence numbers of either unicast or multicast packets. */
     private static final class Window {
         private final BitSet seen = new BitSet(WINDOW);
         private int highest;
