@@ -415,6 +415,19 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
+            <id>reference</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${project.basedir}/src/build/reference.sh</executable>
+              <arguments>
+                <argument>${project.build.directory}/quorate</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
             <id>class-archive</id>
             <phase>package</phase>
             <goals>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>org.quorate.launcher</artifactId>
   <name>Quorate :: launcher</name>
-  <description>Starts a node, talks to its shell, runs the demo. A plain jar on the class path, not a bundle.</description>
+  <description>Starts a node. A plain jar on the class path, not a bundle.</description>
 
   <properties>
     <!-- CompilersTest needs both compilers. -->
@@ -33,10 +33,6 @@
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.clusterfs</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
@@ -72,7 +68,7 @@
               <!-- For bundles that call C: epoll, SQLite, /dev/fuse. -->
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
               <!-- What only import, export, pvecm add and the mount guard need is that of the node. -->
-              <Class-Path>org.quorate.api.jar picocli.jar ../system/org.quorate.pve.formats-${project.version}.jar ../system/org.quorate.provisioning-${project.version}.jar org.quorate.config.jar org.quorate.clusterfs.jar org.apache.felix.framework.jar ../system/org.quorate.spi-${project.version}.jar ../system/org.quorate.clusterfs.sqlite-${project.version}.jar ../system/org.quorate.clusterfs.fuse-${project.version}.jar ../system/sqlite-jdbc-${sqlite.version}.jar ../system/jakarta.json-${parsson.version}.jar</Class-Path>
+              <Class-Path>org.quorate.api.jar ../system/org.quorate.pve.formats-${project.version}.jar ../system/org.quorate.provisioning-${project.version}.jar org.quorate.config.jar org.quorate.clusterfs.jar org.apache.felix.framework.jar ../system/org.quorate.spi-${project.version}.jar ../system/org.quorate.clusterfs.sqlite-${project.version}.jar ../system/org.quorate.clusterfs.fuse-${project.version}.jar ../system/sqlite-jdbc-${sqlite.version}.jar ../system/jakarta.json-${parsson.version}.jar</Class-Path>
             </manifestEntries>
           </archive>
         </configuration>

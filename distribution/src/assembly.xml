@@ -109,39 +109,6 @@
     </fileSet>
   </fileSets>
 
-  <!-- bash looks for a file with the name of the program. -->
-  <files>
-    <file>
-      <source>src/completion/quorate</source>
-      <outputDirectory>share/bash-completion/completions</outputDirectory>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
-      <source>src/completion/quorate</source>
-      <outputDirectory>share/bash-completion/completions</outputDirectory>
-      <destName>pvecm</destName>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
-      <source>src/completion/quorate</source>
-      <outputDirectory>share/bash-completion/completions</outputDirectory>
-      <destName>corosync-cfgtool</destName>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
-      <source>src/completion/quorate</source>
-      <outputDirectory>share/bash-completion/completions</outputDirectory>
-      <destName>corosync-quorumtool</destName>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
-      <source>src/completion/quorate</source>
-      <outputDirectory>share/bash-completion/completions</outputDirectory>
-      <destName>corosync-cmapctl</destName>
-      <fileMode>0644</fileMode>
-    </file>
-  </files>
-
   <!-- The class path of the launcher; its manifest names the others. -->
   <dependencySets>
     <dependencySet>

@@ -41,25 +41,25 @@ public final class NodeProgram {
      *
      * @param distribution the folder with {@code system/}
      */
-    public static int run(Path distribution, List<String> words) throws StartException {
+    public static int run(Path distribution, NodeRequest request) throws StartException {
         askForNamesAnew();
         var initial = new JvmState();
         try (var mount = new MountProtection()) {
-            var code = tryLife(distribution, words, mount);
+            var code = tryLife(distribution, request, mount);
             while (code.isEmpty()) {
                 initial.restore();
-                code = tryLife(distribution, words, mount);
+                code = tryLife(distribution, request, mount);
             }
             return code.getAsInt();
         }
     }
 
     /** Absent if it is to start again. */
-    private static OptionalInt tryLife(Path distribution, List<String> words, MountProtection mount)
+    private static OptionalInt tryLife(Path distribution, NodeRequest request, MountProtection mount)
             throws StartException {
-        var home = NodeOptions.of(words).home().root();
+        var home = request.home();
         try {
-            int code = live(distribution, words, mount);
+            int code = live(distribution, request, mount);
             boolean again = Boolean.getBoolean(AGAIN) || code != 0 && isAsBefore(home, List.of());
             return again ? OptionalInt.empty() : OptionalInt.of(code);
         } catch (StartException e) {
@@ -85,9 +85,9 @@ public final class NodeProgram {
         return Logger.getLogger(NodeProgram.class.getName());
     }
 
-    private static int live(Path distribution, List<String> words, MountProtection mount) throws StartException {
-        ProvisioningBridge.recover(NodeOptions.of(words).home().root());
-        NodeOptions options = NodeOptions.of(words); // what was settled may make it a member
+    private static int live(Path distribution, NodeRequest request, MountProtection mount) throws StartException {
+        ProvisioningBridge.recover(request.home());
+        NodeOptions options = NodeOptions.of(request); // what was settled may make it a member
         var members = options.isInCluster()
                 ? Optional.of(ConfigurationCheck.members(options.config(), options.name(), options.hasOwnRing()))
                 : Optional.<ClusterMembers>empty();

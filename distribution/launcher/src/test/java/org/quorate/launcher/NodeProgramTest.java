@@ -10,7 +10,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +26,7 @@ class NodeProgramTest {
         Path home = folder.resolve("home");
         var refused = catchThrowableOfType(
                 StartException.class,
-                () -> NodeProgram.run(folder, List.of("--home", home.toString(), "--config", config.toString())));
+                () -> NodeProgram.run(folder, request(home, Optional.of(config), Optional.empty())));
         assertThat(refused.exitCode()).isEqualTo(StartException.CONFIGURATION);
         assertThat(refused.lines())
                 .hasSize(2)
@@ -56,7 +55,7 @@ class NodeProgramTest {
     @Test
     void aMissingConfigurationIsNamed() {
         var file = folder.resolve("etc/corosync.conf").toString();
-        assertThatThrownBy(() -> NodeProgram.run(folder, List.of("--home", folder.toString(), "--config", file)))
+        assertThatThrownBy(() -> NodeProgram.run(folder, request(folder, Optional.of(Path.of(file)), Optional.empty())))
                 .isInstanceOfSatisfying(
                         StartException.class, e -> assertThat(e.exitCode()).isEqualTo(2))
                 .hasMessageContaining(file)
@@ -65,25 +64,16 @@ class NodeProgramTest {
     }
 
     @Test
-    void anEngineIsOneOfThreeAndOnlyThatOfTheNodeNeedsItsAddresses() throws Exception {
-        var home = folder.toString();
-        assertThat(NodeOptions.of(List.of("--home", home)))
-                .as("without a file it is in no cluster yet")
-                .matches(options -> options.alone() && !options.isInCluster());
+    void theDefaultEngineDependsOnWhetherTheConfigurationExists() throws Exception {
+        var request = request(folder, Optional.empty(), Optional.empty());
+        assertThat(NodeOptions.of(request)).matches(options -> options.alone() && !options.isInCluster());
         Files.createDirectories(folder.resolve("etc"));
         Files.createFile(folder.resolve("etc/corosync.conf"));
-        assertThat(NodeOptions.of(List.of("--home", home)).hasOwnRing()).isTrue();
-        assertThat(NodeOptions.of(List.of("--home", home, "--engine", "corosync"))
-                        .hasOwnRing())
-                .isFalse();
-        assertThat(NodeOptions.of(List.of("--home", home, "--local")))
-                .matches(options -> !options.isInCluster() && !options.hasOwnRing())
-                .isEqualTo(NodeOptions.of(List.of("--home", home, "--engine", "local")));
-        assertThatThrownBy(() -> NodeOptions.of(List.of("--home", home, "--local", "--engine", "totem")))
-                .hasMessageContaining("only one of them");
-        assertThatThrownBy(() -> NodeOptions.of(List.of("--home", home, "--engine", "corosnyc")))
-                .isInstanceOf(StartException.class)
-                .hasMessageContaining("--engine: found corosnyc, must be one of totem, corosync, local");
+        assertThat(NodeOptions.of(request).hasOwnRing()).isTrue();
+        assertThat(NodeOptions.of(request(folder, Optional.empty(), Optional.of("corosync"))))
+                .matches(options -> options.isInCluster() && !options.hasOwnRing());
+        assertThat(NodeOptions.of(request(folder, Optional.empty(), Optional.of("local"))))
+                .matches(options -> !options.isInCluster() && !options.hasOwnRing() && options.pinned());
     }
 
     @Test
@@ -119,6 +109,11 @@ class NodeProgramTest {
                         StartException.class, e -> assertThat(e.exitCode()).isEqualTo(1))
                 .hasMessageContaining("cannot be written (")
                 .hasMessageContaining("--home");
+    }
+
+    private static NodeRequest request(Path home, Optional<Path> config, Optional<String> engine) {
+        return new NodeRequest(
+                home, config, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), engine);
     }
 
     private Path config(String address, int port, String totem) throws IOException {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.quorate.cli.options.Commands;
 import org.quorate.launcher.StartException;
 
 /**
@@ -18,6 +19,9 @@ public final class CorosyncTool {
     private static final String HOME = "--home";
     private static final String JSON = "--json";
 
+    /** The names of the tools. */
+    public static final List<String> NAMES = List.of("corosync-cfgtool", "corosync-quorumtool", "corosync-cmapctl");
+
     private CorosyncTool() {}
 
     /**
@@ -26,6 +30,10 @@ public final class CorosyncTool {
      * @return exit code of the command
      */
     public static int run(String name, List<String> words) throws StartException {
+        if (words.contains("--help")) {
+            System.out.print(Commands.help(Commands.model(name, CorosyncToolHelp.spec(name))));
+            return 0;
+        }
         try {
             var request = Request.of(name, words);
             return CommandClient.run(

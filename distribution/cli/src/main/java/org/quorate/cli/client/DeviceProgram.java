@@ -10,20 +10,30 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.quorate.input.LimitedInput;
-import org.quorate.launcher.Arguments;
 import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /**
- * {@code pvecm qdevice setup ADDRESS}: the node makes a key, the arbiter signs its certificate over SSH, for which somebody may have to
- * type a password here, and the node gives both to the cluster. One that is broken off has changed nothing there.
+ * {@code pvecm qdevice}. The node creates a key, the QNetd server signs its certificate over SSH, and the node stores both in the cluster.
+ * An interrupted setup leaves the cluster unchanged.
  */
-final class DeviceProgram {
+@Command(
+        header = "Set up or remove a QDevice.",
+        customSynopsis = {"pvecm qdevice [OPTIONS] setup ADDR", "       pvecm qdevice [OPTIONS] remove"},
+        description =
+                "A QDevice lets the QNetd server (corosync-qnetd) at ADDR break ties. Setup logs in to that server as root over SSH to have the cluster certificate signed.")
+final class DeviceProgram implements Callable<Integer> {
     private static final String COMMAND = "pvecm qdevice";
     private static final String FORCE = "--force";
 
@@ -54,15 +64,28 @@ final class DeviceProgram {
             base64 -w 0 $db/cluster-%1$s.crt; echo
             """;
 
-    private DeviceProgram() {}
+    @Mixin
+    private final PvecmOptions common = new PvecmOptions();
 
-    static int run(List<String> words) throws StartException {
-        var arguments = Arguments.parse(COMMAND, words, Set.of("--home", "--network"), Set.of(FORCE, Outcome.JSON));
-        var rest = arguments.rest().subList(1, arguments.rest().size());
-        var home = NodeSocket.home("pvecm", arguments.value("--home"));
+    @Parameters(paramLabel = "ACTION", description = "setup ADDR, or remove.")
+    private List<String> rest = new ArrayList<>();
+
+    @Option(names = "--force", description = "Replace an existing QDevice configuration.")
+    private boolean force;
+
+    @Option(
+            names = "--network",
+            paramLabel = "CIDR",
+            description = "Accepted for compatibility with Proxmox VE; has no effect.")
+    @Nullable
+    String network;
+
+    @Override
+    public Integer call() throws StartException {
+        var home = common.home();
         if (rest.equals(List.of("remove"))) {
             var command = "pvecm:qdevice remove";
-            return ask(home, arguments.has(Outcome.JSON) ? CommandClient.json(command) : command, "");
+            return ask(home, common.json() ? CommandClient.json(command) : command, "");
         }
         if (rest.size() != 2 || !rest.getFirst().equals("setup")) {
             throw StartException.usage(COMMAND + ": give setup and the address of the arbiter, or remove");
@@ -71,11 +94,11 @@ final class DeviceProgram {
         if (!HOST.matcher(host).matches()) {
             throw StartException.usage(COMMAND + " setup: found " + host + ", must be an address or a host name");
         }
-        return setUp(home, host, arguments);
+        return setUp(home, host);
     }
 
-    private static int setUp(Path home, String host, Arguments arguments) throws StartException {
-        var begun = CommandClient.ask(home, "pvecm:qdevice request" + (arguments.has(FORCE) ? " " + FORCE : ""));
+    private int setUp(Path home, String host) throws StartException {
+        var begun = CommandClient.ask(home, "pvecm:qdevice request" + (force ? " " + FORCE : ""));
         if (begun.exitCode() != 0) {
             throw StartException.environment(begun.errors().strip());
         }
@@ -90,7 +113,7 @@ final class DeviceProgram {
             new Outcome(
                             "All nodes ask " + host + " from now on; 'pvecm status' shows whether it votes.",
                             Map.of("host", host))
-                    .print(arguments);
+                    .print(common.json());
         }
         return code;
     }

@@ -1,39 +1,44 @@
 package org.quorate.cli.client;
 
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Set;
 import java.util.TreeMap;
-import org.quorate.launcher.Arguments;
+import java.util.concurrent.Callable;
 import org.quorate.launcher.ProvisioningBridge;
 import org.quorate.launcher.StartException;
 import org.quorate.provisioning.ProvisioningException;
 import org.quorate.provisioning.home.ClusterFiles;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
 
-/** {@code pvecm import cluster.conf}: the files of a cluster that was one of cman, in a home that has none. */
-final class ImportProgram {
+/** {@code pvecm import}. */
+@Command(
+        header = "Convert the cluster.conf of cman into a new cluster configuration.",
+        description = "The home directory must not belong to a cluster yet.")
+final class ImportProgram implements Callable<Integer> {
     private static final String COMMAND = "pvecm import";
 
-    private ImportProgram() {}
+    @Mixin
+    private final PvecmOptions common = new PvecmOptions();
 
-    static int run(List<String> words) throws StartException {
-        var arguments = Arguments.parse(COMMAND, words, Set.of("--home"), Set.of(Outcome.JSON));
-        if (arguments.rest().size() != 2) {
-            throw StartException.usage(COMMAND + ": give one file, the cluster.conf of cman");
-        }
-        var home = NodeSocket.home("pvecm", arguments.value("--home"));
+    @Parameters(index = "0", paramLabel = "FILE", description = "The cluster.conf of cman.")
+    private String file = "";
+
+    @Override
+    public Integer call() throws StartException {
         try {
-            ClusterFiles.check(COMMAND, home);
+            convert(common.home());
+            return 0;
         } catch (ProvisioningException e) {
             throw ProvisioningBridge.translate(e);
         }
-        var old = CmanFile.read(COMMAND, Path.of(arguments.rest().getLast()).toAbsolutePath());
+    }
+
+    private void convert(Path home) throws StartException, ProvisioningException {
+        ClusterFiles.check(COMMAND, home);
+        var old = CmanFile.read(COMMAND, Path.of(file).toAbsolutePath());
         var cluster = old.converted();
-        try {
-            cluster.write(COMMAND, home);
-        } catch (ProvisioningException e) {
-            throw ProvisioningBridge.translate(e);
-        }
+        cluster.write(COMMAND, home);
         var text = new StringBuilder(
                 "Cluster " + cluster.name() + " has " + cluster.nodes().size() + " nodes, with the files "
                         + ClusterFiles.file(home) + " and " + ClusterFiles.key(home) + ".\n"
@@ -41,7 +46,6 @@ final class ImportProgram {
         old.left().forEach(what -> text.append("\nNot taken over: ").append(what));
         var facts = new TreeMap<>(ClusterFiles.facts(cluster.name(), home));
         facts.put("left", old.left());
-        new Outcome(text.toString(), facts).print(arguments);
-        return 0;
+        new Outcome(text.toString(), facts).print(common.json());
     }
 }

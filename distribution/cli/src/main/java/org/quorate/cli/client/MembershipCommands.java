@@ -1,6 +1,5 @@
 package org.quorate.cli.client;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.quorate.cli.netcheck.LinkCheck;
@@ -25,11 +24,6 @@ final class MembershipCommands {
             case RequestCodec.WORKER_COMMAND -> Optional.of(new WorkerCommand());
             default -> Optional.empty();
         };
-    }
-
-    /** Rejects a name that {@link #command} does not know. */
-    static int run(String name, List<String> arguments) throws StartException {
-        throw StartException.usage("pvecm: unknown command " + name);
     }
 
     /** Executes a request for the node in the selected home, prints the outcome, and returns the exit code. */

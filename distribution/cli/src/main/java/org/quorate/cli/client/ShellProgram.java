@@ -7,32 +7,38 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import org.quorate.input.LimitedInput;
-import org.quorate.launcher.Arguments;
 import org.quorate.launcher.StartException;
 import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.Hello;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
-/** {@code quorate shell --home DIR [[--json] -c COMMAND]}. */
-public final class ShellProgram {
-    private ShellProgram() {}
+/** {@code quorate shell}. */
+@Command(
+        header = "Open the shell of a running node, or run one command in it.",
+        description =
+                "Without -c, the shell is interactive on a terminal; otherwise standard input is run as one script."
+                        + " The exit code is that of the command.")
+public final class ShellProgram implements Callable<Integer> {
+    @Option(names = "--home", paramLabel = "DIR", required = true, description = "Home directory of the node.")
+    private Path home = Path.of("");
 
-    /**
-     * Without a command: a prompt on a terminal, else all of the input as one script.
-     *
-     * @return exit code of the command
-     */
-    public static int run(List<String> words) throws StartException {
-        var arguments = Arguments.parse("quorate shell", words, Set.of("--home", "-c"), Set.of("--json"));
-        arguments.noRest();
-        Path home = arguments.requiredPath("--home");
-        Optional<String> command = arguments.value("-c");
-        if (arguments.has("--json")) {
+    @Option(names = "-c", paramLabel = "COMMAND", description = "Run this command and exit.")
+    private @Nullable String commandText;
+
+    @Option(names = "--json", description = "Print the result of -c as JSON.")
+    private boolean json;
+
+    @Override
+    public Integer call() throws StartException {
+        var command = Optional.ofNullable(commandText);
+        if (json) {
             command = Optional.of(CommandClient.json(command.orElseThrow(() ->
-                    StartException.usage("quorate shell: --json goes with -c; in the shell, write json (COMMAND)"))));
+                    StartException.usage("quorate shell: --json requires -c; inside the shell, use json (COMMAND)"))));
         }
         var input = new FileInputStream(FileDescriptor.in);
         var output = new FileOutputStream(FileDescriptor.out);

@@ -11,38 +11,45 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
+import java.util.concurrent.Callable;
 import org.quorate.input.LimitedInput;
-import org.quorate.launcher.Arguments;
 import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
-/** {@code pvecm sshkeys}: gives the public keys of this machine and of its user to the cluster. Private keys are not touched. */
-final class SshKeysProgram {
+/** {@code pvecm sshkeys}. */
+@Command(
+        header = "Publish the public SSH keys of this machine and user in the cluster.",
+        description = "Private keys are not read.")
+final class SshKeysProgram implements Callable<Integer> {
     private static final String COMMAND = "pvecm sshkeys";
-    private static final String USER_KEYS = "--user-keys";
-    private static final String HOST_KEYS = "--host-keys";
-    private static final String OF_HOSTS = "/etc/ssh";
 
-    private SshKeysProgram() {}
+    @Mixin
+    private final PvecmOptions common = new PvecmOptions();
 
-    static int run(List<String> words) throws StartException {
-        var arguments = Arguments.parse(COMMAND, words, Set.of("--home", USER_KEYS, HOST_KEYS), Set.of(Outcome.JSON));
-        if (arguments.rest().size() > 1) {
-            throw StartException.usage(
-                    COMMAND + ": unexpected " + arguments.rest().get(1));
-        }
-        var users = arguments
-                .path(USER_KEYS)
-                .orElseGet(() -> Path.of(Objects.requireNonNullElse(System.getenv("HOME"), "/root"), ".ssh"));
-        var hosts = arguments.path(HOST_KEYS).orElse(Path.of(OF_HOSTS));
+    @Option(
+            names = "--user-keys",
+            paramLabel = "DIR",
+            description = "Directory with the user's public keys. Default: ~/.ssh.")
+    private Path users = Path.of(Objects.requireNonNullElse(System.getenv("HOME"), "/root"), ".ssh");
+
+    @Option(
+            names = "--host-keys",
+            paramLabel = "DIR",
+            description = "Directory with the public host keys. Default: /etc/ssh.")
+    private Path hosts = Path.of("/etc/ssh");
+
+    @Override
+    public Integer call() throws StartException {
         var lines = new ArrayList<String>();
-        keys(users, "id_*.pub", "make one with 'ssh-keygen -t ed25519'").forEach(key -> lines.add("user " + key));
-        keys(hosts, "ssh_host_*_key.pub", "an SSH server makes them when it is installed")
+        keys(users, "id_*.pub", "create one with 'ssh-keygen -t ed25519'").forEach(key -> lines.add("user " + key));
+        keys(hosts, "ssh_host_*_key.pub", "install an SSH server, which creates them")
                 .forEach(key -> lines.add("host " + key));
         return CommandClient.run(
-                NodeSocket.home("pvecm", arguments.value("--home")),
-                arguments.has(Outcome.JSON) ? CommandClient.json("pvecm:sshkeys") : "pvecm:sshkeys",
+                common.home(),
+                common.json() ? CommandClient.json("pvecm:sshkeys") : "pvecm:sshkeys",
                 new ByteArrayInputStream((String.join("\n", lines) + "\n").getBytes(UTF_8)),
                 new FileOutputStream(FileDescriptor.out),
                 new FileOutputStream(FileDescriptor.err));
@@ -57,18 +64,18 @@ final class SshKeysProgram {
         }
     }
 
-    /** One line of each file. */
-    private static List<String> keys(Path folder, String names, String remedy) throws StartException {
+    /** Reads the key in each matching file. */
+    private static List<String> keys(Path directory, String names, String remedy) throws StartException {
         var keys = new ArrayList<String>();
-        try (var files = Files.newDirectoryStream(folder, names)) {
+        try (var files = Files.newDirectoryStream(directory, names)) {
             for (var file : files) {
                 keys.add(key(file));
             }
         } catch (IOException e) {
-            throw StartException.environment(COMMAND + ": " + folder + ": " + Reason.of(e) + "; " + remedy);
+            throw StartException.environment(COMMAND + ": " + directory + ": " + Reason.of(e) + "; " + remedy);
         }
         if (keys.isEmpty()) {
-            throw StartException.environment(COMMAND + ": " + folder + " has no " + names + "; " + remedy);
+            throw StartException.environment(COMMAND + ": " + directory + " has no " + names + "; " + remedy);
         }
         return keys.stream().sorted().toList();
     }

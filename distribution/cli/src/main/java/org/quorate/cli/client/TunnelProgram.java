@@ -14,22 +14,26 @@ import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.quorate.config.LocalAddresses;
 import org.quorate.input.LimitedInput;
-import org.quorate.launcher.Arguments;
 import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
 import org.quorate.pve.formats.DatacenterConfig;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/**
- * {@code pvecm mtunnel}: what the node that sends a guest asks the one that gets it, over SSH. It answers in lines that begin with a fixed
- * word.
- */
-final class TunnelProgram {
+/** {@code pvecm mtunnel}. Programs parse its output, so each line starts with a fixed keyword. */
+@Command(
+        header = "Serve a migration request from another node.",
+        description = "The source node of a migration runs this command on the target node over SSH.")
+final class TunnelProgram implements Callable<Integer> {
     private static final String COMMAND = "pvecm mtunnel";
     private static final String NETWORK = "--migration_network";
     private static final String GET_IP = "--get_migration_ip";
@@ -42,30 +46,45 @@ final class TunnelProgram {
     private static final int PATIENCE_MILLIS = 60_000;
     private static final int NOT_QUORATE = 2;
 
-    private TunnelProgram() {}
+    @Option(names = "--home", paramLabel = "DIR", description = "Home directory of the node. Default: $QUORATE_HOME.")
+    private @Nullable String homeOption;
 
-    static int run(List<String> words) throws StartException {
-        var arguments = Arguments.parse(COMMAND, words, Set.of("--home", NETWORK), Set.of(GET_IP, RUN));
-        var command = arguments.rest().subList(1, arguments.rest().size());
-        if (arguments.has(GET_IP) && arguments.has(RUN) || arguments.has(RUN) == command.isEmpty()) {
+    @Option(names = GET_IP, description = "Print the migration address of this node.")
+    private boolean printAddress;
+
+    @Option(
+            names = NETWORK,
+            paramLabel = "CIDR",
+            description = "The migration network. Default: the one in datacenter.cfg.")
+    private @Nullable String migrationNetwork;
+
+    @Option(names = RUN, description = "Accept one connection and pass it to COMMAND as standard input.")
+    private boolean runCommand;
+
+    @Parameters(paramLabel = "COMMAND", description = "The command for --run-command, with its own arguments.")
+    private List<String> command = new ArrayList<>();
+
+    @Override
+    public Integer call() throws StartException {
+        if (printAddress && runCommand || runCommand == command.isEmpty()) {
             throw StartException.usage(
                     COMMAND + ": give " + RUN + " with a command, or neither; and not together with " + GET_IP);
         }
-        var home = NodeSocket.home("pvecm", arguments.value("--home"));
+        var home = NodeSocket.home("pvecm", Optional.ofNullable(homeOption));
         if (CommandClient.ask(home, "pvecm:status").exitCode() == NOT_QUORATE) {
             System.out.println("no quorum");
             return 0;
         }
-        if (arguments.has(GET_IP)) {
-            System.out.println(migrationAddress(home, arguments.value(NETWORK))
+        if (printAddress) {
+            System.out.println(migrationAddress(home, Optional.ofNullable(migrationNetwork))
                     .map(address -> "ip: '" + address.getHostAddress() + "'")
                     .orElse("no ip"));
             return 0;
         }
-        if (arguments.has(RUN)) {
-            var address = migrationAddress(home, arguments.value(NETWORK))
+        if (runCommand) {
+            var address = migrationAddress(home, Optional.ofNullable(migrationNetwork))
                     .orElseThrow(() -> StartException.environment(COMMAND + ": this node has no address there"));
-            return receive(address, command);
+            return receive(address);
         }
         System.out.println("tunnel online");
         awaitEnd();
@@ -132,7 +151,7 @@ final class TunnelProgram {
     // ---- the connection
 
     /** Hands one connection to a command as its input. */
-    private static int receive(InetAddress address, List<String> command) throws StartException {
+    private int receive(InetAddress address) throws StartException {
         try (var server = listen(address)) {
             server.setSoTimeout(PATIENCE_MILLIS);
             System.out.println("ip: '" + address.getHostAddress() + "'");

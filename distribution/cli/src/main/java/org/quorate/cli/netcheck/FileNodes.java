@@ -48,7 +48,7 @@ record FileNodes(String name, List<Place> places, List<ResolvedNode> others, boo
         return new FileNodes(
                 local.name(),
                 places,
-                wanted(members, options.words()),
+                wanted(members, options.arguments()),
                 config.totem().transport().equals("udp"));
     }
 

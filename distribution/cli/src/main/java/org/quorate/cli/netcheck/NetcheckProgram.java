@@ -27,7 +27,7 @@ import org.quorate.netcheck.probe.Seal;
 import org.quorate.netcheck.probe.Session;
 
 /** Measures before there is a cluster; the report on standard output, everything else on standard error. */
-public final class NetcheckProgram {
+final class NetcheckProgram {
     /** Something is wrong with the network. */
     private static final int FAILED = 1;
 
@@ -42,8 +42,8 @@ public final class NetcheckProgram {
      *
      * @return 0 if the network is ready for a cluster, 1 if not
      */
-    public static int run(List<String> words) throws StartException {
-        var program = new NetcheckProgram(NetcheckOptions.of(words));
+    static int run(NetcheckOptions options) throws StartException {
+        var program = new NetcheckProgram(options);
         try {
             if (program.options.listen().isPresent()) {
                 return program.listen(program.options.listen().get());
@@ -65,9 +65,9 @@ public final class NetcheckProgram {
         }
         var code = options.code().orElseGet(Code::make);
         var check = check(code, true);
-        long endNanos = System.nanoTime() + options.patience().toNanos();
+        long endNanos = System.nanoTime() + options.timeout().toNanos();
         try (var exchange = new Exchange(check, List.of(Places.of(0, address)))) {
-            tell("Listening on " + text(address) + " for " + options.patience().toSeconds()
+            tell("Listening on " + text(address) + " for " + options.timeout().toSeconds()
                     + " s. On the other machine:\n  quorate netcheck --code " + code + " " + text(address));
             var told = new HashSet<Session>();
             boolean good = true;
@@ -135,7 +135,7 @@ public final class NetcheckProgram {
         try (var exchange = new Exchange(check, nodes.places())) {
             if (options.code().isEmpty()) {
                 tell("On each other machine of the file, within "
-                        + options.patience().toSeconds() + " s:\n  quorate netcheck --config FILE --code " + code);
+                        + options.timeout().toSeconds() + " s:\n  quorate netcheck --config FILE --code " + code);
             }
             nodes.add(check);
             return measure(check, exchange);
@@ -155,7 +155,7 @@ public final class NetcheckProgram {
     }
 
     private Check check(String code, String name, CheckPlan plan, boolean listening) {
-        return new Check(name, new SecureRandom().nextLong(), Seal.ofCode(code), plan, options.patience(), listening);
+        return new Check(name, new SecureRandom().nextLong(), Seal.ofCode(code), plan, options.timeout(), listening);
     }
 
     private boolean print(Check check, List<Session> sessions, List<Finding> hints) throws InterruptedException {

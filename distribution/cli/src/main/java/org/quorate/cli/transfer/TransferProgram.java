@@ -6,11 +6,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.quorate.cli.options.Commands;
 import org.quorate.clusterfs.service.Rows;
 import org.quorate.clusterfs.sqlite.TreeFile;
 import org.quorate.clusterfs.tree.Tree;
-import org.quorate.launcher.Arguments;
 import org.quorate.launcher.HomeFolders;
 import org.quorate.launcher.HomeLock;
 import org.quorate.launcher.StartException;
@@ -19,50 +21,92 @@ import org.quorate.provisioning.home.TreeItem;
 import org.quorate.spi.store.Durability;
 import org.quorate.spi.store.StoreChange;
 import org.quorate.spi.store.StoreException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** {@code quorate export} and {@code quorate import}, each with {@code (--home DIR | --db FILE) PATH}. */
-public final class TransferProgram {
-    private static final String HOME = "--home";
-    private static final String FILE = "--db";
+/** {@code quorate export} and {@code quorate import}. */
+public abstract class TransferProgram implements Callable<Integer> {
     private static final String DATABASE = ".db";
 
     private final String command;
-    private final Arguments arguments;
-    private final Path path;
 
-    private TransferProgram(String command, List<String> words) throws StartException {
-        this.command = "quorate " + command;
-        arguments = Arguments.parse(this.command, words, Set.of(HOME, FILE), Set.of());
-        if (arguments.value(HOME).isPresent() == arguments.value(FILE).isPresent()
-                || arguments.rest().size() != 1) {
-            throw StartException.usage(this.command + ": give --home DIR of a node or --db FILE, and one folder or file"
-                    + DATABASE + "; see 'quorate help'");
-        }
-        path = Path.of(arguments.rest().getFirst()).toAbsolutePath().normalize();
+    @Option(
+            names = "--home",
+            paramLabel = "DIR",
+            description = "Use the cluster file system of the node in this home directory.")
+    private @Nullable Path homeDirectory;
+
+    @Option(names = "--db", paramLabel = "FILE", description = "Use this config.db instead of a node.")
+    private @Nullable Path database;
+
+    @Parameters(paramLabel = "PATH", description = "A directory or a config.db file.")
+    private Path path = Path.of("");
+
+    private TransferProgram(String name) {
+        command = "quorate " + name;
     }
 
-    /**
-     * Does it.
-     *
-     * @param command {@code export} or {@code import}
-     * @return exit code
-     */
-    public static int run(String command, List<String> words) throws StartException {
-        var program = new TransferProgram(command, words);
+    @Command(
+            header = "Copy the cluster file system to a directory or a database file.",
+            description =
+                    "PATH must be new or an empty directory. If it ends with .db, a config.db is written. Give either --home or --db.")
+    private static final class Export extends TransferProgram {
+        Export() {
+            super("export");
+        }
+
+        @Override
+        String transfer() throws StartException, StoreException, IOException {
+            return super.exported();
+        }
+    }
+
+    @Command(
+            header = "Copy a directory or a database file into the cluster file system.",
+            description = "The node may be running or stopped. Give either --home or --db.")
+    private static final class Import extends TransferProgram {
+        Import() {
+            super("import");
+        }
+
+        @Override
+        String transfer() throws StartException, StoreException, IOException {
+            return super.imported();
+        }
+    }
+
+    /** Creates the command {@code export} or {@code import}. */
+    public static TransferProgram of(String name) {
+        return name.equals("export") ? new Export() : new Import();
+    }
+
+    /** Runs {@code export} or {@code import} and returns the exit code. */
+    public static int run(String name, List<String> arguments) throws StartException {
+        return Commands.run("quorate " + name, of(name), arguments);
+    }
+
+    /** Copies the files and returns a summary. */
+    abstract String transfer() throws StartException, StoreException, IOException;
+
+    @Override
+    public Integer call() throws StartException {
+        if ((homeDirectory == null) == (database == null)) {
+            throw StartException.usage(
+                    command + ": give --home DIR of a node or --db FILE, but not both; see '" + command + " --help'");
+        }
         try {
-            System.out.println(command.equals("export") ? program.exported() : program.imported());
+            System.out.println(transfer());
             return 0;
         } catch (StoreException e) {
             throw StartException.environment(Objects.toString(e.getMessage()));
         } catch (IOException e) {
-            throw StartException.environment(
-                    program.command + ": " + program.path + ": " + e + "; check rights and space");
+            throw StartException.environment(command + ": " + path + ": " + e + "; check permissions and free space");
         }
     }
 
-    private Path file() throws StartException {
-        var home = arguments.path(HOME);
-        return home.isPresent() ? home.get().resolve("db/config.db") : arguments.requiredPath(FILE);
+    private Path file() {
+        return homeDirectory != null ? homeDirectory.resolve("db/config.db") : Objects.requireNonNull(database);
     }
 
     private static Tree read(Path file) throws StoreException {
@@ -112,7 +156,7 @@ public final class TransferProgram {
     private String imported() throws StartException, StoreException, IOException {
         var problems = new ArrayList<String>();
         var items = Files.isDirectory(path) ? Folder.read(path, problems) : TreeItem.of(read(path));
-        var home = arguments.path(HOME);
+        var home = Optional.ofNullable(homeDirectory);
         if (home.isEmpty()) {
             return merged(file(), items, problems);
         }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.cli.options.Commands;
 import org.quorate.config.ClusterConfig;
 import org.quorate.launcher.StartException;
 
@@ -42,7 +43,7 @@ class ImportProgramTest {
 
     private void take(String text) throws IOException, StartException {
         var file = Files.writeString(folder.resolve("cluster.conf"), text);
-        ImportProgram.run(List.of("--home", home().toString(), "import", file.toString()));
+        Commands.run("pvecm import", new ImportProgram(), List.of("--home", home().toString(), file.toString()));
     }
 
     /** One of two nodes was quorate by itself from the start, which takes two options today. */

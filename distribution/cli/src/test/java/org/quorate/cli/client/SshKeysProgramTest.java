@@ -14,8 +14,8 @@ class SshKeysProgramTest {
 
     @Test
     void aMachineWithoutKeysIsToldHowToMakeThem() {
-        assertThatThrownBy(() -> SshKeysProgram.run(List.of("sshkeys", "--user-keys", folder.toString())))
+        assertThatThrownBy(() -> PvecmProgram.run(List.of("sshkeys", "--user-keys", folder.toString())))
                 .isInstanceOf(StartException.class)
-                .hasMessageContaining("has no id_*.pub; make one with 'ssh-keygen -t ed25519'");
+                .hasMessageContaining("has no id_*.pub; create one with 'ssh-keygen -t ed25519'");
     }
 }

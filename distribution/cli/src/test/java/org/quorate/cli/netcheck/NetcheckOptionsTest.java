@@ -7,17 +7,22 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.cli.options.Commands;
 import org.quorate.launcher.StartException;
 import org.quorate.netcheck.CheckPlan;
 
 class NetcheckOptionsTest {
+    private static NetcheckOptions parse(List<String> arguments) throws StartException {
+        return Commands.parse(NetcheckOptions.COMMAND, new NetcheckCommand(), arguments)
+                .options();
+    }
+
     @Test
     void theUsualTestIsThatOfTheManual() throws StartException {
-        var options = NetcheckOptions.of(List.of("127.0.0.1"));
+        var options = parse(List.of("127.0.0.1"));
         assertThat(options.plan()).isEqualTo(CheckPlan.USUAL);
         assertThat(options.targets().getFirst().getPort()).isEqualTo(5412);
-        assertThat(NetcheckOptions.of(List.of("--long", "127.0.0.1")).plan().longCount())
-                .isEqualTo(600);
+        assertThat(parse(List.of("--long", "127.0.0.1")).plan().longCount()).isEqualTo(600);
     }
 
     @ParameterizedTest
@@ -41,13 +46,13 @@ class NetcheckOptionsTest {
             delimiter = '|',
             value = {
                 "--json|give addresses, --config FILE, or --listen ADDR",
-                "--listen 127.0.0.1 127.0.0.2|--listen stands alone",
+                "--listen 127.0.0.1 127.0.0.2|--listen cannot be combined",
                 "--code short 127.0.0.1|must be the code that the other side shows",
                 "--count 0 127.0.0.1|must be a number from 1 to 100000",
                 "--interval 0 127.0.0.1|must be a number from 1 to 10000"
             })
     void whatMakesNoSenseIsRefusedAsUsage(String words, String message) {
-        assertThatThrownBy(() -> NetcheckOptions.of(List.of(words.split(" "))))
+        assertThatThrownBy(() -> parse(List.of(words.split(" "))))
                 .isInstanceOfSatisfying(
                         StartException.class, e -> assertThat(e.exitCode()).isEqualTo(StartException.CONFIGURATION))
                 .hasMessageContaining(message);

@@ -1,0 +1,58 @@
+package org.quorate.cli;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.concurrent.Callable;
+import org.quorate.cli.client.CorosyncTool;
+import org.quorate.cli.client.CorosyncToolHelp;
+import org.quorate.cli.client.PvecmProgram;
+import org.quorate.cli.client.ShellProgram;
+import org.quorate.cli.netcheck.NetcheckCommand;
+import org.quorate.cli.options.CommandGroup;
+import org.quorate.cli.transfer.TransferProgram;
+import org.quorate.launcher.StartException;
+
+/** The subcommands of {@code quorate}. */
+public final class CommandCatalog {
+    private CommandCatalog() {}
+
+    /** Returns all commands, for help, man pages and completion. */
+    public static CommandGroup group() throws StartException {
+        var commands = new LinkedHashMap<String, Object>();
+        for (var name : List.of("node", "shell", "export", "import", "netcheck")) {
+            commands.put(name, command(name));
+        }
+        commands.put("pvecm", PvecmProgram.group());
+        CorosyncTool.NAMES.forEach(name -> commands.put(name, CorosyncToolHelp.completionSpec(name)));
+        for (var name : tools().map(Tools::names).orElse(List.of())) {
+            commands.put(name, command(name));
+        }
+        commands.put("help", command("help"));
+        return new CommandGroup(
+                "quorate",
+                "Run and manage the nodes of a Quorate cluster.",
+                "Unless a command states otherwise, the exit code is 0 on success, 1 on failure, and 2 for invalid arguments or configuration.",
+                commands);
+    }
+
+    /** Creates one picocli command. The optional tools are loaded only if no built-in command has the name. */
+    static Callable<Integer> command(String name) throws StartException {
+        return switch (name) {
+            case "node" -> new NodeCommand();
+            case "shell" -> new ShellProgram();
+            case "export", "import" -> TransferProgram.of(name);
+            case "netcheck" -> new NetcheckCommand();
+            case "help", "--help", "-h" -> new HelpCommand();
+            default ->
+                tools().filter(tools -> tools.names().contains(name))
+                        .orElseThrow(() -> StartException.usage("unknown command " + name + "; see 'quorate help'"))
+                        .command(Distribution.directory(), name);
+        };
+    }
+
+    private static Optional<Tools> tools() {
+        return ServiceLoader.load(Tools.class).findFirst();
+    }
+}

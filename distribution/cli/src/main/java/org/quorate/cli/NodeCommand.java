@@ -1,0 +1,111 @@
+package org.quorate.cli;
+
+import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.quorate.launcher.NodeProgram;
+import org.quorate.launcher.NodeRequest;
+import org.quorate.launcher.StartException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code quorate node}. */
+@Command(
+        header = "Run one node in the foreground.",
+        description =
+                "A node without a configuration file is standalone until 'pvecm create' or 'pvecm add' makes it a cluster member.")
+final class NodeCommand implements Callable<Integer> {
+    private static final Pattern LISTEN = Pattern.compile("([0-9A-Fa-f.:]+:)?[0-9]{1,5}");
+
+    @Option(
+            names = "--home",
+            paramLabel = "DIR",
+            required = true,
+            description = "Home directory of the node. It is created if it does not exist.")
+    private Path home = Path.of("");
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "Cluster configuration. Default: etc/corosync.conf in the home directory.")
+    private @Nullable Path config;
+
+    @Option(names = "--name", paramLabel = "NAME", description = "Name of this node in the node list.")
+    private @Nullable String name;
+
+    @Option(names = "--mount", paramLabel = "DIR", description = "Mount the cluster file system on this directory.")
+    private @Nullable Path mount;
+
+    @Option(
+            names = "--rest",
+            paramLabel = "[ADDR:]PORT",
+            description = "Serve the REST API, usually on port 8006. Other nodes join through it.")
+    private @Nullable String rest;
+
+    @Option(
+            names = "--ssh",
+            paramLabel = "[ADDR:]PORT",
+            description = "Serve the node's shell over SSH to the users of the cluster.")
+    private @Nullable String ssh;
+
+    @Option(
+            names = "--engine",
+            paramLabel = "ENGINE",
+            completionCandidates = Engines.class,
+            description = "totem runs the ring in this process, corosync uses the corosync daemon of this machine,"
+                    + " and local runs the node without its cluster. Default: totem.")
+    private @Nullable String engine;
+
+    @Option(names = "--local", description = "Same as --engine local.")
+    private boolean local;
+
+    /** The values that the shell completes for {@code --engine}. */
+    static final class Engines implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return NodeRequest.ENGINES.iterator();
+        }
+    }
+
+    @Override
+    public Integer call() throws StartException {
+        return NodeProgram.run(Distribution.directory(), request());
+    }
+
+    NodeRequest request() throws StartException {
+        return new NodeRequest(
+                home,
+                Optional.ofNullable(config),
+                Optional.ofNullable(name),
+                Optional.ofNullable(mount),
+                listenAddress("--rest", rest),
+                listenAddress("--ssh", ssh),
+                engine());
+    }
+
+    private Optional<String> engine() throws StartException {
+        if (engine == null) {
+            return local ? Optional.of(NodeRequest.LOCAL) : Optional.empty();
+        }
+        if (!NodeRequest.ENGINES.contains(engine)) {
+            throw StartException.usage("quorate node: --engine: found " + engine + ", must be one of "
+                    + String.join(", ", NodeRequest.ENGINES));
+        }
+        if (local && !engine.equals(NodeRequest.LOCAL)) {
+            throw StartException.usage(
+                    "quorate node: --local conflicts with --engine " + engine + "; give only one of them");
+        }
+        return Optional.of(engine);
+    }
+
+    private static Optional<String> listenAddress(String option, @Nullable String text) throws StartException {
+        if (text != null && !LISTEN.matcher(text).matches()) {
+            throw StartException.usage("quorate node: " + option + ": found " + text
+                    + ", must be a port or ADDRESS:PORT; port 0 selects any free port");
+        }
+        return Optional.ofNullable(text);
+    }
+}

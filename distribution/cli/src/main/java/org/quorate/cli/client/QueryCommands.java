@@ -1,0 +1,113 @@
+package org.quorate.cli.client;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.quorate.cli.options.Range;
+import org.quorate.launcher.StartException;
+import org.quorate.netcheck.CheckPlan;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code pvecm} commands that report on the cluster without changing it. */
+final class QueryCommands {
+    private QueryCommands() {}
+
+    @Command(
+            header = "Show the cluster, its votes and its members.",
+            description = "The exit code is 2 if the node is not quorate.")
+    static final class Status extends RemoteCommand {
+        @Override
+        ShellCommand shellCommand() {
+            return new ShellCommand("status");
+        }
+    }
+
+    @Command(
+            header = "List the members of the cluster.",
+            description = "The exit code is 2 if the node is not quorate.")
+    static final class Nodes extends RemoteCommand {
+        @Override
+        ShellCommand shellCommand() {
+            return new ShellCommand("nodes");
+        }
+    }
+
+    @Command(header = "Explain why the cluster is or is not quorate.")
+    static final class Explain extends RemoteCommand {
+        @Option(
+                names = "--without",
+                paramLabel = "NODE,...",
+                description = "Assume that these nodes have failed. Give names or node IDs.")
+        private @Nullable String without;
+
+        @Override
+        ShellCommand shellCommand() throws StartException {
+            return new ShellCommand("explain").option("--without", without);
+        }
+    }
+
+    @Command(header = "Show how the cluster would apply a new corosync.conf.")
+    static final class Config extends RemoteCommand {
+        @Parameters(index = "0", paramLabel = "plan", description = "The action; plan is the only one.")
+        private String action = "";
+
+        @Parameters(index = "1", paramLabel = "FILE", description = "The new corosync.conf.")
+        private String file = "";
+
+        @Override
+        ShellCommand shellCommand() throws StartException {
+            if (!action.equals("plan")) {
+                throw StartException.usage("pvecm config: found " + action + ", must be plan");
+            }
+            return new ShellCommand("config")
+                    .argument(action)
+                    .argument(Path.of(file).toAbsolutePath().toString());
+        }
+    }
+
+    @Command(
+            header = "Measure the network between the members.",
+            description = "Without a home directory, this is the same as 'quorate netcheck'.")
+    static final class Netcheck extends RemoteCommand {
+        @Option(
+                names = "--long",
+                description = "Also run the ten-minute test, which detects failures that appear late.")
+        private boolean longTest;
+
+        @Option(names = "--multicast", description = "Also test multicast.")
+        private boolean multicast;
+
+        @Option(names = "--count", paramLabel = "N", description = "Number of packets in the full-rate test.")
+        @Range(min = 1, max = CheckPlan.MOST_COUNT)
+        private @Nullable Integer count;
+
+        @Parameters(paramLabel = "NODE", description = "The nodes to test. Default: all members.")
+        private List<String> nodes = new ArrayList<>();
+
+        @Override
+        ShellCommand shellCommand() throws StartException {
+            return build(false);
+        }
+
+        /** The command prints progress in addition to its result, so it formats the JSON itself. */
+        @Override
+        String jsonCommand() throws StartException {
+            return build(true).toString();
+        }
+
+        private ShellCommand build(boolean json) throws StartException {
+            var command = new ShellCommand("netcheck")
+                    .flag("--json", json)
+                    .option("--count", count)
+                    .flag("--long", longTest)
+                    .flag("--multicast", multicast);
+            for (var node : nodes) {
+                command.argument(node);
+            }
+            return command;
+        }
+    }
+}

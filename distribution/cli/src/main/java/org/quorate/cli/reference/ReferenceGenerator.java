@@ -1,0 +1,54 @@
+package org.quorate.cli.reference;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.quorate.cli.CommandCatalog;
+import org.quorate.cli.client.CorosyncTool;
+import org.quorate.cli.client.CorosyncToolHelp;
+import org.quorate.cli.client.PvecmProgram;
+import org.quorate.cli.options.Commands;
+import org.quorate.launcher.StartException;
+import picocli.AutoComplete;
+import picocli.CommandLine;
+
+/** Writes {@code man/man1} and {@code bash-completion/completions} into a {@code share} directory. */
+public final class ReferenceGenerator {
+    private ReferenceGenerator() {}
+
+    /** Takes the {@code share} directory as its only argument. */
+    public static void main(String[] arguments) throws IOException, StartException {
+        generate(Path.of(arguments[0]));
+    }
+
+    /** Writes all files, replacing existing ones. */
+    public static void generate(Path share) throws IOException, StartException {
+        var pages = Files.createDirectories(share.resolve("man/man1"));
+        var completions = Files.createDirectories(share.resolve("bash-completion/completions"));
+        for (var program :
+                List.of(CommandCatalog.group().model(), PvecmProgram.group().model())) {
+            writeCompletion(completions, program);
+            writePage(pages, program);
+            for (var command : program.getSubcommands().values()) {
+                // pvecm has pages under its own name, and the corosync tools keep corosync's help.
+                if (command.getSubcommands().isEmpty() && !CorosyncTool.NAMES.contains(command.getCommandName())) {
+                    writePage(pages, command);
+                }
+            }
+        }
+        for (var name : CorosyncTool.NAMES) {
+            writeCompletion(completions, Commands.model(name, CorosyncToolHelp.completionSpec(name)));
+        }
+    }
+
+    private static void writePage(Path directory, CommandLine command) throws IOException {
+        Files.writeString(directory.resolve(ManPage.name(command) + ".1"), ManPage.of(command));
+    }
+
+    /** Bash loads the file that has the name of the program. */
+    private static void writeCompletion(Path directory, CommandLine program) throws IOException {
+        var name = program.getCommandName();
+        Files.writeString(directory.resolve(name), AutoComplete.bash(name, program));
+    }
+}

@@ -1,0 +1,30 @@
+package org.quorate.launcher;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The options of {@code quorate node}, before they are compared with the contents of the home directory.
+ *
+ * @param rest {@code [ADDRESS:]PORT} of the REST API
+ * @param ssh {@code [ADDRESS:]PORT} of the SSH shell
+ * @param engine one of {@link #ENGINES}; by default it depends on whether the node has a configuration
+ */
+public record NodeRequest(
+        Path home,
+        Optional<Path> config,
+        Optional<String> name,
+        Optional<Path> mount,
+        Optional<String> rest,
+        Optional<String> ssh,
+        Optional<String> engine) {
+    /** The engine that runs Totem in this process. */
+    public static final String TOTEM = "totem";
+
+    /** The engine of a node without a cluster. */
+    public static final String LOCAL = "local";
+
+    /** The names of all engines. */
+    public static final List<String> ENGINES = List.of(TOTEM, "corosync", LOCAL);
+}
