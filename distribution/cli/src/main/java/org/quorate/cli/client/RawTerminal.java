@@ -1,36 +1,68 @@
 package org.quorate.cli.client;
 
-import java.io.File;
+import java.io.IOError;
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
-import java.nio.charset.StandardCharsets;
+import java.util.EnumSet;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.jline.terminal.Attributes;
+import org.jline.terminal.Attributes.ControlChar;
+import org.jline.terminal.Attributes.InputFlag;
+import org.jline.terminal.Attributes.LocalFlag;
+import org.jline.terminal.Attributes.OutputFlag;
+import org.jline.terminal.Terminal;
+import org.jline.terminal.TerminalBuilder;
 
 /**
- * The terminal of this process while it hands every key on unchanged. What it was before is restored when this is
- * closed, and when the process is ended by a signal.
+ * The terminal of this process in raw mode; the node does the line editing. JLine restores the previous settings on close and at JVM
+ * shutdown.
  */
 final class RawTerminal implements AutoCloseable {
-    private static final File TERMINAL = new File("/dev/tty");
+    private final Terminal terminal;
 
-    private final String before;
-    private final AtomicBoolean restored = new AtomicBoolean();
-
-    private RawTerminal(String before) {
-        this.before = before;
-        Runtime.getRuntime().addShutdownHook(new Thread(this::restore, "terminal"));
+    private RawTerminal(Terminal terminal) {
+        this.terminal = terminal;
     }
 
-    /** Size in characters; 0 is unknown. */
+    /** The size in characters; 0 if unknown. */
     record Window(int columns, int rows) {}
 
     static RawTerminal enter() throws IOException {
-        var terminal = new RawTerminal(stty("-g"));
-        stty("raw", "-echo");
-        return terminal;
+        try {
+            // The FFM provider resets the line speed to 0, which hangs up a serial console.
+            // Only the node interprets $TERM. A built-in type avoids running infocmp, and allows raw mode with
+            // TERM=dumb.
+            var terminal = TerminalBuilder.builder()
+                    .system(true)
+                    .provider("exec")
+                    .type("ansi")
+                    .dumb(false)
+                    .nativeSignals(false)
+                    .build();
+            terminal.setAttributes(raw(terminal.getAttributes()));
+            return new RawTerminal(terminal);
+        } catch (IllegalStateException | IOError e) {
+            throw new IOException("cannot put the terminal into raw mode; use -c COMMAND instead", e);
+        }
+    }
+
+    /** Unlike {@link Terminal#enterRawMode()}, reads block, and output is not processed a second time. */
+    private static Attributes raw(Attributes current) {
+        var raw = new Attributes(current);
+        raw.setLocalFlags(EnumSet.of(LocalFlag.ICANON, LocalFlag.ECHO, LocalFlag.IEXTEN, LocalFlag.ISIG), false);
+        raw.setInputFlags(
+                EnumSet.of(
+                        InputFlag.IXON,
+                        InputFlag.ICRNL,
+                        InputFlag.INLCR,
+                        InputFlag.IGNCR,
+                        InputFlag.ISTRIP,
+                        InputFlag.BRKINT),
+                false);
+        raw.setOutputFlag(OutputFlag.OPOST, false);
+        raw.setControlChar(ControlChar.VMIN, 1);
+        raw.setControlChar(ControlChar.VTIME, 0);
+        return raw;
     }
 
     String type() {
@@ -38,77 +70,17 @@ final class RawTerminal implements AutoCloseable {
     }
 
     Window window() {
-        try {
-            String[] rowsAndColumns = stty("size").split(" ");
-            return new Window(Integer.parseInt(rowsAndColumns[1]), Integer.parseInt(rowsAndColumns[0]));
-        } catch (IOException | NumberFormatException | ArrayIndexOutOfBoundsException _) {
-            return new Window(0, 0);
-        }
+        var size = terminal.getSize();
+        return new Window(size.getColumns(), size.getRows());
     }
 
-    /**
-     * Tells of each new size from now on. The signal is reached by reflection: its class is in every JDK, but javac
-     * warns of it. Without it the window keeps its first size.
-     */
+    /** Calls the listener on a signal thread after each change of the size. */
     void onResize(Consumer<Window> listener) {
-        try {
-            Class<?> signal = Class.forName("sun.misc.Signal");
-            Class<?> handler = Class.forName("sun.misc.SignalHandler");
-            Object proxy = Proxy.newProxyInstance(
-                    RawTerminal.class.getClassLoader(), new Class<?>[] {handler}, (self, method, arguments) -> {
-                        return switch (method.getName()) {
-                            case "equals" -> self == arguments[0];
-                            case "hashCode" -> System.identityHashCode(self);
-                            case "toString" -> "resize";
-                            default -> {
-                                listener.accept(window());
-                                yield null;
-                            }
-                        };
-                    });
-            Object resized = signal.getConstructor(String.class).newInstance("WINCH");
-            signal.getMethod("handle", signal, handler).invoke(null, resized, proxy);
-        } catch (ClassNotFoundException
-                | NoSuchMethodException
-                | InstantiationException
-                | IllegalAccessException
-                | InvocationTargetException _) {
-            // as said above
-        }
+        terminal.handle(Terminal.Signal.WINCH, _ -> listener.accept(window()));
     }
 
     @Override
-    public void close() {
-        restore();
-    }
-
-    private void restore() {
-        if (restored.compareAndSet(false, true)) {
-            try {
-                stty(before);
-            } catch (IOException e) {
-                System.err.println("quorate: the terminal could not be restored; type 'stty sane' and Enter");
-            }
-        }
-    }
-
-    private static String stty(String... words) throws IOException {
-        String[] command = new String[words.length + 1];
-        command[0] = "stty";
-        System.arraycopy(words, 0, command, 1, words.length);
-        Process process = new ProcessBuilder(command)
-                .redirectInput(TERMINAL)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        String answer = new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
-        try {
-            if (process.waitFor() != 0) {
-                throw new IOException("stty " + String.join(" ", words) + " failed");
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted");
-        }
-        return answer;
+    public void close() throws IOException {
+        terminal.close();
     }
 }
