@@ -8,7 +8,7 @@ import org.quorate.cli.client.PvecmProgram;
 import org.quorate.cli.options.Commands;
 import org.quorate.launcher.StartException;
 
-/** The program {@code quorate}: the first word is the command. */
+/** The program {@code quorate}: the first argument is the command. */
 public final class Main {
     /** In the environment of a program that a node runs as a task: its last line says how it ended, as with Proxmox VE's workers. */
     private static final String TASK = "QUORATE_TASK";
@@ -16,12 +16,12 @@ public final class Main {
     private Main() {}
 
     /** Ends the process with the exit code of the command. */
-    public static void main(String[] words) {
+    public static void main(String[] arguments) {
         int code;
         var reason = "";
         var terminal = System.err;
         try {
-            code = run(Arrays.asList(words));
+            code = run(Arrays.asList(arguments));
         } catch (StartException e) {
             for (String line : e.lines()) {
                 report(terminal, line);
@@ -49,9 +49,9 @@ public final class Main {
     }
 
     /** Runs a command and returns its exit code. */
-    public static int run(List<String> words) throws StartException {
-        String command = words.isEmpty() ? "help" : words.getFirst();
-        List<String> rest = words.isEmpty() ? words : words.subList(1, words.size());
+    public static int run(List<String> arguments) throws StartException {
+        String command = arguments.isEmpty() ? "help" : arguments.getFirst();
+        List<String> rest = arguments.isEmpty() ? arguments : arguments.subList(1, arguments.size());
         return switch (command) {
             case "pvecm" -> PvecmProgram.run(rest);
             case "corosync-cfgtool", "corosync-quorumtool", "corosync-cmapctl" -> CorosyncTool.run(command, rest);

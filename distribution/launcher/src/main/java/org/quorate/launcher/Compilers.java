@@ -55,11 +55,17 @@ final class Compilers {
             for (int thread : threads(compiler)) {
                 int result = (int) setPriority.invokeExact(PRIO_PROCESS, thread, URGENT);
                 if (result != 0) {
-                    LOG.log(Level.FINE, "compiler thread {0,number,#} ended, or there is no right to hurry it", thread);
+                    LOG.log(
+                            Level.FINE,
+                            "compiler thread {0,number,#} has exited, or raising its priority is not permitted",
+                            thread);
                 }
             }
         } catch (Throwable e) {
-            LOG.log(Level.WARNING, "the compilers cannot be hurried, the node gets fast later: {0}", e.toString());
+            LOG.log(
+                    Level.WARNING,
+                    "cannot raise the priority of the JIT compilers; warm-up will take longer: {0}",
+                    e.toString());
         }
     }
 

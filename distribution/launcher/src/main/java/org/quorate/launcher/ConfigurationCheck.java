@@ -49,11 +49,11 @@ public final class ConfigurationCheck {
                 home.root(), home.defaultConfig().getFileName().toString())) {
             throw new StartException(
                     StartException.CONFIGURATION,
-                    List.of(home.defaultConfig()
-                            + " is missing, and the tree of this node has one, so it belongs to a cluster; take the"
-                            + " file out of the tree with 'quorate export --home " + home.root()
-                            + " FOLDER', and authkey from"
-                            + " another node; or start with --local; or make the node standalone with 'pvecm leave'"));
+                    List.of(
+                            home.defaultConfig()
+                                    + " is missing, but the cluster file system of this node contains one, so the node belongs to a cluster; restore the file with 'quorate export --home "
+                                    + home.root()
+                                    + " DIR' and copy authkey from another node, or start with --local, or make the node standalone with 'pvecm leave'"));
         }
     }
 
@@ -129,7 +129,7 @@ public final class ConfigurationCheck {
                         ? "UDP port " + text(address) + " is in use by another process; stop it (ss -ulpn shows it),"
                                 + " or set another mcastport"
                         : text(address) + " cannot be bound (" + e.getMessage() + "); correct ring" + link
-                                + "_addr of this node, or give the address to an interface");
+                                + "_addr of this node, or assign the address to an interface");
     }
 
     private static String text(InetSocketAddress address) {

@@ -7,13 +7,13 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
 /**
- * The folders of a node, made where they are missing. Beside those that components know there is {@code cache}, which
- * belongs to the launcher and can be removed while the node is stopped.
+ * The directories of a node. In addition to those that bundles use, {@code cache} belongs to the launcher and can be removed while the
+ * node is stopped.
  */
 public record HomeFolders(Path root) {
     private static final List<String> OPEN = List.of("etc", "log", "deploy", "cache");
 
-    /** Keys, database and sockets are nobody else's business. */
+    /** These hold keys, the database and sockets, so only the owner may read them. */
     private static final List<String> PRIVATE = List.of("db", "state", "run");
 
     Path log() {
@@ -36,12 +36,12 @@ public record HomeFolders(Path root) {
         return root.resolve("etc/corosync.conf");
     }
 
-    /** What the administrator sets instead of the bundles' defaults, in the Configurator's format; need not exist. */
+    /** Returns the optional file that overrides the bundles' defaults, in the Configurator's format. */
     public Path settings() {
         return root.resolve("etc/quorate.json");
     }
 
-    /** Makes those that are missing, and sees that all can be written. */
+    /** Creates missing directories and checks that all are writable. */
     public void create() throws StartException {
         for (String name : OPEN) {
             create(root.resolve(name), "rwxr-xr-x");
@@ -51,17 +51,17 @@ public record HomeFolders(Path root) {
         }
     }
 
-    private static void create(Path folder, String permissions) throws StartException {
+    private static void create(Path directory, String permissions) throws StartException {
         try {
-            if (!Files.isDirectory(folder)) {
-                Files.createDirectories(folder.toAbsolutePath().getParent());
+            if (!Files.isDirectory(directory)) {
+                Files.createDirectories(directory.toAbsolutePath().getParent());
                 Files.createDirectory(
-                        folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)));
+                        directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)));
             }
-            Files.deleteIfExists(Files.writeString(folder.resolve(".writable"), ""));
+            Files.deleteIfExists(Files.writeString(directory.resolve(".writable"), ""));
         } catch (IOException e) {
-            throw StartException.environment(folder + ": the folder cannot be written (" + Reason.of(e)
-                    + "); choose another --home, or let this user write there");
+            throw StartException.environment(directory + ": the directory cannot be written (" + Reason.of(e)
+                    + "); choose another --home, or give this user write permission");
         }
     }
 }

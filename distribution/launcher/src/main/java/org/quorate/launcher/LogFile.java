@@ -75,7 +75,7 @@ final class LogFile extends Handler {
             out = append(file);
             bytes = 0;
         } catch (IOException e) {
-            reportError(file + " cannot be begun anew", e, java.util.logging.ErrorManager.OPEN_FAILURE);
+            reportError(file + " cannot be rotated", e, java.util.logging.ErrorManager.OPEN_FAILURE);
         }
     }
 

@@ -63,14 +63,14 @@ final class NodeFramework {
             felix.start();
             // By name, so that transports are last: who hears of the ring finds all the rest.
             bundles.forEach(NodeFramework::start);
-            if (options.isReachedFromElsewhere() && !NodeProgram.endsItself()) {
+            if (options.isReachedFromElsewhere() && !NodeProgram.isShuttingDown()) {
                 startByLevel(install(distribution.resolve("remote")));
             }
         } catch (BundleException | IllegalStateException e) {
-            if (NodeProgram.endsItself()) {
+            if (NodeProgram.isShuttingDown()) {
                 return; // it stops already, and has said why
             }
-            throw StartException.environment("the framework does not start (" + e.getMessage() + "); remove "
+            throw StartException.environment("the OSGi framework failed to start (" + e.getMessage() + "); remove "
                     + options.home().cache() + " and try again");
         }
     }
@@ -127,7 +127,7 @@ final class NodeFramework {
                 bundles.add(bundle);
             }
         } catch (IOException e) {
-            throw StartException.environment(folder + ": " + Reason.of(e) + "; build the distribution again");
+            throw StartException.environment(folder + ": " + Reason.of(e) + "; rebuild or reinstall the distribution");
         }
         felix.adapt(FrameworkWiring.class).resolveBundles(bundles);
         return bundles;
@@ -151,7 +151,7 @@ final class NodeFramework {
             boolean own = bundle.getSymbolicName().startsWith("org.quorate.");
             bundle.start(own ? Bundle.START_ACTIVATION_POLICY : 0);
         } catch (BundleException e) {
-            LOG.log(Level.SEVERE, "bundle " + bundle.getSymbolicName() + " does not start", e);
+            LOG.log(Level.SEVERE, "bundle " + bundle.getSymbolicName() + " failed to start", e);
         }
     }
 
@@ -170,7 +170,7 @@ final class NodeFramework {
             felix.stop();
             return felix.waitForStop(bound.toMillis()).getType() != FrameworkEvent.WAIT_TIMEDOUT;
         } catch (BundleException e) {
-            LOG.log(Level.SEVERE, "the framework does not stop", e);
+            LOG.log(Level.SEVERE, "the OSGi framework failed to stop", e);
             return false;
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -31,7 +31,8 @@ final class NodeLog {
         System.setOut(new PrintStream(new LogStream("stdout"), true, StandardCharsets.UTF_8));
         System.setErr(new PrintStream(new LogStream("stderr"), true, StandardCharsets.UTF_8));
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
-            var record = new LogRecord(Level.SEVERE, "thread " + thread.getName() + " ended by a failure");
+            var record = new LogRecord(
+                    Level.SEVERE, "thread " + thread.getName() + " terminated with an uncaught exception");
             record.setLoggerName(NodeLog.class.getName());
             record.setThrown(failure);
             root.log(record);
@@ -63,7 +64,7 @@ final class NodeLog {
 
         @Override
         public void publish(LogRecord record) {
-            if (isLoggable(record) && !NodeProgram.endsItself()) {
+            if (isLoggable(record) && !NodeProgram.isShuttingDown()) {
                 String word =
                         record.getLevel().intValue() >= Level.SEVERE.intValue() ? "quorate: " : "quorate: warning: ";
                 stream.println(word + LogLine.message(record));

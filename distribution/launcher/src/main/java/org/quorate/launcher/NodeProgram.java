@@ -16,78 +16,77 @@ public final class NodeProgram {
     private static final String EXIT_CODE = "quorate.exit";
 
     /** System property: the node is to start again, set by the same bundle. */
-    private static final String AGAIN = "quorate.again";
+    private static final String RESTART = "quorate.again";
 
     private NodeProgram() {}
 
-    /** Whether the node has met something that it cannot go on with, and has said so, or is about to start again. */
-    public static boolean endsItself() {
-        return System.getProperty(EXIT_CODE) != null || Boolean.getBoolean(AGAIN);
+    /** Returns whether the node is stopping after a fatal error that it has reported, or is about to restart. */
+    public static boolean isShuttingDown() {
+        return System.getProperty(EXIT_CODE) != null || Boolean.getBoolean(RESTART);
     }
 
     private static String name(ClusterMembers members) {
         return members.local().name() + " (" + Integer.toUnsignedString(members.localNodeId()) + ")";
     }
 
-    /** Names are resolved when the configuration is read, and then as they are at that moment. */
-    private static void askForNamesAnew() {
+    /** Each reload of the configuration must resolve host names again. */
+    private static void disableNameCache() {
         Security.setProperty("networkaddress.cache.ttl", "0");
         Security.setProperty("networkaddress.cache.negative.ttl", "0");
     }
 
     /**
-     * Returns when the node has stopped for good. One that becomes a member of a cluster meanwhile starts again, with the files that it has
-     * then; and so does one that could not stay what it had become.
+     * Returns the exit code when the node has stopped permanently. The node restarts in this process when it joins a cluster, and after a
+     * failed join is rolled back.
      *
-     * @param distribution the folder with {@code system/}
+     * @param distribution the directory that contains {@code system/}
      */
     public static int run(Path distribution, NodeRequest request) throws StartException {
-        askForNamesAnew();
+        disableNameCache();
         var initial = new JvmState();
         try (var mount = new MountProtection()) {
-            var code = tryLife(distribution, request, mount);
+            var code = runOrRollBack(distribution, request, mount);
             while (code.isEmpty()) {
                 initial.restore();
-                code = tryLife(distribution, request, mount);
+                code = runOrRollBack(distribution, request, mount);
             }
             return code.getAsInt();
         }
     }
 
-    /** Absent if it is to start again. */
-    private static OptionalInt tryLife(Path distribution, NodeRequest request, MountProtection mount)
+    /** Returns the exit code, or empty if the node must restart. */
+    private static OptionalInt runOrRollBack(Path distribution, NodeRequest request, MountProtection mount)
             throws StartException {
         var home = request.home();
         try {
-            int code = live(distribution, request, mount);
-            boolean again = Boolean.getBoolean(AGAIN) || code != 0 && isAsBefore(home, List.of());
+            int code = runOnce(distribution, request, mount);
+            boolean again = Boolean.getBoolean(RESTART) || code != 0 && rollBackJoin(home, List.of());
             return again ? OptionalInt.empty() : OptionalInt.of(code);
         } catch (StartException e) {
-            if (!isAsBefore(home, e.lines())) {
+            if (!rollBackJoin(home, e.lines())) {
                 throw e;
             }
             return OptionalInt.empty();
         }
     }
 
-    /** It has just become a member, and could not go on as one, for reasons that are not in the log yet. */
-    private static boolean isAsBefore(Path home, List<String> reasons) throws StartException {
-        boolean left = ProvisioningBridge.rollBackJoin(home);
-        if (left) {
+    /** Rolls back an unconfirmed join and logs the reasons; returns whether there was one. */
+    private static boolean rollBackJoin(Path home, List<String> reasons) throws StartException {
+        boolean rolledBack = ProvisioningBridge.rollBackJoin(home);
+        if (rolledBack) {
             reasons.forEach(logger()::warning);
-            logger().warning(
-                            "the cluster has never admitted this node, so it goes on with the files from before it joined");
+            logger().warning("the cluster never admitted this node; continuing with the files from before the join");
         }
-        return left;
+        return rolledBack;
     }
 
     private static Logger logger() {
         return Logger.getLogger(NodeProgram.class.getName());
     }
 
-    private static int live(Path distribution, NodeRequest request, MountProtection mount) throws StartException {
+    private static int runOnce(Path distribution, NodeRequest request, MountProtection mount) throws StartException {
         ProvisioningBridge.recover(request.home());
-        NodeOptions options = NodeOptions.of(request); // what was settled may make it a member
+        NodeOptions options = NodeOptions.of(request); // recovery may have completed a join
         var members = options.isInCluster()
                 ? Optional.of(ConfigurationCheck.members(options.config(), options.name(), options.hasOwnRing()))
                 : Optional.<ClusterMembers>empty();
@@ -102,20 +101,20 @@ public final class NodeProgram {
             NodeLog.open(options.home().log());
             Logger log = logger();
             log.log(Level.INFO, "node {0} starts, process {1,number,#}, home {2}", new Object[] {
-                members.map(NodeProgram::name).orElse("in no cluster"),
+                members.map(NodeProgram::name).orElse("(standalone)"),
                 ProcessHandle.current().pid(),
                 options.home().root()
             });
             if (options.alone()) {
                 log.log(
                         Level.WARNING,
-                        "there is no {0}, so this node is in no cluster yet; ''pvecm create'' makes one, ''pvecm add'' joins one,"
-                                + " while it runs",
+                        "{0} does not exist, so this node is standalone; use ''pvecm create'' or ''pvecm add''"
+                                + " to create or join a cluster",
                         options.config());
             }
             options.mount().ifPresent(mount::start);
             var framework = new NodeFramework(distribution, options);
-            // It may be in the ring before all of it is started.
+            // The node may join the ring before all bundles have started.
             StopSignal signal = StopSignal.handle(framework, lock, mount);
             try {
                 framework.start();
@@ -129,7 +128,7 @@ public final class NodeProgram {
             return Integer.getInteger(EXIT_CODE, 0);
         } catch (IOException e) {
             throw StartException.environment(
-                    "home " + options.home().root() + ": " + Reason.of(e) + "; see its folder log");
+                    "home " + options.home().root() + ": " + Reason.of(e) + "; see its log directory");
         }
     }
 }

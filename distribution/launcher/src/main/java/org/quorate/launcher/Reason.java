@@ -7,15 +7,15 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 
-/** Why the file system refused, in words; Java's own messages are often only the path. */
+/** Describes I/O errors for the operator; Java's own messages are often only the path. */
 public final class Reason {
     private Reason() {}
 
-    /** In a few words. */
+    /** Returns the cause in a few words. */
     public static String of(IOException e) {
         return switch (e) {
             case AccessDeniedException _ -> "permission denied";
-            case NoSuchFileException _ -> "no such file or folder";
+            case NoSuchFileException _ -> "no such file or directory";
             case NotDirectoryException _, FileAlreadyExistsException _ -> "a file is in the way";
             case FileSystemException failed when failed.getReason() != null -> failed.getReason();
             default -> e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();

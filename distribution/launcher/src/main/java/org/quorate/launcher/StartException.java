@@ -2,12 +2,12 @@ package org.quorate.launcher;
 
 import java.util.List;
 
-/** Something that keeps the program from doing what it was asked to. */
+/** A failure of a command, with messages for the operator and an exit code. */
 public final class StartException extends Exception {
-    /** What the environment did. */
+    /** Exit code for a failure in the environment. */
     public static final int ENVIRONMENT = 1;
 
-    /** Bad configuration or usage. */
+    /** Exit code for invalid configuration or arguments. */
     public static final int CONFIGURATION = 2;
 
     private static final long serialVersionUID = 1L;
@@ -16,7 +16,7 @@ public final class StartException extends Exception {
     private final transient List<String> lines;
 
     /**
-     * For the operator.
+     * Creates the exception.
      *
      * @param lines one for each problem, with the next step
      */
@@ -26,22 +26,22 @@ public final class StartException extends Exception {
         this.lines = List.copyOf(lines);
     }
 
-    /** What the environment did. */
+    /** Reports a failure in the environment. */
     public static StartException environment(String line) {
         return new StartException(ENVIRONMENT, List.of(line));
     }
 
-    /** What the user asked for. */
+    /** Reports invalid configuration or arguments. */
     public static StartException usage(String line) {
         return new StartException(CONFIGURATION, List.of(line));
     }
 
-    /** Of the process. */
+    /** Returns the exit code of the process. */
     public int exitCode() {
         return exitCode;
     }
 
-    /** One for each problem. */
+    /** Returns one line for each problem. */
     public List<String> lines() {
         return lines;
     }

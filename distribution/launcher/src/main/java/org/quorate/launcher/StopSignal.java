@@ -42,16 +42,16 @@ final class StopSignal {
     }
 
     private static void stop(NodeFramework framework, HomeLock lock, MountProtection mount) {
-        LOG.info("asked to stop");
+        LOG.info("shutdown requested");
         boolean inOrder = framework.stop(BOUND);
         if (!inOrder) {
-            LOG.log(Level.WARNING, "not stopped after {0} s; ending the process", BOUND.toSeconds());
+            LOG.log(Level.WARNING, "shutdown did not finish within {0} s; terminating the process", BOUND.toSeconds());
         }
         mount.close();
         try {
             lock.close();
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "the home stays locked until the process ends: {0}", e.getMessage());
+            LOG.log(Level.WARNING, "the home directory stays locked until the process exits: {0}", e.getMessage());
         }
         LOG.info("stopped");
         NodeLog.close();

@@ -67,7 +67,7 @@ final class CmanFile {
         } catch (IOException e) {
             throw StartException.environment(place + Reason.of(e));
         } catch (ParserConfigurationException e) {
-            throw new IllegalStateException("the parser of this Java cannot be made safe", e);
+            throw new IllegalStateException("the XML parser of this JVM does not support secure processing", e);
         }
     }
 
@@ -88,7 +88,7 @@ final class CmanFile {
                     "ring0_addr: " + name));
         }
         if (nodes.isEmpty()) {
-            throw StartException.usage(place + "there is no <clusternode>");
+            throw StartException.usage(place + "no <clusternode> element found");
         }
         return new ClusterFiles(
                 attribute(cluster, "name"),
@@ -139,7 +139,7 @@ final class CmanFile {
         if (value.length() > MAX_NAME_CHARS || !value.matches("[A-Za-z0-9][A-Za-z0-9._-]*")) {
             throw StartException.usage(place + "<" + element.getTagName() + "> " + name + ": found \"" + quoted(value)
                     + "\", must be a name of letters, digits, dots and hyphens, at most " + MAX_NAME_CHARS
-                    + " of them");
+                    + " characters");
         }
         return value;
     }

@@ -61,10 +61,10 @@ public final class CommandClient {
                         throw new IOException("unexpected " + frame.get().type());
                 }
             }
-            throw new IOException("it ended the conversation");
+            throw new IOException("connection closed");
         } catch (IOException e) {
-            throw StartException.environment(
-                    "the node in " + home + " did not answer to the end (" + e.getMessage() + "); is it stopping?");
+            throw StartException.environment("the node in " + home + " did not complete the command (" + e.getMessage()
+                    + "); check whether it is stopping");
         }
     }
 

@@ -68,7 +68,7 @@ public final class CorosyncTool {
                 } else if (word.hasNext()) {
                     home = Optional.of(word.next());
                 } else {
-                    throw StartException.usage(name + ": " + HOME + " needs the home of a node");
+                    throw StartException.usage(name + ": " + HOME + " needs the home directory of a node");
                 }
             }
             for (int i = 1; i < rest.size(); i++) {
@@ -78,7 +78,7 @@ public final class CorosyncTool {
             }
             for (var text : rest) {
                 if (text.contains("'")) {
-                    throw StartException.usage(name + ": a word must have no ': " + text);
+                    throw StartException.usage(name + ": an argument must not contain a single quote: " + text);
                 }
             }
             var command = name + rest.stream().map(text -> " '" + text + "'").collect(Collectors.joining());

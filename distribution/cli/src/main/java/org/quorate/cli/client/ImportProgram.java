@@ -42,8 +42,8 @@ final class ImportProgram implements Callable<Integer> {
         var text = new StringBuilder(
                 "Cluster " + cluster.name() + " has " + cluster.nodes().size() + " nodes, with the files "
                         + ClusterFiles.file(home) + " and " + ClusterFiles.key(home) + ".\n"
-                        + "Copy both to each node, and start it there with 'quorate node --home DIR'.");
-        old.left().forEach(what -> text.append("\nNot taken over: ").append(what));
+                        + "Copy both files to each node, then start the node with 'quorate node --home DIR'.");
+        old.left().forEach(what -> text.append("\nNot converted: ").append(what));
         var facts = new TreeMap<>(ClusterFiles.facts(cluster.name(), home));
         facts.put("left", old.left());
         new Outcome(text.toString(), facts).print(common.json());

@@ -10,14 +10,14 @@ import org.quorate.launcher.StartException;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.ShellSocket;
 
-/** The way to the node that runs in a home. */
+/** Connects to the shell socket of the node in a home directory. */
 final class NodeSocket {
     private static final String HOME = "QUORATE_HOME";
 
     /** For a node that was started a moment ago, on a slow machine. */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
-    private static final long LOOK_MILLIS = 100;
+    private static final long POLL_MILLIS = 100;
 
     private NodeSocket() {}
 
@@ -39,23 +39,23 @@ final class NodeSocket {
     }
 
     /**
-     * Connects. A node that is starting is waited for: who has just started it means to talk to it.
+     * Connects. Waits for a node that is still starting.
      *
      * @throws StartException if no node answers there
      */
     static FrameChannel connect(Path home) throws StartException {
-        return connect(home, PATIENCE);
+        return connect(home, START_TIMEOUT);
     }
 
     /** Connects; a node that runs and does not answer has the given time to begin with it. */
-    static FrameChannel connect(Path home, Duration patience) throws StartException {
+    static FrameChannel connect(Path home, Duration timeout) throws StartException {
         Path run = home.resolve("run");
         long begun = System.nanoTime();
         while (true) {
             try {
                 return ShellSocket.connect(run);
             } catch (IOException | UnsupportedOperationException _) {
-                if (!isSilent(home, run) || System.nanoTime() - begun >= patience.toNanos()) {
+                if (!isSilent(home, run) || System.nanoTime() - begun >= timeout.toNanos()) {
                     throw StartException.environment(refused(home, run));
                 }
             }
@@ -65,7 +65,7 @@ final class NodeSocket {
 
     private static void pause() throws StartException {
         try {
-            Thread.sleep(LOOK_MILLIS);
+            Thread.sleep(POLL_MILLIS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw StartException.environment("interrupted while the node was starting");
@@ -74,10 +74,10 @@ final class NodeSocket {
 
     private static String refused(Path home, Path run) {
         if (!Files.isDirectory(home)) {
-            return "there is no folder " + home + "; give --home the home of a node";
+            return "directory " + home + " does not exist; set --home to the home directory of a node";
         }
         if (isClosed(run)) {
-            return "the node in " + home + " belongs to another user; try as that user";
+            return "the node in " + home + " belongs to another user; run the command as that user";
         }
         if (isRunning(home)) {
             return "the node in " + home + " is starting or stopping; try again in a moment";

@@ -31,7 +31,7 @@ final class PromptClient {
                 output.write(frame.get().payload());
                 output.flush();
             }
-            throw new IOException("it has stopped");
+            throw new IOException("connection closed");
         } catch (IOException e) {
             throw StartException.environment("the node in " + home + " ended the session (" + e.getMessage() + ")");
         }

@@ -47,7 +47,7 @@ public final class PvecmProgram {
         boolean keepExitCode = false;
         try {
             var arguments =
-                    new ArrayList<>(new OldOptions(LocalAddresses.system(), System.err::println).renewed(given));
+                    new ArrayList<>(new LegacyOptions(LocalAddresses.system(), System.err::println).normalized(given));
             int index = commandIndex(arguments);
             if (index < 0) {
                 System.out.print(arguments.contains("--verbose") ? group().fullHelp() : group().help());
@@ -94,7 +94,7 @@ public final class PvecmProgram {
 
             case "import" -> new ImportProgram();
             case "sshkeys" -> new SshKeysProgram();
-            case "qdevice" -> new DeviceProgram();
+            case "qdevice" -> new QDeviceProgram();
             case "mtunnel" -> new TunnelProgram();
             case "keygen" -> new KeygenCommand();
             case "apiver" -> new ApiVersionCommand();
@@ -113,7 +113,7 @@ public final class PvecmProgram {
             if (!argument.startsWith("-")) {
                 return i;
             }
-            if (argument.startsWith("--") && !argument.contains("=") && !Switches.has(argument.substring(2))) {
+            if (argument.startsWith("--") && !argument.contains("=") && !PvecmFlags.has(argument.substring(2))) {
                 i++;
             }
         }

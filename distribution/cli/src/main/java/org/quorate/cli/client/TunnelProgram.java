@@ -43,7 +43,7 @@ final class TunnelProgram implements Callable<Integer> {
     private static final int FIRST_PORT = 60_000;
 
     private static final int LAST_PORT = 60_049;
-    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int ACCEPT_TIMEOUT_MILLIS = 60_000;
     private static final int NOT_QUORATE = 2;
 
     @Option(names = "--home", paramLabel = "DIR", description = "Home directory of the node. Default: $QUORATE_HOME.")
@@ -68,7 +68,7 @@ final class TunnelProgram implements Callable<Integer> {
     public Integer call() throws StartException {
         if (printAddress && runCommand || runCommand == command.isEmpty()) {
             throw StartException.usage(
-                    COMMAND + ": give " + RUN + " with a command, or neither; and not together with " + GET_IP);
+                    COMMAND + ": " + RUN + " and a command require each other, and cannot be combined with " + GET_IP);
         }
         var home = NodeSocket.home("pvecm", Optional.ofNullable(homeOption));
         if (CommandClient.ask(home, "pvecm:status").exitCode() == NOT_QUORATE) {
@@ -83,7 +83,8 @@ final class TunnelProgram implements Callable<Integer> {
         }
         if (runCommand) {
             var address = migrationAddress(home, Optional.ofNullable(migrationNetwork))
-                    .orElseThrow(() -> StartException.environment(COMMAND + ": this node has no address there"));
+                    .orElseThrow(() -> StartException.environment(
+                            COMMAND + ": this node has no address in the migration network"));
             return receive(address);
         }
         System.out.println("tunnel online");
@@ -98,13 +99,13 @@ final class TunnelProgram implements Callable<Integer> {
                 line = input.readLine();
             }
         } catch (IOException e) {
-            throw StartException.environment(COMMAND + ": the input: " + Reason.of(e));
+            throw StartException.environment(COMMAND + ": cannot read standard input: " + Reason.of(e));
         }
     }
 
     // ---- the address
 
-    /** That of this machine in the network for migrations, or, where there is none, that of the node. */
+    /** Returns the address of this machine in the migration network, or the node address if no network is set. */
     private static Optional<InetAddress> migrationAddress(Path home, Optional<String> given) throws StartException {
         var network = given.or(() -> configured(home));
         if (network.isEmpty()) {
@@ -113,8 +114,8 @@ final class TunnelProgram implements Callable<Integer> {
         var found = Optional.of(network.get())
                 .filter(text -> text.contains("/"))
                 .flatMap(Network::of)
-                .orElseThrow(() ->
-                        StartException.usage(COMMAND + ": found network " + network.get() + ", must be as 10.0.0.0/24"))
+                .orElseThrow(() -> StartException.usage(COMMAND + ": found network " + network.get()
+                        + ", must be in CIDR notation, such as 10.0.0.0/24"))
                 .of(LocalAddresses.system());
         if (found.size() > 1) {
             throw StartException.environment(COMMAND + ": this machine has several addresses in " + network.get() + ": "
@@ -133,7 +134,7 @@ final class TunnelProgram implements Callable<Integer> {
         }
     }
 
-    /** As the cluster knows it. */
+    /** Reads the node address from {@code .members}. */
     private static InetAddress ownAddress(Path home) throws StartException {
         var members = CommandClient.ask(home, "tree:cat .members").output();
         try (var reader = Json.createReader(new StringReader(members))) {
@@ -145,7 +146,7 @@ final class TunnelProgram implements Callable<Integer> {
         } catch (JsonException | UnknownHostException e) {
             // said below
         }
-        throw StartException.environment(COMMAND + ": the node does not know its own address; see .members");
+        throw StartException.environment(COMMAND + ": the address of this node is missing from .members");
     }
 
     // ---- the connection
@@ -153,7 +154,7 @@ final class TunnelProgram implements Callable<Integer> {
     /** Hands one connection to a command as its input. */
     private int receive(InetAddress address) throws StartException {
         try (var server = listen(address)) {
-            server.setSoTimeout(PATIENCE_MILLIS);
+            server.setSoTimeout(ACCEPT_TIMEOUT_MILLIS);
             System.out.println("ip: '" + address.getHostAddress() + "'");
             System.out.println("port: '" + server.getLocalPort() + "'");
             try (var connection = server.accept()) {
@@ -167,7 +168,7 @@ final class TunnelProgram implements Callable<Integer> {
                 return process.onExit().join().exitValue();
             }
         } catch (SocketTimeoutException e) {
-            throw StartException.environment(COMMAND + ": nobody has connected for " + PATIENCE_MILLIS / 1000 + " s");
+            throw StartException.environment(COMMAND + ": no connection within " + ACCEPT_TIMEOUT_MILLIS / 1000 + " s");
         } catch (IOException e) {
             throw StartException.environment(COMMAND + ": " + command.getFirst() + ": " + Reason.of(e));
         }

@@ -47,7 +47,7 @@ final class Code {
             line.setLength(0);
         }
         if (line.isEmpty()) {
-            throw StartException.usage(NetcheckOptions.COMMAND + ": --code CODE is missing: the one that"
+            throw StartException.usage(NetcheckOptions.COMMAND + ": --code CODE is missing; use the code that"
                     + " 'quorate netcheck --listen ADDR' shows on the other machine");
         }
         return line.toString();

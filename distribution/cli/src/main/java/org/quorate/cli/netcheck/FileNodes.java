@@ -60,7 +60,7 @@ record FileNodes(String name, List<Place> places, List<ResolvedNode> others, boo
         members.nodes().forEach(node -> unknown.removeAll(List.of(node.name(), id(node))));
         if (!unknown.isEmpty()) {
             throw StartException.usage(NetcheckOptions.COMMAND + ": no node " + unknown.first()
-                    + " in the nodelist; there are "
+                    + " in the nodelist; valid names are "
                     + String.join(
                             ", ",
                             members.nodes().stream().map(ResolvedNode::name).toList()));

@@ -57,39 +57,40 @@ final class NetcheckProgram {
         }
     }
 
-    /** Tells of each that has measured, until the time is over or somebody ends it. */
+    /** Reports each completed test until the timeout expires. */
     private int listen(InetSocketAddress address) throws IOException, InterruptedException {
         if (address.getAddress().isAnyLocalAddress()) {
             throw new IOException("--listen: " + address.getAddress().getHostAddress()
-                    + " is no address that others can reach; give the one of the cluster's network");
+                    + " is a wildcard address; give the address of this machine in the cluster network");
         }
         var code = options.code().orElseGet(Code::make);
         var check = check(code, true);
         long endNanos = System.nanoTime() + options.timeout().toNanos();
         try (var exchange = new Exchange(check, List.of(Places.of(0, address)))) {
-            tell("Listening on " + text(address) + " for " + options.timeout().toSeconds()
-                    + " s. On the other machine:\n  quorate netcheck --code " + code + " " + text(address));
-            var told = new HashSet<Session>();
+            printStatus("Listening on " + text(address) + " for "
+                    + options.timeout().toSeconds() + " s. On the other machine:\n  quorate netcheck --code " + code
+                    + " " + text(address));
+            var reported = new HashSet<Session>();
             boolean good = true;
             while (System.nanoTime() - endNanos < 0) {
-                exchange.run(() ->
-                        System.nanoTime() - endNanos < 0 && ended(check, told).isEmpty());
-                for (var session : ended(check, told)) {
-                    told.add(session);
+                exchange.run(() -> System.nanoTime() - endNanos < 0
+                        && ended(check, reported).isEmpty());
+                for (var session : ended(check, reported)) {
+                    reported.add(session);
                     good &= print(check, List.of(session), List.of());
                 }
             }
-            if (told.isEmpty()) {
-                tell("Nobody has asked with this code"
-                        + (check.dropped() > 0 ? "; " + check.dropped() + " packets had another one" : ""));
+            if (reported.isEmpty()) {
+                printStatus("No machine started a test with this code"
+                        + (check.dropped() > 0 ? "; " + check.dropped() + " packets had a different code" : ""));
             }
-            return good && !told.isEmpty() ? 0 : FAILED;
+            return good && !reported.isEmpty() ? 0 : FAILED;
         }
     }
 
-    private static List<Session> ended(Check check, Set<Session> told) {
+    private static List<Session> ended(Check check, Set<Session> reported) {
         return check.sessions().stream()
-                .filter(session -> session.isOver() && !told.contains(session))
+                .filter(session -> session.isOver() && !reported.contains(session))
                 .toList();
     }
 
@@ -113,7 +114,7 @@ final class NetcheckProgram {
                 var place = exchange.places().stream()
                         .filter(candidate -> candidate.address().getAddress().equals(own))
                         .findFirst()
-                        .orElseThrow(() -> new IOException("the way to " + text(target) + " has changed"));
+                        .orElseThrow(() -> new IOException("the route to " + text(target) + " has changed"));
                 check.add(place, "", target, System.nanoTime());
             }
             return measure(check, exchange);
@@ -134,7 +135,7 @@ final class NetcheckProgram {
         var check = check(code, nodes.name(), plan, false);
         try (var exchange = new Exchange(check, nodes.places())) {
             if (options.code().isEmpty()) {
-                tell("On each other machine of the file, within "
+                printStatus("On each other machine of the file, within "
                         + options.timeout().toSeconds() + " s:\n  quorate netcheck --config FILE --code " + code);
             }
             nodes.add(check);
@@ -193,7 +194,7 @@ final class NetcheckProgram {
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + address.getPort();
     }
 
-    private static void tell(String line) {
+    private static void printStatus(String line) {
         System.err.println(line);
         System.err.flush();
     }

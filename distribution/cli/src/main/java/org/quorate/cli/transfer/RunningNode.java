@@ -29,7 +29,7 @@ record RunningNode(Path home) {
             }
             if (!refusal.isEmpty()) {
                 throw StartException.environment(item.path() + ": " + refusal + "; " + done + " of " + items.size()
-                        + " are imported; import again to go on");
+                        + " were imported; run the import again to continue");
             }
             done++;
         }

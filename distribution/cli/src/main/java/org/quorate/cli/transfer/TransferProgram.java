@@ -114,17 +114,17 @@ public abstract class TransferProgram implements Callable<Integer> {
     }
 
     private String exported() throws StartException, StoreException, IOException {
-        boolean isFolder = Files.isDirectory(path);
-        if (Files.exists(path) && !(isFolder && isEmpty(path))) {
+        boolean isDirectory = Files.isDirectory(path);
+        if (Files.exists(path) && !(isDirectory && isEmpty(path))) {
             throw StartException.usage(
-                    command + ": " + path + " is there already; name one that is not, or an empty folder");
+                    command + ": " + path + " already exists; give a new path or an empty directory");
         }
         var tree = read(file());
-        if (!isFolder && path.toString().endsWith(DATABASE)) {
+        if (!isDirectory && path.toString().endsWith(DATABASE)) {
             writeFile(tree);
         } else {
             var problems = new ArrayList<String>();
-            Folder.write(path, TreeItem.of(tree), problems);
+            DirectoryTree.write(path, TreeItem.of(tree), problems);
             refuse(problems);
         }
         return "exported " + (tree.entries() - 1) + " entries, version " + tree.version() + ", to " + path;
@@ -136,7 +136,7 @@ public abstract class TransferProgram implements Callable<Integer> {
         }
     }
 
-    /** The same rows, which a node or a pmxcfs can go on with. */
+    /** Writes a database that a node or pmxcfs can open. */
     private void writeFile(Tree tree) throws StoreException, IOException {
         var rows = new ArrayList<StoreChange>();
         rows.add(new StoreChange.Put(Rows.version(tree)));
@@ -155,7 +155,7 @@ public abstract class TransferProgram implements Callable<Integer> {
 
     private String imported() throws StartException, StoreException, IOException {
         var problems = new ArrayList<String>();
-        var items = Files.isDirectory(path) ? Folder.read(path, problems) : TreeItem.of(read(path));
+        var items = Files.isDirectory(path) ? DirectoryTree.read(path, problems) : TreeItem.of(read(path));
         var home = Optional.ofNullable(homeDirectory);
         if (home.isEmpty()) {
             return merged(file(), items, problems);
@@ -171,10 +171,10 @@ public abstract class TransferProgram implements Callable<Integer> {
         var news = TreeImport.of(read(file()), items, problems).changedItems();
         refuse(problems);
         new RunningNode(home.get()).put(news);
-        return told(news, items);
+        return summary(news, items);
     }
 
-    /** Nothing is made or opened for writing before all of it is known to be possible. */
+    /** Validates the whole import before it creates or opens the database. */
     private String merged(Path file, List<TreeItem> items, List<String> problems)
             throws StartException, StoreException {
         TreeImport.of(Files.exists(file) ? read(file) : Tree.empty(), items, problems);
@@ -183,12 +183,12 @@ public abstract class TransferProgram implements Callable<Integer> {
             var merge = TreeImport.of(Rows.load(store), items, problems);
             refuse(problems);
             store.commit(merge.changes(), Durability.POWER);
-            return told(merge.changedItems(), items);
+            return summary(merge.changedItems(), items);
         }
     }
 
-    private static String told(List<TreeItem> news, List<TreeItem> items) {
-        return "imported " + news.size() + " of " + items.size() + " entries; the others were there as they are";
+    private static String summary(List<TreeItem> news, List<TreeItem> items) {
+        return "imported " + news.size() + " of " + items.size() + " entries; the others were already identical";
     }
 
     private void refuse(List<String> problems) throws StartException {

@@ -42,7 +42,7 @@ class CommandClientTest {
             var hello = CompletableFuture.supplyAsync(() -> serve(server, false));
             assertThatThrownBy(() -> CommandClient.ask(home, "ring:status"))
                     .isInstanceOf(StartException.class)
-                    .hasMessageContaining("did not answer to the end");
+                    .hasMessageContaining("did not complete the command");
             hello.get();
         }
     }
@@ -53,7 +53,7 @@ class CommandClientTest {
                 .hasMessageContaining("no node runs in " + home)
                 .hasMessageContaining("quorate node --home");
         assertThatThrownBy(() -> CommandClient.ask(home.resolve("no"), "ring:status"))
-                .hasMessageContaining("there is no folder");
+                .hasMessageContaining("does not exist");
         writePid();
         assertThatThrownBy(() -> NodeSocket.connect(home, Duration.ZERO)).hasMessageContaining("starting or stopping");
     }

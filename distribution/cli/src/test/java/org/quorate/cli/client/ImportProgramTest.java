@@ -73,7 +73,7 @@ class ImportProgramTest {
         "'<cluster name=\"a\">', line 1",
         "'<!DOCTYPE a [<!ENTITY b SYSTEM \"file:///etc/passwd\">]><cluster name=\"a\"/>', DOCTYPE",
         "'<clusters/>', must begin with <cluster>",
-        "'<cluster name=\"a\"/>', there is no <clusternode>",
+        "'<cluster name=\"a\"/>', no <clusternode> element found",
         "'<cluster name=\"a\"><clusternode name=\"x y\"/></cluster>', 'found \"x y\"'",
         "'<cluster name=\"a\"><clusternode name=\"x\" votes=\"-1\"/></cluster>', must be a number from 0",
         "'<cluster name=\"a\"><clusternode name=\"x\" nodeid=\"1\"/><clusternode name=\"y\" nodeid=\"1\"/></cluster>', nodeid"

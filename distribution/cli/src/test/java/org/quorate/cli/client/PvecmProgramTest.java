@@ -29,7 +29,7 @@ class PvecmProgramTest {
                 "netcheck n1 --json --count 7 n2 --long | pvecm:netcheck --json --count '7' --long 'n1' 'n2'"
             })
     void aCommandIsTranslatedForTheShellOfTheNode(String given, String expected) throws StartException {
-        var arguments = new OldOptions(LocalAddresses.system(), _ -> {}).renewed(List.of(given.split(" ")));
+        var arguments = new LegacyOptions(LocalAddresses.system(), _ -> {}).normalized(List.of(given.split(" ")));
         var command = (RemoteCommand) PvecmProgram.command(arguments.getFirst());
         assertThat(Commands.parse("pvecm", command, arguments.subList(1, arguments.size()))
                         .commandLine())

@@ -255,7 +255,7 @@ class TransferProgramTest {
         sql(path("config.db"), SCHEMA, ROWS);
         var source = source();
         assertThat(refusal("export", "--db", path("config.db"), source).getFirst())
-                .contains("is there already");
+                .contains("already exists");
         assertThatThrownBy(() -> TransferProgram.run("export", List.of("--home", "a", "--db", "b", "c")))
                 .hasMessageContaining("give --home DIR of a node or --db FILE");
     }

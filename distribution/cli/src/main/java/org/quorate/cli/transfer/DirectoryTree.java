@@ -23,7 +23,7 @@ import org.quorate.input.LimitedInput;
 import org.quorate.provisioning.home.TreeItem;
 
 /** A tree as files on a disk. */
-final class Folder {
+final class DirectoryTree {
     /** What a node shows in the root of its mount without having it in the tree; a copy of a mount has them, too. */
     private static final Set<String> OF_THE_NODE = Set.of(
             "local",
@@ -40,7 +40,7 @@ final class Folder {
     /** Four times the default limit of the cluster file system; an import holds all files in memory. */
     private static final long MAX_TOTAL_BYTES = 512L << 20;
 
-    private Folder() {}
+    private DirectoryTree() {}
 
     /** All that is in it; what the tree cannot have is a problem. */
     static List<TreeItem> read(Path folder, List<String> problems) throws IOException {
@@ -64,9 +64,10 @@ final class Folder {
                     return FileVisitResult.CONTINUE;
                 }
                 if (!attributes.isRegularFile()) {
-                    problems.add(path + ": is neither a file nor a directory; the tree has nothing else");
+                    problems.add(
+                            path + ": is neither a file nor a directory; the cluster file system supports only these");
                 } else if (attributes.size() > Tree.MAX_FILE_BYTES) {
-                    problems.add(path + ": has " + attributes.size() + " bytes; a file of the tree has at most "
+                    problems.add(path + ": has " + attributes.size() + " bytes; the maximum file size is "
                             + Tree.MAX_FILE_BYTES);
                 } else {
                     files.put(path, attributes);
@@ -83,7 +84,8 @@ final class Folder {
         long total =
                 files.values().stream().mapToLong(BasicFileAttributes::size).sum();
         if (total > MAX_TOTAL_BYTES) {
-            problems.add(folder + ": its files have " + total + " bytes; one import takes at most " + MAX_TOTAL_BYTES);
+            problems.add(
+                    folder + ": its files have " + total + " bytes; the maximum for one import is " + MAX_TOTAL_BYTES);
             return List.of();
         }
         for (var file : files.entrySet()) {
@@ -141,7 +143,8 @@ final class Folder {
                 Files.write(path, item.content());
             }
         } catch (InvalidPathException e) {
-            problems.add(item.path() + ": is no name for a file here (" + e.getReason() + "); export into a config.db");
+            problems.add(
+                    item.path() + ": is not a valid local file name (" + e.getReason() + "); export into a config.db");
         }
     }
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.config.LocalAddresses;
 import org.quorate.launcher.StartException;
 
-class OldOptionsTest {
+class LegacyOptionsTest {
     private final List<String> warnings = new ArrayList<>();
 
     @ParameterizedTest
@@ -23,8 +23,8 @@ class OldOptionsTest {
         "keygen -s 256 -f key, keygen -s 256 -f key",
         "status --home /x, status --home /x"
     })
-    void theyMeanWhatTheyMeant(String old, String renewed) throws StartException {
-        assertThat(renewed(old)).containsExactly(renewed.split(" "));
+    void theyMeanWhatTheyMeant(String old, String normalized) throws StartException {
+        assertThat(normalized(old)).containsExactly(normalized.split(" "));
     }
 
     @ParameterizedTest
@@ -37,7 +37,7 @@ class OldOptionsTest {
         "add h --token -ring0_addr -force, add h --token -ring0_addr --force"
     })
     void aSwitchMayHaveAValue(String given, String plain) throws StartException {
-        assertThat(renewed(given)).containsExactly(plain.split(" "));
+        assertThat(normalized(given)).containsExactly(plain.split(" "));
     }
 
     @ParameterizedTest
@@ -48,33 +48,36 @@ class OldOptionsTest {
                 + " mtunnel --run-command --migration_network 10.0.0.0/24 -- ls -ring0_addr",
         "mtunnel --run-command -- ls -la, mtunnel --run-command -- ls -la"
     })
-    void aCommandKeepsItsOwnOptions(String given, String renewed) throws StartException {
-        assertThat(renewed(given)).containsExactly(renewed.split(" "));
+    void aCommandKeepsItsOwnOptions(String given, String normalized) throws StartException {
+        assertThat(normalized(given)).containsExactly(normalized.split(" "));
     }
 
     @Test
     void aSwitchIsOnOrOff() {
-        assertThatThrownBy(() -> renewed("add h --force=maybe"))
+        assertThatThrownBy(() -> normalized("add h --force=maybe"))
                 .hasMessageContaining("--force: found maybe, must be 0 or 1");
     }
 
     @Test
     void aRingThatWasBoundToANetworkHasTheAddressOfThisMachineThere() throws StartException {
-        assertThat(renewed("create c -bindnet0_addr 10.10.1.0 -bindnet1_addr 10.20.0.0/16"))
+        assertThat(normalized("create c -bindnet0_addr 10.10.1.0 -bindnet1_addr 10.20.0.0/16"))
                 .containsExactly("--link1=10.20.3.4", "--link0=10.10.1.151", "create", "c");
-        assertThat(warnings).first().asString().contains("--bindnet0_addr 10.10.1.0 is taken for --link0 10.10.1.151");
-        assertThatThrownBy(() -> renewed("create c -bindnet0_addr 10.11.0.0"))
-                .hasMessageContaining("no address there; give --link0 ADDRESS");
-        assertThatThrownBy(() -> renewed("create c -bindnet0_addr 10.11.0.0/99"))
+        assertThat(warnings)
+                .first()
+                .asString()
+                .contains("--bindnet0_addr 10.10.1.0 is interpreted as --link0 10.10.1.151");
+        assertThatThrownBy(() -> normalized("create c -bindnet0_addr 10.11.0.0"))
+                .hasMessageContaining("no address in that network; give --link0 ADDRESS");
+        assertThatThrownBy(() -> normalized("create c -bindnet0_addr 10.11.0.0/99"))
                 .hasMessageContaining("10.0.0.0/24");
     }
 
     @Test
     void whoeverGivesTheAddressIsToldThatTheNetworkIsNotNeeded() throws StartException {
-        renewed("create c -bindnet0_addr 10.10.1.0 -ring0_addr a");
+        normalized("create c -bindnet0_addr 10.10.1.0 -ring0_addr a");
         assertThat(warnings)
-                .containsExactly("pvecm: --bindnet0_addr 10.10.1.0 is not needed any more:"
-                        + " --link0 is the address of the node");
+                .containsExactly(
+                        "pvecm: --bindnet0_addr 10.10.1.0 is obsolete:" + " --link0 is the address of the node");
     }
 
     @ParameterizedTest
@@ -84,20 +87,20 @@ class OldOptionsTest {
         "create c -rrp_mode none -ring0_addr a, create c --link0 a",
         "create c -rrp_mode active, create c"
     })
-    void theModeOfTwoRingsIsThatOfTheLinks(String old, String renewed) throws StartException {
-        assertThat(renewed(old)).containsExactly(renewed.split(" "));
+    void theModeOfTwoRingsIsThatOfTheLinks(String old, String normalized) throws StartException {
+        assertThat(normalized(old)).containsExactly(normalized.split(" "));
     }
 
     @Test
     void whatCannotBeHadIsRefused() {
-        assertThatThrownBy(() -> renewed("create c -rrp_mode none -ring0_addr a -ring1_addr b"))
-                .hasMessageContaining("for one link, and there are --link0 and --link1");
-        assertThatThrownBy(() -> renewed("create c -rrp_mode both")).hasMessageContaining("none, passive or active");
-        assertThatThrownBy(() -> renewed("create c -bindnet0_addr")).hasMessageContaining("needs a value");
+        assertThatThrownBy(() -> normalized("create c -rrp_mode none -ring0_addr a -ring1_addr b"))
+                .hasMessageContaining("only one link, but found --link0 and --link1");
+        assertThatThrownBy(() -> normalized("create c -rrp_mode both")).hasMessageContaining("none, passive or active");
+        assertThatThrownBy(() -> normalized("create c -bindnet0_addr")).hasMessageContaining("needs a value");
     }
 
-    private List<String> renewed(String words) throws StartException {
-        return new OldOptions(new Machine(), warnings::add).renewed(List.of(words.split(" ")));
+    private List<String> normalized(String words) throws StartException {
+        return new LegacyOptions(new Machine(), warnings::add).normalized(List.of(words.split(" ")));
     }
 
     private record Machine() implements LocalAddresses {

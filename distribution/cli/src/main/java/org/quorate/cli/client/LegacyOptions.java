@@ -11,52 +11,52 @@ import org.quorate.config.LocalAddresses;
 import org.quorate.launcher.StartException;
 
 /**
- * Options as Proxmox VE's {@code pvecm} takes them: with one dash, with the names of corosync 2, and switches with a value. An object is
- * for one line of words.
+ * Normalizes the spellings of Proxmox VE's {@code pvecm} before picocli parses them: long options with one dash, the option names of
+ * corosync 2, and flags with a value. An instance handles one command line.
  */
-final class OldOptions {
+final class LegacyOptions {
     private static final Pattern OPTION = Pattern.compile("--?([a-z][a-z0-9_-]+)(=.*)?");
     private static final Pattern RING = Pattern.compile("ring([0-7])_addr");
     private static final Pattern NETWORK = Pattern.compile("bindnet([0-7])_addr");
     private static final String RRP_MODE = "rrp_mode";
     private static final String LINK = "--link";
 
-    /** Of {@code mtunnel}: the next word that is no option begins a command, and the rest is its own. */
+    /** For {@code mtunnel}: the first non-option argument after this flag starts a command with its own arguments. */
     private static final String RUN = "--run-command";
 
     private static final String END = "--";
 
     private final LocalAddresses machine;
     private final Consumer<String> warnings;
-    private final List<String> renewed = new ArrayList<>();
+    private final List<String> normalized = new ArrayList<>();
 
-    /** Networks by the number of the ring that was bound there. */
+    /** The {@code bindnetN_addr} values by ring number. */
     private final TreeMap<String, String> networks = new TreeMap<>();
 
     private @Nullable String rrpMode;
 
-    /** @param warnings take what is not what its author may think */
-    OldOptions(LocalAddresses machine, Consumer<String> warnings) {
+    /** @param warnings receives a message for each option that is ignored or reinterpreted */
+    LegacyOptions(LocalAddresses machine, Consumer<String> warnings) {
         this.machine = machine;
         this.warnings = warnings;
     }
 
     /**
-     * The same words with the names of today. What follows {@code --} is as it was.
+     * Returns the arguments in their current spelling. Arguments after {@code --} are unchanged.
      *
-     * @throws StartException for what cannot be had today
+     * @throws StartException if an option has no current equivalent
      */
-    List<String> renewed(List<String> words) throws StartException {
+    List<String> normalized(List<String> words) throws StartException {
         for (var word = words.listIterator(); word.hasNext(); ) {
             var text = word.next();
             var option = OPTION.matcher(text);
-            if (text.equals(END) || renewed.contains(RUN) && !option.matches()) {
-                renewed.addAll(text.equals(END) ? List.of(END) : List.of(END, text));
-                word.forEachRemaining(renewed::add);
+            if (text.equals(END) || normalized.contains(RUN) && !option.matches()) {
+                normalized.addAll(text.equals(END) ? List.of(END) : List.of(END, text));
+                word.forEachRemaining(normalized::add);
             } else if (option.matches()) {
-                renew(option.group(1), option.group(2) == null ? "" : option.group(2), word);
+                normalizeOption(option.group(1), option.group(2) == null ? "" : option.group(2), word);
             } else {
-                renewed.add(text);
+                normalized.add(text);
             }
         }
         for (var network : networks.entrySet()) {
@@ -65,24 +65,24 @@ final class OldOptions {
         if (rrpMode != null) {
             mode(rrpMode);
         }
-        return renewed;
+        return normalized;
     }
 
-    private void renew(String name, String value, ListIterator<String> word) throws StartException {
+    private void normalizeOption(String name, String value, ListIterator<String> word) throws StartException {
         var ring = RING.matcher(name);
         var network = NETWORK.matcher(name);
-        if (Switches.has(name)) {
-            if (Switches.isOn(name, value, word)) {
-                renewed.add("--" + name);
+        if (PvecmFlags.has(name)) {
+            if (PvecmFlags.isOn(name, value, word)) {
+                normalized.add("--" + name);
             }
         } else if (network.matches()) {
             networks.put(network.group(1), value(word, value, name));
         } else if (name.equals(RRP_MODE)) {
             rrpMode = value(word, value, name);
         } else {
-            renewed.add((ring.matches() ? LINK + ring.group(1) : "--" + name) + value);
+            normalized.add((ring.matches() ? LINK + ring.group(1) : "--" + name) + value);
             if (value.isEmpty() && word.hasNext()) {
-                renewed.add(word.next()); // its value, whatever it begins with
+                normalized.add(word.next()); // its value, whatever it begins with
             }
         }
     }
@@ -97,12 +97,12 @@ final class OldOptions {
         return word.next();
     }
 
-    /** A ring was bound to an interface; a link has the address of its node, and whoever creates a cluster is that node. */
+    /** Converts the network of a corosync 2 ring into the link address of this machine, if it creates the cluster. */
     private void bind(String number, String text) throws StartException {
         var link = LINK + number;
         var option = "pvecm: --bindnet" + number + "_addr " + text;
-        if (!renewed.contains("create") || links().contains(link)) {
-            warnings.accept(option + " is not needed any more: " + link + " is the address of the node");
+        if (!normalized.contains("create") || links().contains(link)) {
+            warnings.accept(option + " is obsolete: " + link + " is the address of the node");
             return;
         }
         var network = Network.of(text)
@@ -110,29 +110,30 @@ final class OldOptions {
                         option + ": must be an address of this machine, or a network as 10.0.0.0/24"));
         var address = network.of(machine).stream()
                 .findFirst()
-                .orElseThrow(() ->
-                        StartException.usage(option + ": this machine has no address there; give " + link + " ADDRESS"))
+                .orElseThrow(() -> StartException.usage(
+                        option + ": this machine has no address in that network; give " + link + " ADDRESS"))
                 .getHostAddress();
-        renewed.addFirst(link + "=" + address);
-        warnings.accept(option + " is taken for " + link + " " + address + ", the address of this machine there");
+        normalized.addFirst(link + "=" + address);
+        warnings.accept(option + " is interpreted as " + link + " " + address
+                + ", the address of this machine in that network");
     }
 
-    /** Of two rings. */
+    /** Converts {@code rrp_mode} into a link mode. */
     private void mode(String mode) throws StartException {
         boolean several = links().size() > 1;
         switch (mode) {
             case "none" -> {
                 if (several) {
-                    throw StartException.usage("pvecm: --rrp_mode none is for one link, and there are "
-                            + String.join(" and ", links()) + "; take passive or active, or leave one out");
+                    throw StartException.usage("pvecm: --rrp_mode none allows only one link, but found "
+                            + String.join(" and ", links()) + "; use passive or active, or remove a link");
                 }
             }
-            case "passive" -> {} // as without it
+            case "passive" -> {} // the default
             case "active" -> {
                 if (several) {
-                    renewed.addFirst("--link_mode=active");
+                    normalized.addFirst("--link_mode=active");
                 } else {
-                    warnings.accept("pvecm: --rrp_mode active changes nothing with one link");
+                    warnings.accept("pvecm: --rrp_mode active has no effect with one link");
                 }
             }
             default ->
@@ -141,7 +142,7 @@ final class OldOptions {
     }
 
     private List<String> links() {
-        return renewed.stream()
+        return normalized.stream()
                 .takeWhile(word -> !word.equals(END))
                 .filter(word -> word.matches(LINK + "[0-7](=.*)?"))
                 .map(word -> word.replaceFirst("=.*", ""))

@@ -33,24 +33,24 @@ import picocli.CommandLine.Parameters;
         customSynopsis = {"pvecm qdevice [OPTIONS] setup ADDR", "       pvecm qdevice [OPTIONS] remove"},
         description =
                 "A QDevice lets the QNetd server (corosync-qnetd) at ADDR break ties. Setup logs in to that server as root over SSH to have the cluster certificate signed.")
-final class DeviceProgram implements Callable<Integer> {
+final class QDeviceProgram implements Callable<Integer> {
     private static final String COMMAND = "pvecm qdevice";
     private static final String FORCE = "--force";
 
-    /** It is a word of SSH's command line, and a value in {@code corosync.conf}. */
+    /** The host becomes an argument of ssh and a value in {@code corosync.conf}. */
     private static final Pattern HOST = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.:_-]*|::[A-Fa-f0-9:.]+");
 
-    /** It is a word for the shell there, and part of a file name. */
+    /** The name becomes a shell argument and part of a file name on the server. */
     private static final Pattern CLUSTER = Pattern.compile("[A-Za-z0-9._-]+");
 
     /**
-     * For the shell of the arbiter, with the name of the cluster and the request; it answers the certificates of the authority and of the cluster.
-     * The tool ends well also if it could not sign, and leaves an empty file.
+     * Runs on the QNetd server with the cluster name and the signing request, and prints the CA and cluster certificates. The certutil tool
+     * exits with 0 even if signing fails, and leaves an empty file.
      */
     private static final String SIGN = """
             set -e
             db=/etc/corosync/qnetd/nssdb
-            if ! command -v corosync-qnetd-certutil >/dev/null; then echo 'there is no corosync-qnetd; install it' >&2; exit 1; fi
+            if ! command -v corosync-qnetd-certutil >/dev/null; then echo 'corosync-qnetd is not installed; install it' >&2; exit 1; fi
             if [ ! -e $db/qnetd-cacert.crt ]; then
                 said=$(corosync-qnetd-certutil -i 2>&1) || { echo "$said" >&2; exit 1; }
                 systemctl restart corosync-qnetd || true
@@ -88,7 +88,8 @@ final class DeviceProgram implements Callable<Integer> {
             return ask(home, common.json() ? CommandClient.json(command) : command, "");
         }
         if (rest.size() != 2 || !rest.getFirst().equals("setup")) {
-            throw StartException.usage(COMMAND + ": give setup and the address of the arbiter, or remove");
+            throw StartException.usage(
+                    COMMAND + ": give 'setup ADDR' with the address of the QNetd server, or 'remove'");
         }
         var host = rest.getLast();
         if (!HOST.matcher(host).matches()) {
@@ -104,14 +105,16 @@ final class DeviceProgram implements Callable<Integer> {
         }
         var request = begun.output().lines().toList();
         if (!CLUSTER.matcher(request.getFirst()).matches()) {
-            throw StartException.environment(COMMAND + " setup: the arbiter cannot sign for a cluster with the name "
-                    + request.getFirst() + ", as it would be that of a file");
+            throw StartException.environment(
+                    COMMAND + " setup: the QNetd server cannot sign a certificate for the cluster name "
+                            + request.getFirst() + ", because it is not a valid file name");
         }
         var certificates = signed("root@" + host, request.getFirst(), request.getLast());
         int code = ask(home, "pvecm:qdevice add '" + host + "'", certificates);
         if (code == 0) {
             new Outcome(
-                            "All nodes ask " + host + " from now on; 'pvecm status' shows whether it votes.",
+                            "All nodes now use the QNetd server " + host
+                                    + "; 'pvecm status' shows whether the QDevice votes.",
                             Map.of("host", host))
                     .print(common.json());
         }
