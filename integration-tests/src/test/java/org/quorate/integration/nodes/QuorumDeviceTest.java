@@ -138,7 +138,7 @@ class QuorumDeviceTest {
         try (var cluster = TestCluster.start(folder.resolve("cluster"), ALONE, new byte[0])) {
             awaitVotes(cluster, "2");
             assertThat(setUp(cluster, "10.0.0.1")).contains("has not signed", "exit status 9", "nothing was changed");
-            assertThat(setUp(cluster, ADDRESS)).contains("All nodes ask " + ADDRESS);
+            assertThat(setUp(cluster, ADDRESS)).contains("All nodes now use the QNetd server " + ADDRESS);
             arbiter = arbiter("req", DEFAULT_PORT);
             awaitVotes(cluster, "3");
             assertThat(cluster.pvecm(2, "status").output()).contains("Qdevice");

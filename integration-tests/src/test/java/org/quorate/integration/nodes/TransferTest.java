@@ -28,7 +28,7 @@ class TransferTest {
             Files.writeString(node.mount().resolve("own"), "stays");
             var home = node.home().toString();
             assertThat(PROGRAM.run("import", "--home", home, source.toString()))
-                    .hasToString("exit code 0\nimported 2 of 2 entries; the others were there as they are\n");
+                    .hasToString("exit code 0\nimported 2 of 2 entries; the others were already identical\n");
             var mounted = node.mount().resolve("d").resolve(file.getFileName());
             assertThat(mounted).hasContent("content\n");
             assertThat(Files.getLastModifiedTime(mounted)).isEqualTo(TIME);
