@@ -1,0 +1,64 @@
+package org.quorate.integration.layers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** Every shell command of every bundle is either audited or listed here as exempt. */
+class CommandAuditTest {
+    private static final String COMMANDS = "org.apache.felix.service.command.annotations.GogoCommand";
+    private static final String AUDITED = "org.quorate.spi.command.Audited";
+    private static final String BY_OPTION = "org.quorate.shell.audit.OptionDependentAudit";
+
+    /** Commands that change nothing, and {@code status:write}, whose only effect is a cluster log entry in the user's name. */
+    private static final Set<String> EXEMPT = Set.of("""
+            bench:await bench:latency bench:listen bench:throughput
+            bundle:list config:plan config:status config:warnings
+            fence:check fence:history fence:status ha:status node:state
+            pvecm:apiver pvecm:config pvecm:explain pvecm:leavecheck pvecm:mtunnel pvecm:netcheck pvecm:nodes pvecm:status
+            quorate:__bundles quorate:__loggers quorate:__tree quorum:status rest:port ssh:port
+            ring:links ring:matrix ring:status shell:exit shell:help shell:json
+            status:kv status:log status:write transport:list
+            tree:cat tree:conflicts tree:diff tree:history tree:locks tree:ls tree:snapshots tree:stat tree:status tree:sync
+            """.strip().split("\\s+"));
+
+    @Test
+    void everyChangingCommandIsAudited() throws IOException {
+        var audited = new TreeSet<String>();
+        var others = new TreeSet<String>();
+        for (var type : new ClassFileImporter().importPaths(classDirectories())) {
+            type.tryGetAnnotationOfType(COMMANDS).ifPresent(commands -> {
+                for (var name : (String[]) commands.get("function").orElseThrow()) {
+                    (isAudited(type, name) ? audited : others)
+                            .add(commands.get("scope").orElseThrow() + ":" + name);
+                }
+            });
+        }
+        assertThat(others)
+                .as("mark a command @Audited if it changes state; otherwise add it to EXEMPT")
+                .containsExactlyInAnyOrderElementsOf(EXEMPT);
+        assertThat(audited).contains("ha:add", "bundle:stop", "transport:swap", "corosync:corosync-cfgtool");
+    }
+
+    private static boolean isAudited(JavaClass type, String name) {
+        return type.isAssignableTo(BY_OPTION)
+                || type.getMethods().stream()
+                        .anyMatch(method -> method.getName().equals(name) && method.isAnnotatedWith(AUDITED));
+    }
+
+    private static List<Path> classDirectories() throws IOException {
+        try (var bundles = Files.walk(Path.of("../bundles"), 2)) {
+            return bundles.map(bundle -> bundle.resolve("target/classes"))
+                    .filter(Files::isDirectory)
+                    .toList();
+        }
+    }
+}
