@@ -300,7 +300,7 @@ class ReplicaTest {
         group.settle();
         assertThat(group.node(3).tree().version()).isEqualTo(3);
         group.pass(3700);
-        assertThat(group.node(3).reports).anyMatch(line -> line.contains("not that of node 1"));
+        assertThat(group.node(3).reports).anyMatch(line -> line.contains("differs from that of node 1"));
         group.agreed();
     }
 
