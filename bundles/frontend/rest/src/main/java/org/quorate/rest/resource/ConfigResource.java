@@ -8,7 +8,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,10 +20,11 @@ import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.Invitation;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeEntry;
+import org.quorate.provisioning.CreateRequest;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 
-/** {@code /cluster/config}: what {@code corosync.conf} says. */
+/** {@code /cluster/config}: the contents of {@code corosync.conf}. */
 @Component(service = ConfigResource.class)
 @JakartarsResource
 @Path("cluster/config")
@@ -37,7 +37,7 @@ public final class ConfigResource {
         this.entry = entry;
     }
 
-    /** What there is below this path. */
+    /** Lists the resources below this path. */
     @GET
     @Allowed("Sys.Audit")
     public List<Map<String, String>> index() {
@@ -46,7 +46,7 @@ public final class ConfigResource {
                 .toList();
     }
 
-    /** A node with another one cannot join. */
+    /** Returns the version of the join API. Nodes with different versions cannot join each other. */
     @GET
     @Path("apiversion")
     @Allowed("Sys.Audit")
@@ -55,14 +55,14 @@ public final class ConfigResource {
     }
 
     /**
-     * Makes a cluster of this node alone, which starts again as its member.
+     * Creates a cluster with this node as its only member. The node restarts.
      *
      * @return the name of the task
      */
     @POST
     public String create(
             @FormParam("clustername")
-                    @Field(value = "its name", pattern = NodeName.PATTERN, rule = NodeName.RULE, longest = 15)
+                    @Field(value = "cluster name", pattern = NodeName.PATTERN, rule = NodeName.RULE, longest = 15)
                     String cluster,
             @FormParam("token-coefficient")
                     @Field(
@@ -75,17 +75,15 @@ public final class ConfigResource {
             @BeanParam Links links,
             @Context SecurityContext caller)
             throws IOException {
-        var words = new ArrayList<>(List.of("create"));
-        words.addAll(membership.options());
-        words.addAll(links.options());
-        if (tokenCoefficient != null) {
-            words.addAll(List.of("--token-coefficient", tokenCoefficient.toString()));
-        }
-        words.add(cluster);
-        return entry.begin("clustercreate", cluster, caller, words, "");
+        var request = new CreateRequest(
+                cluster,
+                membership.spec(links),
+                tokenCoefficient == null ? CreateRequest.DEFAULT_TOKEN_COEFFICIENT : tokenCoefficient,
+                CreateRequest.DEFAULT_LINK_MODE);
+        return entry.begin("clustercreate", cluster, caller, request);
     }
 
-    /** The nodelist; empty in no cluster. */
+    /** Returns the nodelist; empty on a standalone node. */
     @GET
     @Path("nodes")
     @Allowed("Sys.Audit")
@@ -106,7 +104,7 @@ public final class ConfigResource {
         return entry;
     }
 
-    /** The section of that name; empty in no cluster. */
+    /** Returns the totem section; empty on a standalone node. */
     @GET
     @Path("totem")
     @Allowed("Sys.Audit")

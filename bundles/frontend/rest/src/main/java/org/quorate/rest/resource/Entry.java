@@ -13,6 +13,8 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ClusterConfig;
+import org.quorate.provisioning.Request;
+import org.quorate.provisioning.RequestCodec;
 import org.quorate.rest.response.Refused;
 import org.quorate.tasks.Tasks;
 
@@ -46,17 +48,21 @@ public final class Entry {
     }
 
     /**
-     * Runs {@code pvecm}.
+     * Starts a worker process that executes the request.
      *
      * @return the name of the task
      */
-    String begin(String type, String subject, SecurityContext caller, List<String> words, String input)
-            throws IOException {
+    String begin(String type, String subject, SecurityContext caller, Request request) throws IOException {
         var present = cluster();
         if (present.isPresent()) {
             throw Refused.conflict(
                     "this node belongs to the cluster " + present.get().clusterName() + " already");
         }
-        return tasks.start(type, subject, caller.getUserPrincipal().getName(), words, input);
+        return tasks.start(
+                type,
+                subject,
+                caller.getUserPrincipal().getName(),
+                List.of(RequestCodec.WORKER_COMMAND),
+                RequestCodec.encode(request));
     }
 }

@@ -12,10 +12,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -24,11 +23,13 @@ import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.NodeCertificates;
 import org.quorate.config.NodeEntry;
 import org.quorate.node.NodeIdentity;
+import org.quorate.provisioning.Credentials;
+import org.quorate.provisioning.JoinRequest;
 import org.quorate.rest.response.Refused;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 
-/** {@code /cluster/config/join}: what others need to join this cluster, and the way of this node into that of others. */
+/** {@code /cluster/config/join}: the join information of this cluster, and joining another cluster. */
 @Component(service = JoinResource.class)
 @JakartarsResource
 @Path("cluster/config/join")
@@ -37,7 +38,7 @@ public final class JoinResource {
     private final NodeCertificates certificates;
     private final Entry entry;
 
-    /** Shows what these know. */
+    /** Creates the resource. */
     @Activate
     public JoinResource(
             @Reference NodeIdentity self, @Reference NodeCertificates certificates, @Reference Entry entry) {
@@ -46,13 +47,13 @@ public final class JoinResource {
         this.entry = entry;
     }
 
-    /** What somebody needs to know who wants to join. */
+    /** Returns the information that a node needs to join this cluster. */
     @GET
     @Allowed("Sys.Audit")
     public Map<String, Object> information(
             @QueryParam("node")
                     @Field(
-                            value = "node that is to be asked",
+                            value = "member that the joining node should contact",
                             pattern = NodeName.PATTERN,
                             rule = NodeName.RULE,
                             optional = true)
@@ -91,7 +92,7 @@ public final class JoinResource {
     }
 
     /**
-     * Takes this node into the cluster of another one. It starts again as a member, with the users of that cluster.
+     * Joins this node to an existing cluster. The node restarts as a member, with the users of that cluster.
      *
      * @return the name of the task
      */
@@ -99,31 +100,34 @@ public final class JoinResource {
     public String join(
             @FormParam("hostname")
                     @Field(
-                            value = "a node of the other cluster",
+                            value = "address of a cluster member",
                             pattern = "[0-9A-Za-z\\[][0-9A-Za-z.:\\[\\]-]{0,254}",
                             rule = "HOST or HOST:PORT")
                     String host,
             @FormParam("fingerprint")
                     @Field(
-                            value = "of its certificate, SHA-256",
+                            value = "SHA-256 fingerprint of the member's certificate",
                             pattern = "[0-9A-Fa-f]{2}(:[0-9A-Fa-f]{2}){31}",
-                            rule = "32 pairs of digits with colons between")
+                            rule = "32 hexadecimal pairs separated by colons")
                     String fingerprint,
             @FormParam("password")
-                    @Field(value = "of root@pam there", pattern = "[^\\r\\n]*", rule = "one line", longest = 128)
+                    @Field(
+                            value = "password of root@pam on the member",
+                            pattern = "[^\\r\\n]*",
+                            rule = "one line",
+                            longest = 128)
                     String password,
-            @FormParam("force") @Field(value = "whether to join all the same", optional = true) @Nullable Boolean force,
+            @FormParam("force") @Field(value = "join even if a check fails", optional = true) @Nullable Boolean force,
             @BeanParam Membership membership,
             @BeanParam Links links,
             @Context SecurityContext caller)
             throws IOException {
-        var words = new ArrayList<>(List.of("add", "--fingerprint", fingerprint));
-        words.addAll(membership.options());
-        words.addAll(links.options());
-        if (Boolean.TRUE.equals(force)) {
-            words.add("--force");
-        }
-        words.add(host);
-        return entry.begin("clusterjoin", "", caller, words, password);
+        var request = new JoinRequest(
+                host,
+                membership.spec(links),
+                Optional.of(fingerprint),
+                new Credentials(Credentials.Method.PASSWORD, password),
+                Boolean.TRUE.equals(force));
+        return entry.begin("clusterjoin", "", caller, request);
     }
 }

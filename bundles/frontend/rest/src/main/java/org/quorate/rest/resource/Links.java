@@ -2,11 +2,10 @@ package org.quorate.rest.resource;
 
 import jakarta.ws.rs.FormParam;
 import java.util.Arrays;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.quorate.provisioning.Link;
 import org.quorate.spi.rest.Field;
 
 /** The addresses of a node in the networks of the cluster; {@code ADDRESS}, or as Proxmox VE writes it {@code address=ADDRESS,...}. */
@@ -55,11 +54,11 @@ public final class Links {
         return addresses;
     }
 
-    /** Those of {@code pvecm}. */
-    List<String> options() {
-        return given().entrySet().stream()
-                .flatMap(link -> Stream.of("--link" + link.getKey(), link.getValue()))
-                .toList();
+    /** Returns the links by number, with their priorities. */
+    SortedMap<Integer, Link> links() {
+        var links = new TreeMap<Integer, Link>();
+        given().forEach((number, text) -> links.put(number, Link.parse(text).orElseThrow())); // PATTERN was checked
+        return links;
     }
 
     private SortedMap<Integer, String> given() {

@@ -1,30 +1,28 @@
 package org.quorate.rest.resource;
 
 import jakarta.ws.rs.FormParam;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
+import org.quorate.provisioning.NodeSpec;
 import org.quorate.spi.rest.Field;
 
-/** What this node is to be in the cluster that it enters, beside its links. */
+/** The node ID and votes with which this node creates or joins a cluster. */
 public final class Membership {
     @FormParam("nodeid")
-    @Field(value = "number of this node", least = 1, most = 65535, optional = true)
+    @Field(value = "node ID of this node", least = 1, most = 65535, optional = true)
     private @Nullable Integer nodeId;
 
     @FormParam("votes")
     @Field(value = "votes of this node", least = 1, most = 65535, optional = true)
     private @Nullable Integer votes;
 
-    /** Those of {@code pvecm}. */
-    List<String> options() {
-        var options = new ArrayList<String>();
-        if (nodeId != null) {
-            options.addAll(List.of("--nodeid", nodeId.toString()));
-        }
-        if (votes != null) {
-            options.addAll(List.of("--votes", votes.toString()));
-        }
-        return options;
+    /** Returns the nodelist entry that this node asks for. It keeps its name. */
+    NodeSpec spec(Links links) {
+        return new NodeSpec(
+                Optional.empty(),
+                nodeId == null ? OptionalInt.empty() : OptionalInt.of(nodeId),
+                votes == null ? 1 : votes,
+                links.links());
     }
 }

@@ -6,35 +6,35 @@ import org.quorate.access.Invitation;
 import org.quorate.config.NodeEntry;
 import org.quorate.spi.rest.Field;
 
-/** What is said of a node that is to be added, beside its links. */
+/** The parameters of a node that is added to the cluster, other than its links. */
 public final class Newcomer {
     @FormParam("nodeid")
-    @Field(value = "its number; the lowest that is free unless given", least = 1, optional = true)
+    @Field(value = "node ID; default: the lowest free ID", least = 1, optional = true)
     private @Nullable Integer nodeId;
 
     @FormParam("votes")
-    @Field(value = "its votes", most = 65535, optional = true)
+    @Field(value = "votes of the node", most = 65535, optional = true)
     private @Nullable Integer votes;
 
     @FormParam("apiversion")
-    @Field(value = "of the node that joins", most = Invitation.API_VERSION, optional = true)
+    @Field(value = "join API version of the joining node", most = Invitation.API_VERSION, optional = true)
     private @Nullable Integer apiVersion;
 
     @FormParam("new_node_ip")
     @Field(
-            value = "its address if no link is given",
+            value = "address of the node if no link is given",
             pattern = "[0-9A-Fa-f.:]{2,45}",
             rule = "an address",
             optional = true)
     private @Nullable String address;
 
-    /** Proxmox VE's nodes send it. Here one that was added before, and has not come, is always replaced. */
+    /** Accepted because Proxmox VE nodes send it. */
     @SuppressWarnings("unused")
     @FormParam("force")
-    @Field(value = "changes nothing: one that was added before, and has not come, is replaced anyway", optional = true)
+    @Field(value = "ignored: a node that was added but has not joined is always replaced", optional = true)
     private @Nullable Boolean force;
 
-    /** For the nodelist. */
+    /** Returns the nodelist entry. */
     NodeEntry entry(String name, Links links) {
         var addresses = links.addresses();
         if (addresses.isEmpty() && address != null) {
