@@ -42,6 +42,7 @@ final class FileUpdate {
         return switch (path) {
             case "priv/shadow.cfg", "priv/token.cfg" -> "file-user_cfg";
             case "priv/authorized_keys" -> "file-authorized_keys";
+            case "priv/join-tokens" -> "file-join_tokens";
             default -> path.startsWith("ha/") ? "domain-ha" : "file-" + path.replaceAll("[^A-Za-z0-9_-]", "_");
         };
     }
@@ -59,6 +60,7 @@ final class FileUpdate {
     }
 
     private static TreeException busy(String path, String reason) {
-        return new TreeException(TreeError.EBUSY, "update " + path + ": " + reason + "; nothing was written, try again");
+        return new TreeException(
+                TreeError.EBUSY, "update " + path + ": " + reason + "; nothing was written, try again");
     }
 }

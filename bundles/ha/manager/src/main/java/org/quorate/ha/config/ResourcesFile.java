@@ -10,30 +10,34 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.RequestedState;
+import org.quorate.pve.formats.Section;
 
-/** What {@code ha/resources.cfg} means. Keys that are not of high availability belong to the runtime of the type. */
+/** Interprets {@code ha/resources.cfg}. Keys that HA does not define are options for the runtime of the resource type. */
 public final class ResourcesFile {
+    /** The path in the cluster file system. */
+    public static final String PATH = "ha/resources.cfg";
+
     private static final String STATE = "state";
     private static final String MAX_RESTART = "max_restart";
     private static final String MAX_RELOCATE = "max_relocate";
     private static final List<String> REMARKS = List.of("comment", "group");
-    private static final int MOST = 10;
+    private static final int MAX_COUNT = 10;
 
     private ResourcesFile() {}
 
     /**
-     * The services, by id.
+     * Returns the services by id.
      *
-     * @throws HaConfigException with all that is wrong
+     * @throws HaConfigException listing every error
      */
     public static SortedMap<String, ResourceConfig> parse(String text) throws HaConfigException {
         var resources = new TreeMap<String, ResourceConfig>();
         var problems = new ArrayList<String>();
-        for (var section : Section.parse(text)) {
+        for (var section : HaSections.parse(PATH, text)) {
             try {
                 resources.put(section.id(), resource(section));
             } catch (HaConfigException e) {
-                problems.add(section.describe(e));
+                problems.add(HaSections.describe(section, e));
             }
         }
         if (!problems.isEmpty()) {
@@ -42,19 +46,20 @@ public final class ResourcesFile {
         return Collections.unmodifiableSortedMap(resources);
     }
 
-    /** Keys and values as they are written, of each service; nothing if the file cannot be read. */
+    /** Returns the keys and values of each service as they are written; empty if the file has a syntax error. */
     public static SortedMap<String, SortedMap<String, String>> written(String text) {
         var written = new TreeMap<String, SortedMap<String, String>>();
         try {
-            Section.parse(text).forEach(section -> written.put(section.id(), new TreeMap<>(section.values())));
+            HaSections.parse(PATH, text)
+                    .forEach(section -> written.put(section.id(), new TreeMap<>(section.properties())));
         } catch (HaConfigException e) {
-            return new TreeMap<>(); // who looks at the status sees why
+            return new TreeMap<>(); // the HA status reports the error
         }
         return written;
     }
 
     private static ResourceConfig resource(Section section) throws HaConfigException {
-        var options = new LinkedHashMap<>(section.values());
+        var options = new LinkedHashMap<>(section.properties());
         REMARKS.forEach(options::remove);
         return new ResourceConfig(
                 section.type(),
@@ -92,8 +97,8 @@ public final class ResourcesFile {
         if (text == null) {
             return 1;
         }
-        if (!text.matches("[0-9]{1,2}") || Integer.parseInt(text) > MOST) {
-            throw new HaConfigException(key, key + " '" + text + "' must be 0 to " + MOST);
+        if (!text.matches("[0-9]{1,2}") || Integer.parseInt(text) > MAX_COUNT) {
+            throw new HaConfigException(key, key + " '" + text + "' must be 0 to " + MAX_COUNT);
         }
         return Integer.parseInt(text);
     }

@@ -2,16 +2,19 @@ package org.quorate.ha.config;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.quorate.ha.config.Rules.NodeAffinity;
 import org.quorate.ha.config.Rules.ResourceAffinity;
+import org.quorate.pve.formats.Section;
 
-/** What {@code ha/rules.cfg} means. */
+/** Interprets {@code ha/rules.cfg}. */
 public final class RulesFile {
+    /** The path in the cluster file system. */
+    public static final String PATH = "ha/rules.cfg";
+
     private static final Pattern NODE =
             Pattern.compile("([A-Za-z0-9][A-Za-z0-9-]*)(?:\\.[A-Za-z0-9.-]+)?(?::([0-9]{1,4}))?");
     private static final Pattern SERVICE = Pattern.compile("[a-z][a-z0-9-]*:[A-Za-z0-9][A-Za-z0-9_.-]*");
@@ -21,15 +24,15 @@ public final class RulesFile {
     private RulesFile() {}
 
     /**
-     * The rules that are not disabled.
+     * Returns the rules that are not disabled.
      *
-     * @throws HaConfigException with all that is wrong
+     * @throws HaConfigException listing every error
      */
     public static Rules parse(String text) throws HaConfigException {
         var nodes = new ArrayList<NodeAffinity>();
         var resources = new ArrayList<ResourceAffinity>();
         var problems = new ArrayList<String>();
-        for (var section : Section.parse(text)) {
+        for (var section : HaSections.parse(PATH, text)) {
             try {
                 switch (section.type()) {
                     case "node-affinity" -> nodeAffinity(section).ifPresent(nodes::add);
@@ -37,7 +40,7 @@ public final class RulesFile {
                     default -> throw new HaConfigException("must be 'node-affinity' or 'resource-affinity'");
                 }
             } catch (HaConfigException e) {
-                problems.add(section.describe(e));
+                problems.add(HaSections.describe(section, e));
             }
         }
         if (!problems.isEmpty()) {
@@ -67,7 +70,7 @@ public final class RulesFile {
     private static Optional<ResourceAffinity> resourceAffinity(Section section) throws HaConfigException {
         check(section, RESOURCE_KEYS);
         var services = services(section, 2);
-        var affinity = section.values().getOrDefault("affinity", "");
+        var affinity = section.properties().getOrDefault("affinity", "");
         if (!affinity.equals("positive") && !affinity.equals("negative")) {
             throw new HaConfigException("affinity", "affinity '" + affinity + "' must be 'positive' or 'negative'");
         }
@@ -77,7 +80,7 @@ public final class RulesFile {
     }
 
     private static void check(Section section, Set<String> known) throws HaConfigException {
-        for (var key : section.values().keySet()) {
+        for (var key : section.properties().keySet()) {
             if (!known.contains(key)) {
                 throw new HaConfigException(
                         key,
@@ -98,9 +101,7 @@ public final class RulesFile {
     }
 
     private static Set<String> words(Section section, String key, int least) throws HaConfigException {
-        var words = new LinkedHashSet<>(
-                List.of(section.values().getOrDefault(key, "").strip().split("[,;\\s]+")));
-        words.remove("");
+        var words = new LinkedHashSet<>(section.list(key));
         if (words.size() < least) {
             throw new HaConfigException(key, key + " must name " + (least == 1 ? "one or more" : "two or more"));
         }
@@ -108,7 +109,7 @@ public final class RulesFile {
     }
 
     private static boolean isSet(Section section, String key) throws HaConfigException {
-        return switch (section.values().getOrDefault(key, "0")) {
+        return switch (section.properties().getOrDefault(key, "0")) {
             case "", "1" -> true;
             case "0" -> false;
             default -> throw new HaConfigException(key, key + " must be 0 or 1");

@@ -2,7 +2,6 @@ package org.quorate.ha.service;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -13,6 +12,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
+import org.quorate.ha.config.ResourcesFile;
+import org.quorate.ha.config.RulesFile;
 import org.quorate.ha.control.HaStore;
 import org.quorate.ha.control.NodeDocument;
 import org.quorate.ha.control.Owner;
@@ -20,7 +21,7 @@ import org.quorate.ha.manager.Claim;
 import org.quorate.ha.manager.Place;
 import org.quorate.ha.manager.Plan;
 import org.quorate.ha.manager.Request;
-import org.quorate.tree.ClusterLock;
+import org.quorate.pve.formats.DatacenterConfig;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.Prompt;
 import org.quorate.tree.TreeEntry;
@@ -29,21 +30,15 @@ import org.quorate.tree.TreeException;
 
 /** What nodes have in common, as files of the tree. Who writes waits until all have it. */
 final class HaFiles implements HaStore {
-    private static final String RESOURCES = "ha/resources.cfg";
-    private static final String RULES = "ha/rules.cfg";
+    private static final String RESOURCES = ResourcesFile.PATH;
+    private static final String RULES = RulesFile.PATH;
     private static final String VALID_RULES = "ha/rules.last-valid";
     private static final String OWNER = "ha/owner";
     private static final String PLAN = "ha/manager_status";
     private static final String CLAIMS = "ha/claims";
     private static final String REQUESTS = "ha/requests";
-    private static final String DATACENTER = "datacenter.cfg";
-    private static final Pattern SHUTDOWN_POLICY = Pattern.compile("(?m)^ha:.*\\bshutdown_policy=([a-z]+)");
     private static final Pattern CLAIM = Pattern.compile("([^.]+)\\.([0-9a-f-]{36})");
 
-    /** Of Proxmox VE, for all files of high availability. */
-    private static final String LOCK = "domain-ha";
-
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final byte[] NOTHING = new byte[0];
 
     private final ClusterTree tree;
@@ -113,24 +108,14 @@ final class HaFiles implements HaStore {
         remove(OWNER);
     }
 
-    /** So that nobody else changes the files meanwhile. */
-    ClusterLock lock() throws TreeException, InterruptedException {
-        return tree.lock(LOCK, PATIENCE);
-    }
-
     /** The file with the services, as it stands. */
     String resourcesText() {
         return new String(read(RESOURCES), UTF_8);
     }
 
-    void writeResources(String text) throws TreeException, InterruptedException {
-        write(RESOURCES, text.getBytes(UTF_8));
-    }
-
-    /** What becomes of the services of a machine that is switched off, in Proxmox VE's words. */
-    String shutdownPolicy() {
-        var policy = SHUTDOWN_POLICY.matcher(new String(read(DATACENTER), UTF_8));
-        return policy.find() ? policy.group(1) : "conditional";
+    /** Returns the cluster-wide options. */
+    DatacenterConfig datacenter() {
+        return DatacenterConfig.parse(read(DatacenterConfig.FILE));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package org.quorate.ha.service;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
@@ -30,7 +32,6 @@ import org.quorate.ha.HaStatus;
 import org.quorate.ha.HighAvailability;
 import org.quorate.ha.config.HaConfigException;
 import org.quorate.ha.config.ResourcesFile;
-import org.quorate.ha.config.SectionText;
 import org.quorate.ha.control.Controller;
 import org.quorate.ha.control.Ports;
 import org.quorate.ha.control.Settings;
@@ -40,6 +41,9 @@ import org.quorate.ha.manager.Place;
 import org.quorate.ha.manager.Request;
 import org.quorate.node.FatalErrors;
 import org.quorate.node.NodeIdentity;
+import org.quorate.pve.formats.FormatException;
+import org.quorate.pve.formats.SectionFile;
+import org.quorate.pve.formats.SectionSyntax;
 import org.quorate.quorum.Quorum;
 import org.quorate.spi.ha.ResourceRuntime;
 import org.quorate.status.ClusterStatus;
@@ -47,6 +51,7 @@ import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
+import org.quorate.tree.TreeWatch;
 
 /**
  * Runs the {@link Controller} in a node: polls it on one thread after each change and once a second, and serves the operator's commands.
@@ -130,7 +135,8 @@ public final class ResourceManager implements HighAvailability {
     private final Optional<WatchdogTimer> watchdog;
     private final long departureSeconds;
     private final Runtimes runtimes;
-    private final TreeChanges changes;
+    private final ClusterTree tree;
+    private final TreeWatch watch;
 
     /** Polls that are requested after its shutdown are discarded. */
     private final ScheduledThreadPoolExecutor worker =
@@ -150,14 +156,13 @@ public final class ResourceManager implements HighAvailability {
             @Reference ClusterStatus members,
             @Reference Fencing fencing,
             @Reference Rings rings,
-            @Reference FatalErrors errors,
-            @Reference TreeChanges changes)
+            @Reference FatalErrors errors)
             throws IOException {
         worker.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
         this.errors = errors;
         this.self = identity.name();
         this.files = new HaFiles(tree);
-        this.changes = changes;
+        this.tree = tree;
         var timeout = Duration.ofSeconds(config.timeout_seconds());
         this.runtimes = new Runtimes(timeout);
         long stopSeconds = timeout.toSeconds() + STOP_LEAD_SECONDS;
@@ -178,7 +183,7 @@ public final class ResourceManager implements HighAvailability {
                 new Ports(host, files, runtimes, new FenceDevices(fencing), device));
         this.controller = core;
         this.watchdog = device.map(_ -> new WatchdogTimer(core, host, files, stopSeconds, this::refused));
-        changes.tell(() -> {
+        this.watch = tree.watch("", () -> {
             if (core.takesPart()) {
                 lookSoon();
             }
@@ -201,7 +206,7 @@ public final class ResourceManager implements HighAvailability {
         if (files.areUsed() && mustDepart()) {
             depart();
         }
-        changes.tellNobody();
+        watch.close();
         worker.execute(this::sayGoodbye);
         worker.shutdown();
         try {
@@ -215,7 +220,9 @@ public final class ResourceManager implements HighAvailability {
 
     /** Returns whether the services must leave before the process exits, by Proxmox VE's {@code shutdown_policy}. */
     private boolean mustDepart() {
-        return switch (files.shutdownPolicy()) {
+        var options = files.datacenter();
+        options.problems().forEach(problem -> LOG.log(Level.WARNING, "ha: {0}", problem));
+        return switch (options.shutdownPolicy()) {
             case "freeze" -> false;
             case "failover", "migrate" -> MachineEnd.now() != MachineEnd.NONE;
             default -> MachineEnd.now() == MachineEnd.OFF;
@@ -297,32 +304,40 @@ public final class ResourceManager implements HighAvailability {
     @Override
     public void configure(String service, Map<String, String> values, boolean isNew)
             throws HaRefusedException, InterruptedException {
-        edit(service, !isNew, text -> text.put(service, values));
+        edit(service, !isNew, file -> file.with(service, values));
     }
 
     @Override
     public void remove(String service) throws HaRefusedException, InterruptedException {
-        edit(service, true, text -> text.remove(service));
+        edit(service, true, file -> file.without(service));
     }
 
     private interface Edit {
-        void of(SectionText text) throws HaConfigException;
+        SectionFile apply(SectionFile file) throws FormatException;
     }
 
-    private void edit(String service, boolean isThere, Edit change) throws HaRefusedException, InterruptedException {
-        try (var _ = files.lock()) {
-            if (ResourcesFile.parse(files.resourcesText()).containsKey(service) != isThere) {
-                throw new HaRefusedException(
-                        isThere ? "there is no service " + service : service + " is there already");
-            }
-            var text = new SectionText(files.resourcesText());
-            change.of(text);
-            ResourcesFile.parse(text.toString());
-            files.writeResources(text.toString());
-        } catch (HaConfigException e) {
-            throw new HaRefusedException("ha/resources.cfg: " + e.getMessage());
+    private void edit(String service, boolean mustExist, Edit edit) throws HaRefusedException, InterruptedException {
+        try {
+            tree.update(ResourcesFile.PATH, content -> edited(content, service, mustExist, edit));
         } catch (TreeException e) {
             throw new HaRefusedException("ha/resources.cfg cannot be changed: " + e.getMessage());
+        }
+    }
+
+    /** Applies an edit. The file must be valid before and after it. */
+    private static byte[] edited(byte[] content, String service, boolean mustExist, Edit edit)
+            throws HaRefusedException {
+        try {
+            if (ResourcesFile.parse(new String(content, UTF_8)).containsKey(service) != mustExist) {
+                throw new HaRefusedException(
+                        mustExist ? "there is no service " + service : service + " is there already");
+            }
+            var next = edit.apply(SectionFile.parse(ResourcesFile.PATH, SectionSyntax.HA, content))
+                    .bytes();
+            ResourcesFile.parse(new String(next, UTF_8));
+            return next;
+        } catch (HaConfigException | FormatException e) {
+            throw new HaRefusedException(ResourcesFile.PATH + ": " + e.getMessage());
         }
     }
 

@@ -8,7 +8,7 @@ import org.quorate.ha.manager.Losses;
 import org.quorate.quorum.QuorumListener;
 import org.quorate.quorum.QuorumStatus;
 
-/** Hears of each ring. A component of its own without references, as {@link TreeChanges}. */
+/** Receives each new ring. A separate component without references, so that it cannot form a dependency cycle with the ring service. */
 @Component(service = {QuorumListener.class, Rings.class})
 public final class Rings implements QuorumListener {
     private volatile Losses losses = Losses.UNKNOWN;

@@ -52,9 +52,9 @@ class ResourcesFileTest {
                 	port 81
                 ocf: web
                 """))
-                .hasMessage("line 1: a line 'TYPE: NAME' must stand above; "
-                        + "line 2: must be 'TYPE: NAME', or begin with a blank and be 'KEY VALUE'; "
-                        + "line 5: port stands there twice; line 6: ocf:web is there already, in line 3");
+                .hasMessage("line 1: expected a 'TYPE: NAME' line before this key; "
+                        + "line 2: expected 'TYPE: NAME' or an indented 'KEY VALUE'; "
+                        + "line 5: duplicate key port; line 6: ocf:web is already defined in line 3");
         assertThatThrownBy(() -> ResourcesFile.parse("""
                 ocf: a
                 	state on

@@ -24,6 +24,7 @@ import org.quorate.status.ClusterLog;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
+import org.quorate.tree.TreeWatch;
 
 /**
  * Uses the {@code corosync.conf} of the tree if its version is higher than that in use. A node that such a file no longer lists
@@ -46,7 +47,8 @@ public final class ReplicatedConfiguration {
     private final ClusterTree tree;
     private final ActiveConfiguration configuration;
     private final FatalErrors errors;
-    private final TreeChanges changes;
+    private final OwnRemoval ownRemoval;
+    private final TreeWatch watch;
     private final Report report = new Report();
     private final Rollout rollout;
     private final ScheduledExecutorService worker;
@@ -68,13 +70,13 @@ public final class ReplicatedConfiguration {
             @Reference ActiveConfiguration configuration,
             @Reference FatalErrors errors,
             @Reference ClusterReload reload,
-            @Reference TreeChanges changes) {
+            @Reference OwnRemoval ownRemoval) {
         this(
                 tree,
                 configuration,
                 errors,
                 reload,
-                changes,
+                ownRemoval,
                 Supervised.executor(
                         Thread.ofVirtual().name("quorate-configuration").factory()));
     }
@@ -84,15 +86,15 @@ public final class ReplicatedConfiguration {
             ActiveConfiguration configuration,
             FatalErrors errors,
             ClusterReload reload,
-            TreeChanges changes,
+            OwnRemoval ownRemoval,
             ScheduledExecutorService worker) {
         this.worker = worker;
         this.tree = tree;
         this.errors = errors;
         this.configuration = configuration;
-        this.changes = changes;
+        this.ownRemoval = ownRemoval;
         this.rollout = new Rollout(configuration, reload, this::schedule, report);
-        changes.tell(this::lookLater);
+        this.watch = tree.watch(SharedFile.FILE, this::lookLater);
         lookLater();
     }
 
@@ -108,7 +110,7 @@ public final class ReplicatedConfiguration {
 
     @Deactivate
     void close() {
-        changes.tellNobody();
+        watch.close();
         worker.shutdownNow();
     }
 
@@ -124,8 +126,7 @@ public final class ReplicatedConfiguration {
         byte[] content;
         boolean editedHere;
         try {
-            var entry = tree.entry(TreeChanges.FILE);
-            changes.watch(entry.inode());
+            var entry = tree.entry(SharedFile.FILE);
             content = tree.content(entry.inode());
             editedHere = tree.writer(entry.inode())
                     .equals(OptionalInt.of(configuration.members().localNodeId()));
@@ -137,7 +138,7 @@ public final class ReplicatedConfiguration {
             boolean first = seen.length == 0;
             seen = content;
             var text = new String(content, StandardCharsets.UTF_8);
-            if (!changes.isIgnored(text) && !stopIfRemoved(text, first)) {
+            if (!ownRemoval.isExpected(text) && !stopIfRemoved(text, first)) {
                 use(text, editedHere);
             }
         }

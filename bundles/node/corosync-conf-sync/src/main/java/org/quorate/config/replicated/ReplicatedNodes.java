@@ -82,14 +82,14 @@ public final class ReplicatedNodes implements ClusterNodes, SharedConfiguration,
             @Reference Arrivals arrivals,
             @Reference FatalErrors errors,
             @Reference ClusterReload reload,
-            @Reference TreeChanges changes,
+            @Reference OwnRemoval ownRemoval,
             Config config) {
         this.folders = new NodeFolders(tree);
         this.file = new SharedFile(tree, folders, configuration);
         this.quorum = quorum;
         this.arrivals = arrivals;
         this.newcomers = new Newcomers(file, quorum, arrivals, this::takeBack, errors);
-        this.withdrawal = new Withdrawal(file, quorum, reload, changes, this::tidy);
+        this.withdrawal = new Withdrawal(file, quorum, reload, ownRemoval, this::tidy);
         this.patience = Duration.ofSeconds(config.join_patience_seconds());
         arrivals.tell(this::counted);
         newcomers.lookLater();

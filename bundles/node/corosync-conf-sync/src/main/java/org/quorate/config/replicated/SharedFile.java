@@ -18,7 +18,7 @@ import org.quorate.tree.TreeException;
 
 /** {@code corosync.conf} in the tree, changed by one node at a time, under the lock that Proxmox VE's tools take for it. */
 final class SharedFile {
-    private static final String FILE = TreeChanges.FILE;
+    static final String FILE = "corosync.conf";
     private static final String NAME = "corosync.conf in the tree";
     private static final String LOCK = "file-corosync_conf";
 

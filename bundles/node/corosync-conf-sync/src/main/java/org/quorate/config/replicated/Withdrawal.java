@@ -21,7 +21,7 @@ final class Withdrawal implements ClusterDeparture {
     private final SharedFile file;
     private final Quorum quorum;
     private final ClusterReload reload;
-    private final TreeChanges changes;
+    private final OwnRemoval ownRemoval;
     private final Cleanup cleanup;
 
     /** Deletes the keys and certificates of a removed node from the cluster file system. */
@@ -29,11 +29,11 @@ final class Withdrawal implements ClusterDeparture {
         void after(String node) throws InterruptedException;
     }
 
-    Withdrawal(SharedFile file, Quorum quorum, ClusterReload reload, TreeChanges changes, Cleanup cleanup) {
+    Withdrawal(SharedFile file, Quorum quorum, ClusterReload reload, OwnRemoval ownRemoval, Cleanup cleanup) {
         this.file = file;
         this.quorum = quorum;
         this.reload = reload;
-        this.changes = changes;
+        this.ownRemoval = ownRemoval;
         this.cleanup = cleanup;
     }
 
@@ -86,7 +86,7 @@ final class Withdrawal implements ClusterDeparture {
                 file.awaitWritable();
                 check(callerObstacles);
                 var next = NodelistEdit.without(file.present(), self());
-                changes.ignore(next.text());
+                ownRemoval.expect(next.text());
                 file.write(next);
             }
         }

@@ -32,12 +32,14 @@ import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
+import org.quorate.tree.TreeWatch;
 
 class ReplicatedConfigurationTest {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
     private static final long INODE = 77;
 
-    private final TreeChanges changes = new TreeChanges();
+    private final OwnRemoval ownRemoval = new OwnRemoval();
+    private volatile Runnable onChange = () -> {};
     private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
     private final Logger logger = Logger.getLogger(ReplicatedConfiguration.class.getName());
     private final Handler handler = new Handler() {
@@ -84,15 +86,14 @@ class ReplicatedConfigurationTest {
         var component = component();
         assertThat(next()).isEqualTo("used " + text(3));
         file = text(4);
-        changes.changed(INODE);
+        onChange.run();
         assertThat(next()).isEqualTo("used " + text(4));
         file = text(5);
-        changes.nameChanged(0, "corosync.conf");
+        onChange.run();
         assertThat(next()).isEqualTo("used " + text(5));
         file = text(6);
-        changes.changed(INODE + 1);
-        changes.nameChanged(0, "corosync.conf.new");
-        changes.allChanged();
+        onChange.run();
+        onChange.run();
         assertThat(next()).isEqualTo("used " + text(6));
         component.close();
         assertThat(heard).isEmpty();
@@ -130,7 +131,7 @@ class ReplicatedConfigurationTest {
     @Test
     void aLeavingNodeIsNotStoppedByItsOwnFile() throws Exception {
         var component = runningWithSecondNode();
-        changes.ignore(withoutThisNode(3));
+        ownRemoval.expect(withoutThisNode(3));
         show(withoutThisNode(3));
         letTimePass();
         assertThat(heard).isEmpty();
@@ -165,7 +166,7 @@ class ReplicatedConfigurationTest {
     /** Returns when the component has handled the file. */
     private void show(String text) throws Exception {
         file = text;
-        changes.allChanged();
+        onChange.run();
         worker.submit(() -> {}).get();
     }
 
@@ -181,10 +182,10 @@ class ReplicatedConfigurationTest {
         file = text(2) + "# other\n";
         var component = component();
         assertThat(next()).startsWith("log {0}: is not used, as its config_version is not higher");
-        changes.allChanged();
-        changes.allChanged();
+        onChange.run();
+        onChange.run();
         file = text(3);
-        changes.allChanged();
+        onChange.run();
         assertThat(next()).isEqualTo("used " + text(3));
         component.close();
     }
@@ -193,11 +194,11 @@ class ReplicatedConfigurationTest {
     void theFileThatIsInUseIsNotWorthALine() throws Exception {
         file = text(2);
         var component = component();
-        changes.allChanged();
+        onChange.run();
         file = null;
-        changes.allChanged();
+        onChange.run();
         file = text(3);
-        changes.allChanged();
+        onChange.run();
         assertThat(next()).isEqualTo("used " + text(3));
         component.close();
     }
@@ -219,11 +220,11 @@ class ReplicatedConfigurationTest {
         component.bindLog(proxy(ClusterLog.class, (_, _, arguments) -> heard.add("all " + arguments[3])));
         assertThat(next()).as("also of what was used before there was a log").endsWith("is used");
         file = "bad";
-        changes.allChanged();
+        onChange.run();
         assertThat(List.of(next(), next(), next()).toString())
                 .contains("all not used, version 2 stays: corosync.conf in the tree:1: k");
         file = text(4);
-        changes.allChanged();
+        onChange.run();
         assertThat(next()).isEqualTo("used " + text(4));
         assertThat(next()).startsWith("all corosync.conf in the tree: version ").endsWith(" is used");
         component.close();
@@ -240,7 +241,11 @@ class ReplicatedConfigurationTest {
 
     private ReplicatedConfiguration component() {
         return new ReplicatedConfiguration(
-                proxy(ClusterTree.class, (_, method, _) -> ofTree(method.getName())),
+                proxy(
+                        ClusterTree.class,
+                        (_, method, arguments) -> method.getName().equals("watch")
+                                ? watch((String) arguments[0], (Runnable) arguments[1])
+                                : ofTree(method.getName())),
                 proxy(ActiveConfiguration.class, (_, method, arguments) -> switch (method.getName()) {
                     case "cluster" -> ClusterConfig.parse(inUse, "in use");
                     case "members" ->
@@ -251,8 +256,14 @@ class ReplicatedConfigurationTest {
                 }),
                 (message, _) -> heard.add("fatal " + message),
                 proxy(ClusterReload.class, (_, _, _) -> false),
-                changes,
+                ownRemoval,
                 worker);
+    }
+
+    private TreeWatch watch(String path, Runnable callback) {
+        assertThat(path).isEqualTo("corosync.conf");
+        onChange = callback;
+        return () -> onChange = () -> {};
     }
 
     private Object ofTree(String method) throws TreeException {

@@ -2,7 +2,6 @@ package org.quorate.settings.replicated;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +29,7 @@ import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeException;
+import org.quorate.tree.TreeWatch;
 
 /** Uses the settings of the tree as far as this node allows it: those for all nodes, and in their place those for this one. */
 @Component(
@@ -54,7 +54,8 @@ public final class TreeSettings {
     private final Set<String> allowed;
     private final List<SettingsFolder> folders;
     private final NodeSettings node;
-    private final TreeChanges changes;
+    private final ConfigurationEvents events;
+    private final List<TreeWatch> watches;
     private final ExecutorService worker =
             Supervised.executor(Thread.ofVirtual().name("quorate-settings").factory());
     private final AtomicBoolean waiting = new AtomicBoolean();
@@ -78,14 +79,17 @@ public final class TreeSettings {
             @Reference ClusterTree tree,
             @Reference NodeIdentity identity,
             @Reference ConfigurationAdmin admin,
-            @Reference TreeChanges changes) {
+            @Reference ConfigurationEvents events) {
         allowed = Set.copyOf(List.of(config.pids()));
         folders = List.of(
                 new SettingsFolder(tree, "quorate/config"),
                 new SettingsFolder(tree, "nodes/" + identity.name() + "/quorate/config"));
         node = new NodeSettings(admin, new BundleDefaults(context));
-        this.changes = changes;
-        changes.tell(this::lookLater);
+        this.events = events;
+        events.subscribe(this::lookLater);
+        watches = folders.stream()
+                .map(folder -> tree.watch(folder.path(), this::lookLater))
+                .toList();
         lookLater();
     }
 
@@ -101,7 +105,8 @@ public final class TreeSettings {
 
     @Deactivate
     void close() {
-        changes.tellNobody();
+        watches.forEach(TreeWatch::close);
+        events.unsubscribe();
         worker.shutdownNow();
     }
 
@@ -140,20 +145,15 @@ public final class TreeSettings {
         }
     }
 
-    /** By PID: the file for all nodes, then that for this one. What is to be watched depends on what is there. */
+    /** Returns the files by PID: first the one for all nodes, then the one for this node. */
     private Map<String, Map<SettingsFolder, TreeEntry>> files() {
-        while (true) {
-            var watched = new HashSet<Long>();
-            var files = new TreeMap<String, Map<SettingsFolder, TreeEntry>>();
-            for (var folder : folders) {
-                folder.files(watched)
-                        .forEach((pid, entry) -> files.computeIfAbsent(pid, _ -> new LinkedHashMap<>())
-                                .put(folder, entry));
-            }
-            if (!changes.watch(watched)) {
-                return files;
-            }
+        var files = new TreeMap<String, Map<SettingsFolder, TreeEntry>>();
+        for (var folder : folders) {
+            folder.files()
+                    .forEach((pid, entry) -> files.computeIfAbsent(pid, _ -> new LinkedHashMap<>())
+                            .put(folder, entry));
         }
+        return files;
     }
 
     /** A file of the tree must not be able to widen what files of the tree may do. */

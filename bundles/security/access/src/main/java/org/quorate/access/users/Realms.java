@@ -1,6 +1,7 @@
 package org.quorate.access.users;
 
 import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,26 +12,34 @@ import org.quorate.access.AccessRefusedException;
 import org.quorate.access.Realm;
 import org.quorate.access.UserConfig;
 import org.quorate.access.files.TreeFiles;
+import org.quorate.pve.formats.DomainsConfig;
 import org.quorate.spi.access.RealmException;
 import org.quorate.spi.access.RealmPasswords;
 
-/** Who knows the passwords that are not in the tree. Thread safe. */
+/** Verifies the passwords that the cluster does not store, through the plugin for the realm type. Thread safe. */
 final class Realms {
     private static final System.Logger LOG = System.getLogger(Realms.class.getName());
     private static final Set<String> LOCAL_TYPES = Set.of("pve", "pam");
 
     private final TreeFiles files;
-    private final ParsedFile<Map<String, Realm>> realms;
+    private final ParsedFile<DomainsConfig> config;
     private final Map<String, RealmPasswords> services = new ConcurrentHashMap<>();
 
     Realms(TreeFiles files) {
         this.files = files;
-        this.realms = new ParsedFile<>(files, Realm.FILE, Realm::all);
+        this.config = new ParsedFile<>(files, Realm.FILE, Realms::parse);
+    }
+
+    /** Runs once for each version of the file, so each problem is logged once. */
+    private static DomainsConfig parse(String text) {
+        var parsed = DomainsConfig.parse(text.getBytes(StandardCharsets.UTF_8));
+        parsed.problems().forEach(problem -> LOG.log(Level.WARNING, "{0}", problem));
+        return parsed;
     }
 
     /** Returns the realm of a user; empty if it is not configured. */
     Optional<Realm> of(String user) {
-        return Optional.ofNullable(realms.current().get(UserConfig.realmOf(user)));
+        return Optional.ofNullable(config.current().realms().get(UserConfig.realmOf(user)));
     }
 
     /** Returns whether the cluster may store the user's password. Elsewhere it would outlive the account in the directory. */
@@ -49,13 +58,20 @@ final class Realms {
         services.values().removeIf(one -> one == service);
     }
 
-    /** Of a user of any realm. */
+    /** Returns whether the realm of the user accepts the password. */
     boolean isRight(String user, String password) throws AccessRefusedException, InterruptedException {
         int at = user.lastIndexOf('@');
-        var realm = of(user).orElse(null);
+        var current = config.current();
+        var realm = current.realms().get(UserConfig.realmOf(user));
         var service = realm == null ? null : services.get(realm.type());
         if (realm == null || service == null) {
             return false;
+        }
+        var downgrade = current.tlsDowngrade(realm.name());
+        if (downgrade.isPresent()) {
+            LOG.log(Level.ERROR, "login refused: {0}", downgrade.get());
+            throw new AccessRefusedException(
+                    "realm " + realm.name() + " has an invalid TLS setting in domains.cfg; see the log of this node");
         }
         try {
             return service.isRight(withSecret(realm), user.substring(0, at), password);
