@@ -3,17 +3,17 @@ package org.quorate.tree;
 import java.util.Optional;
 
 /**
- * Who asks for a change, and why. Bound around the call that asks for it, it goes into the history of this node; to the
- * other nodes the group carries the node alone.
+ * The user and the reason of a change. Bind {@link #CURRENT} around the call to record them in this node's history.
+ * Other nodes learn only the id of this node.
  *
- * @param user a name, as {@code root@pam}
- * @param reason in words; empty if there is none but the wish
+ * @param user a user name, such as {@code root@pam}
+ * @param reason free text; may be empty
  */
 public record Author(String user, String reason) {
-    /** Of the calling thread. */
+    /** The author of the changes that the calling thread requests. */
     public static final ScopedValue<Author> CURRENT = ScopedValue.newInstance();
 
-    /** Who is asking now, if that is known. */
+    /** Returns the author that is bound on this thread, if any. */
     public static Optional<Author> current() {
         return CURRENT.isBound() ? Optional.of(CURRENT.get()) : Optional.empty();
     }

@@ -9,27 +9,30 @@ import java.util.concurrent.ExecutionException;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * The tree of this node.
+ * This node's replica of the cluster file system. Thread safe.
  *
- * <p>Futures complete on an internal thread: with the tree version after the change, or exceptionally with a {@link
- * TreeException}. They always complete, within a bounded time; what depends on them must not block. Who can promise more, hears of it sooner
- * ({@link Prompt}).
+ * <p>A change returns a future that completes on an internal thread, either with the file system version after the
+ * change or with a {@link TreeException}. It always completes within a bounded time. Dependent actions must not block.
  */
 @ProviderType
 public interface ClusterTree {
-    /** Largest file, in bytes. */
+    /** Returns the maximum size of a file, in bytes. */
     int maxFileBytes();
 
-    /** The entry at a path. */
+    /**
+     * Returns the entry at a path.
+     *
+     * @throws TreeException if there is no such entry
+     */
     TreeEntry entry(String path) throws TreeException;
 
-    /** The entry with that inode, if it still exists. */
+    /** Returns the entry with an inode number; empty if it no longer exists. */
     Optional<TreeEntry> entry(long inode);
 
-    /** The child of a directory, if there is one. */
+    /** Returns the named child of a directory; empty if there is none. */
     Optional<TreeEntry> child(long parentInode, String name);
 
-    /** The path of an entry, if it still exists. */
+    /** Returns the path of an entry; empty if it no longer exists. */
     Optional<String> path(long inode);
 
     /** Returns the id of the node that last changed or renamed an entry; empty if the entry does not exist or is not replicated. */
@@ -37,13 +40,16 @@ public interface ClusterTree {
         return OptionalInt.empty();
     }
 
-    /** The children of a directory, ordered by name. */
+    /** Returns the children of a directory, ordered by name. */
     List<TreeEntry> list(long inode) throws TreeException;
 
     /** Returns a copy of the whole content of a file, or of the target of a link. */
     byte[] content(long inode) throws TreeException;
 
-    /** The whole content of the file, or the target of the link, at a path: of one moment, even while it is replaced. */
+    /**
+     * Returns the content of the file, or the target of the link, at a path. The result is consistent even while the
+     * file is being replaced.
+     */
     default byte[] content(String path) throws TreeException {
         return content(entry(path).inode());
     }
@@ -62,9 +68,10 @@ public interface ClusterTree {
     }
 
     /**
-     * Waits for a change.
+     * Blocks until a change has completed.
      *
-     * @throws TreeException if it failed; {@link TreeException#mayHaveBeenApplied} tells a refusal from an unknown outcome
+     * @throws TreeException if it failed; {@link TreeException#mayHaveBeenApplied} distinguishes a refusal from an
+     *     unknown outcome
      */
     static void await(CompletableFuture<?> change) throws TreeException, InterruptedException {
         try {
@@ -72,11 +79,11 @@ public interface ClusterTree {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof TreeException refused
                     ? refused
-                    : TreeException.outcomeUnknown(TreeError.EIO, "the tree: " + e.getCause());
+                    : TreeException.outcomeUnknown(TreeError.EIO, "cluster file system: " + e.getCause());
         }
     }
 
-    /** Whether this node knows it. */
+    /** Returns whether the path exists in this node's replica. */
     default boolean has(String path) {
         try {
             entry(path);
@@ -86,7 +93,7 @@ public interface ClusterTree {
         }
     }
 
-    /** Makes a folder and those above it, as far as they are missing, and waits for them. */
+    /** Creates a directory and any missing parents, and blocks until they exist. */
     default void makeFolders(String path) throws TreeException, InterruptedException {
         int slash = path.lastIndexOf('/');
         if (slash > 0) {
@@ -103,44 +110,48 @@ public interface ClusterTree {
         }
     }
 
-    /** Makes an empty file. */
+    /** Creates an empty file. */
     CompletableFuture<Long> create(String path);
 
-    /** Makes a directory. */
+    /** Creates a directory. */
     CompletableFuture<Long> mkdir(String path);
 
-    /** Writes at an offset; a gap before it is filled with zeros. */
+    /** Writes at a byte offset. A gap before the offset is filled with zeros. */
     CompletableFuture<Long> write(String path, long offset, byte[] data);
 
-    /** Cuts or extends with zeros. */
+    /** Sets the length of a file in bytes, by truncating it or extending it with zeros. */
     CompletableFuture<Long> truncate(String path, long length);
 
-    /** Replaces the whole content in one change, or makes the file with it: readers see the old or the new, nothing else. */
+    /**
+     * Replaces the content of a file atomically, or creates the file. Readers see either the old or the new content.
+     */
     CompletableFuture<Long> put(String path, byte[] content);
 
-    /** Renames, replacing a file or an empty directory at the target. */
+    /** Renames an entry, replacing a file or an empty directory at the target. */
     CompletableFuture<Long> rename(String from, String to);
 
     /** Removes a file or an empty directory. */
     CompletableFuture<Long> delete(String path);
 
-    /** Sets the time of the last change, in seconds. */
+    /** Sets the modification time, in seconds since the epoch. */
     CompletableFuture<Long> touch(String path, int mtimeSeconds);
 
     /**
-     * Changes nothing. When it completes, reads of this node see every change that was answered on any node before the call.
-     * It is refused where a change would be, without quorum for instance.
+     * Catches up with the cluster without changing anything. When the future completes, reads on this node see every
+     * change that was acknowledged on any node before the call. Fails whenever a change would fail, for example without
+     * quorum.
      */
     CompletableFuture<Long> sync();
 
     /**
-     * Waits until a lock of the cluster is free, and takes it.
+     * Acquires a cluster-wide lock, waiting until it is free. Locks are not reentrant.
      *
-     * @param name of its folder, the same for all who exclude each other
-     * @throws InterruptedException if the thread is interrupted; the lock is then not left behind
-     * @throws TreeException if it is not free in time ({@link TreeError#EBUSY}), or nothing can be changed
+     * @param name the lock's directory below {@code priv/lock}; callers with the same name exclude each other
+     * @param timeout the maximum time to wait
+     * @throws InterruptedException if the thread is interrupted; the lock is not left behind
+     * @throws TreeException with {@link TreeError#EBUSY} if the timeout expires, or if the file system is not writable
      */
-    ClusterLock lock(String name, Duration patience) throws TreeException, InterruptedException;
+    ClusterLock lock(String name, Duration timeout) throws TreeException, InterruptedException;
 
     /**
      * Replaces the content of a file with the result of an edit, if the content is still the one that was edited. Creates the file and its
@@ -192,10 +203,10 @@ public interface ClusterTree {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement watch");
     }
 
-    /** The locks there are, by name. */
+    /** Returns the existing locks, ordered by name. */
     List<TreeLock> locks();
 
-    /** State of the replica; answers at once in every state. */
+    /** Returns the state of the replica. Never blocks. */
     TreeStatus status();
 
     /**

@@ -3,12 +3,15 @@ package org.quorate.tree;
 import java.util.function.Supplier;
 
 /**
- * The promise to take microseconds and to wait for nobody. Who gives it may be called on the thread that carries the token of the
- * ring, and hears of a change without a thread being woken. Who breaks it holds up the cluster, up to the loss of the token; so
- * give it only if all that is done is to note something down, or to hand it on.
+ * Declares that a callback is non-blocking and returns within microseconds. Such a callback may run on the thread that
+ * handles the ring's token, which saves a thread switch. A callback that blocks there stalls the cluster and can cause
+ * token loss, so it should only record the event or hand it to another thread.
  */
 public final class Prompt {
-    /** Service property, true, of a listener or recorder of the tree that promises it. One that does not, slows down each change. */
+    /**
+     * The service property that marks a listener or recorder as non-blocking if it is {@code true}. A service without
+     * it slows down every change.
+     */
     public static final String PROPERTY = "org.quorate.prompt";
 
     private static final ScopedValue<Boolean> PROMISED = ScopedValue.newInstance();
@@ -16,14 +19,15 @@ public final class Prompt {
     private Prompt() {}
 
     /**
-     * Asks for a change, and promises it of all that depends on the future which the call answers. The call does not wait while the ring has no
-     * room; what is asked for next can then be made first. The change may be made on this thread, and prompt listeners be called on it, before the call returns.
+     * Requests a change and declares that every action that depends on the returned future is non-blocking. The call
+     * does not wait while the ring's send queue is full, so a later request can then overtake it. The change may be
+     * applied, and non-blocking listeners called, on this thread before the call returns.
      */
     public static <T> T promise(Supplier<T> change) {
         return ScopedValue.where(PROMISED, true).call(change::get);
     }
 
-    /** Whether the caller has promised it. */
+    /** Returns whether the calling thread is inside {@link #promise}. */
     public static boolean isPromised() {
         return PROMISED.isBound();
     }

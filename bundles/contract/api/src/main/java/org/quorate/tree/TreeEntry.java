@@ -1,21 +1,21 @@
 package org.quorate.tree;
 
 /**
- * One entry as a reader sees it.
+ * The attributes of a file, directory or link.
  *
- * @param inode stays the same over renames; 0 is the root. Entries that exist on this node only have the top bit set.
- * @param parent inode of its directory; the root is its own parent
- * @param name the last component; empty for the root
- * @param kind what it is
- * @param size of the content in bytes; 0 for a directory
- * @param version of the tree when it last changed
- * @param mtimeSeconds since the epoch, unsigned 32 bits
- * @param mode permission bits, which depend on the place in the tree and on quorum
+ * @param inode survives renames; 0 is the root. Entries that exist only on this node have the top bit set.
+ * @param parent the inode of its directory; the root is its own parent
+ * @param name the last path component; empty for the root
+ * @param kind the type of the entry
+ * @param size the content length in bytes; 0 for a directory
+ * @param version the file system version of its last change
+ * @param mtimeSeconds the modification time in seconds since the epoch, unsigned
+ * @param mode the permission bits, which depend on the path and on quorum
  */
 public record TreeEntry(
         long inode, long parent, String name, Kind kind, int size, long version, int mtimeSeconds, int mode) {
 
-    /** What an entry is. */
+    /** The type of an entry. */
     public enum Kind {
         /** A directory. */
         DIRECTORY,

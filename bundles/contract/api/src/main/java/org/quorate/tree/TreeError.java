@@ -1,8 +1,8 @@
 package org.quorate.tree;
 
-/** Why an operation on the tree was refused; the names and numbers are those of Linux' errno. */
+/** The reason why a file system operation failed. Names and numbers are those of Linux's errno. */
 public enum TreeError {
-    /** Not allowed to anybody. */
+    /** The operation is never permitted. */
     EPERM(1),
     /** No such entry. */
     ENOENT(2),
@@ -10,7 +10,7 @@ public enum TreeError {
     EIO(5),
     /** No permission, or no quorum. */
     EACCES(13),
-    /** Not now: the group is being re-formed, or there was no room to send before the deadline. */
+    /** A temporary failure: the membership is changing, or the request could not be sent before its deadline. */
     EBUSY(16),
     /** The entry exists. */
     EEXIST(17),
@@ -18,11 +18,11 @@ public enum TreeError {
     ENOTDIR(20),
     /** The entry is a directory. */
     EISDIR(21),
-    /** An argument makes no sense. */
+    /** An argument is invalid. */
     EINVAL(22),
     /** The file would be too large. */
     EFBIG(27),
-    /** The tree is full. */
+    /** The file system is full. */
     ENOSPC(28),
     /** A name is too long. */
     ENAMETOOLONG(36),
@@ -35,7 +35,7 @@ public enum TreeError {
         this.errno = errno;
     }
 
-    /** The number on Linux. */
+    /** Returns the errno value on Linux. */
     public int errno() {
         return errno;
     }

@@ -26,7 +26,7 @@ public final class TreeException extends Exception {
         return new TreeException(error, message, true);
     }
 
-    /** The errno. */
+    /** Returns the reason as an errno. */
     public TreeError error() {
         return error;
     }

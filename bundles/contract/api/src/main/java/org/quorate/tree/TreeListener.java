@@ -3,17 +3,18 @@ package org.quorate.tree;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * A whiteboard service that is told which entries changed, so that caches over the tree can forget them. Should have the property
- * {@link Prompt#PROPERTY}.
+ * A whiteboard service that is notified of every changed entry, for example to invalidate a cache. To follow one path,
+ * use {@link ClusterTree#watch} instead. Methods are called on an internal thread, in the order of the changes, and
+ * must not block.
  */
 @ConsumerType
 public interface TreeListener {
-    /** An entry has other content or attributes. Called on the apply thread in order of the changes; must return at once. */
+    /** Reports that the content or the attributes of an entry have changed. */
     void changed(long inode);
 
-    /** A name appeared in, or vanished from, a directory. */
+    /** Reports that a name was added to or removed from a directory. */
     void nameChanged(long parentInode, String name);
 
-    /** Anything may have changed: the replica was brought to another state, or quorum came or went. */
+    /** Reports that any entry may have changed: the replica was resynchronized, or quorum was gained or lost. */
     void allChanged();
 }

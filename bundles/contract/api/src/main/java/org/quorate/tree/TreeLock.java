@@ -3,11 +3,11 @@ package org.quorate.tree;
 import java.time.Duration;
 
 /**
- * A lock of the cluster: a directory below {@code priv/lock}.
+ * The state of a cluster-wide lock, which is a directory below {@code priv/lock}.
  *
- * @param name of the directory
- * @param holder node id of who made it, unsigned
- * @param age since this node knows it as it is, by this node's clock; a refresh begins it anew
- * @param expired whether others may ask for its removal
+ * @param name the name of the directory
+ * @param holder the id of the node that created it, unsigned
+ * @param age the time since this node saw it created or last refreshed, by this node's clock
+ * @param expired whether another caller may request its removal
  */
 public record TreeLock(String name, int holder, Duration age, boolean expired) {}

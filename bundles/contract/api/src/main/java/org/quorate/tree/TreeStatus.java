@@ -3,16 +3,17 @@ package org.quorate.tree;
 import java.util.List;
 
 /**
- * State of the replica on this node.
+ * The state of this node's replica.
  *
- * @param version of the tree, raised by each change
- * @param entries in the tree, the root included
- * @param bytes of content
- * @param maxEntries and {@code maxBytes} are the limits
- * @param quorate whether changes are accepted as far as quorum is concerned
- * @param phase {@code synced}, or what the replica is waiting for, in words
- * @param members node ids of those whose replicas are in the group
- * @param checksum over all entries, hexadecimal, equal on all nodes that are synced at one version
+ * @param version the file system version, which every change increases
+ * @param entries the number of entries, including the root
+ * @param bytes the total size of all content
+ * @param maxEntries the limit of {@code entries}
+ * @param maxBytes the limit of {@code bytes}
+ * @param quorate whether quorum permits changes
+ * @param phase {@code synced}, or a description of what the replica is waiting for
+ * @param members the ids of the nodes whose replicas are in the group
+ * @param checksum a hexadecimal checksum of all entries; equal on all synced nodes at the same version
  */
 public record TreeStatus(
         long version,

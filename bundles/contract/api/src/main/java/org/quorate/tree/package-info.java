@@ -1,10 +1,10 @@
 /**
- * The tree of configuration files that all nodes share: pmxcfs's job.
+ * The cluster file system: the configuration files that all nodes share, as with pmxcfs.
  *
- * <p>Paths have components separated by one slash and no leading slash; the root is the empty path. Reads are answered
- * from this node's memory, which may be a moment behind that of others; {@link org.quorate.tree.ClusterTree#sync} catches
- * up. A change is ordered by the ring and applied on all members in the same order; its result comes when it is applied
- * here, is on disk here, and has reached all members. Thread safe.
+ * <p>Path components are separated by one slash, without a leading slash; the root is the empty path. Reads are served
+ * from this node's memory, which can lag behind other nodes; {@link org.quorate.tree.ClusterTree#sync} catches up. The
+ * ring orders the changes, and all members apply them in that order. A change is acknowledged once it is applied and on
+ * disk on this node and has reached all members. The services are thread safe.
  */
 @Export
 @Version("1.5.0")

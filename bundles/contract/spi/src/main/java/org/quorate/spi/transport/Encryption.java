@@ -2,9 +2,9 @@ package org.quorate.spi.transport;
 
 import java.util.Arrays;
 
-/** What frames are to be enveloped with. The key does not appear in its text. */
+/** The cipher, HMAC and key that protect frames. {@link #toString} does not reveal the key. */
 public final class Encryption {
-    /** Frames in the clear. */
+    /** No encryption and no authentication. */
     public static final Encryption NONE = new Encryption("none", "none", new byte[0]);
 
     private final String cipher;
@@ -12,10 +12,10 @@ public final class Encryption {
     private final byte[] key;
 
     /**
-     * Takes a copy of the key.
+     * Copies the key.
      *
      * @param cipher {@code totem.crypto_cipher}; may be {@code none}
-     * @param hash {@code totem.crypto_hash}; {@code none} in {@link #NONE} only
+     * @param hash {@code totem.crypto_hash}; {@code none} only in {@link #NONE}
      */
     public Encryption(String cipher, String hash, byte[] key) {
         this.cipher = cipher;
@@ -23,17 +23,20 @@ public final class Encryption {
         this.key = key.clone();
     }
 
-    /** {@code aes256}, {@code aes192}, {@code aes128} or {@code none}. */
+    /** Returns {@code aes256}, {@code aes192}, {@code aes128} or {@code none}. */
     public String cipher() {
         return cipher;
     }
 
-    /** {@code md5}, {@code sha1}, {@code sha256}, {@code sha384} or {@code sha512}; {@code none} for {@link #NONE}. */
+    /**
+     * Returns {@code md5}, {@code sha1}, {@code sha256}, {@code sha384} or {@code sha512}; {@code none} for {@link
+     * #NONE}.
+     */
     public String hash() {
         return hash;
     }
 
-    /** A copy; who asks for it overwrites it. */
+    /** Returns a copy of the key, which the caller should overwrite after use. */
     public byte[] key() {
         return key.clone();
     }
@@ -46,7 +49,7 @@ public final class Encryption {
                 && Arrays.equals(key, that.key);
     }
 
-    /** Tells nothing about the key. */
+    /** Returns a hash code that does not depend on the key. */
     @Override
     public int hashCode() {
         return 31 * cipher.hashCode() + hash.hashCode();

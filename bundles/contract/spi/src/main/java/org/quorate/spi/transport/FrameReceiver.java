@@ -5,61 +5,63 @@ import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 import org.osgi.annotation.versioning.ProviderType;
 
-/** Takes what a transport received. */
+/** Receives the frames and events of a transport session, on the ring thread. */
 @ProviderType
 public interface FrameReceiver {
     /**
-     * A datagram of a configured node.
+     * Delivers a datagram from a configured node.
      *
-     * @param frame little endian, from position to limit; valid only during the call
+     * @param frame little-endian, from position to limit; valid only during the call
      */
     void received(ByteBuffer frame);
 
     /**
-     * The network says that nobody takes datagrams at a node, as it does when a process has died and its machine has not. Anybody
-     * can make it say that, so it is a reason to ask, and none to believe. It may be told again and again.
+     * Reports that a node's port is unreachable, as when its process has exited but its machine is up. The report is
+     * not authenticated, so it justifies a probe but does not prove a failure. May be called repeatedly.
      */
     default void refused(int nodeId) {}
 
     /**
-     * A node sends that is not in the nodelist. It may be told again and again; without a key, anybody can make it up.
+     * Reports a packet from a node that is not in the nodelist. May be called repeatedly. Without a cluster key, the
+     * packet can be forged.
      *
-     * @return version of the configuration that lacks it, for a transport that can prove to the node who says so; absent: it is
-     *     not answered
+     * @return the version of the configuration that lacks the node, for a transport that can send it an authenticated
+     *     reply; empty to send no reply
      */
     default OptionalLong stranger(int nodeId, InetAddress address) {
         return OptionalLong.empty();
     }
 
     /**
-     * A configured node says that this one is not in its nodelist, and proves that it has the key. It is told again and again.
+     * Reports an authenticated notice from a configured node that its nodelist does not contain this node. Called
+     * repeatedly.
      *
-     * @param configVersion of that nodelist, unsigned
+     * @param configVersion the version of that nodelist, unsigned
      */
     default void isStrangerTo(int nodeId, long configVersion) {}
 
-    /** A datagram that was dropped, for the counters. */
+    /** Counts a dropped datagram. */
     void dropped(Drop reason);
 
-    /** Why a datagram was dropped below the ring. */
+    /** The reason why the transport dropped a datagram. */
     enum Drop {
-        /** From an address that is not in the nodelist. */
+        /** The source address is not in the nodelist. */
         UNLISTED,
-        /** Empty, or larger than a frame can be. */
+        /** The datagram is empty or exceeds the maximum frame size. */
         SIZE,
-        /** Of another cluster. */
+        /** The packet belongs to another cluster. */
         FOREIGN,
-        /** Not of who has the key. */
+        /** The packet failed authentication. */
         UNAUTHENTICATED,
-        /** Its lengths, numbers or types make no sense to the transport. */
+        /** The packet has an invalid length, number or type. */
         MALFORMED,
         /** This node's own packet came back, or another node has its id. */
         REFLECTED,
-        /** It was there already, by another link or at another time. */
+        /** The packet is a duplicate, received earlier or on another link. */
         REPEATED,
-        /** It was recorded, and is of a process of its sender that does not run any more, or very old. */
+        /** The packet is a replay: it is very old, or comes from a sender process that has exited. */
         REPLAYED,
-        /** From the address of another node than it says. */
+        /** The source address belongs to a node other than the claimed sender. */
         FORGED
     }
 }

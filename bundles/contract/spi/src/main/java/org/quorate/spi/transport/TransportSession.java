@@ -7,68 +7,69 @@ import java.util.Map;
 import org.osgi.annotation.versioning.ConsumerType;
 import org.quorate.ring.LinkStatus;
 
-/** Open links to all configured nodes. */
+/** The open links to all configured nodes. Methods are called on the ring thread unless they state otherwise. */
 @ConsumerType
 public interface TransportSession extends AutoCloseable {
     /**
-     * Hands datagrams to the receiver on this thread. Waits for the first until the timeout has passed or {@link
-     * #wakeup()} was called, then takes what is there without waiting, up to a bounded number.
+     * Delivers datagrams to the receiver on the calling thread. Waits for the first one until the timeout expires or
+     * {@link #wakeup()} is called, then delivers a bounded number of pending datagrams without waiting.
      *
-     * @param timeoutNanos 0: do not wait
+     * @param timeoutNanos the maximum wait in nanoseconds; 0 does not wait
      */
     void receive(long timeoutNanos);
 
     /**
-     * Sends to one node. What cannot be sent is lost, as on the network. The frame may be kept back until {@link
-     * #flush()}; its bytes are not kept beyond that.
+     * Sends a frame to one node. A frame that cannot be sent is dropped silently. The session may buffer the frame
+     * until {@link #flush()}, and must not retain its bytes after that.
      */
     void send(int nodeId, ByteBuffer frame);
 
-    /** Sends to all configured nodes but the local one, under the terms of {@link #send}. */
+    /** Sends a frame to all other configured nodes, with the same rules as {@link #send}. */
     void broadcast(ByteBuffer frame);
 
-    /** Sends what was kept back, in the order in which it was given. */
+    /** Sends the buffered frames in their original order. */
     void flush();
 
-    /** Makes a {@link #receive} that waits, or the next one, return. Callable from any thread. */
+    /** Causes the waiting {@link #receive}, or else the next one, to return. Callable from any thread. */
     void wakeup();
 
     /**
-     * Whether {@link #update} can lead to these settings. If not, a new session is opened beside this one, which ends when
-     * all nodes use the new one: then both have the same receiver, and may have the same addresses.
+     * Returns whether {@link #update} can apply these settings. If not, a new session is opened alongside this one,
+     * which is closed once all nodes use the new one. Meanwhile both have the same receiver and may have the same
+     * addresses.
      */
     default boolean canUpdate(TransportSettings next) {
         return false;
     }
 
     /**
-     * Other settings hold from now on: nodes and links that were not there before are added, what is there no more is let
-     * go, all else goes on without a pause. Encryption is used as the settings say, and both kinds are accepted where they
-     * name two.
+     * Applies new settings: adds new nodes and links and drops the removed ones, without interrupting the others. Sends
+     * with the settings' encryption, and also accepts their second encryption if there is one.
      *
-     * @throws IOException if an address cannot be bound, or the settings cannot be; then the session is as it was before
+     * @throws IOException if an address cannot be bound or the settings are invalid; the session is then unchanged
      */
     default void update(TransportSettings next) throws IOException {
         throw new IOException("this transport cannot change its settings while it is open");
     }
 
     /**
-     * What another session of this node, of the same transport but maybe of another version of its bundle, has to know to take the
-     * place of this one so that other nodes take the two for one; in the transport's own format. Called again and again.
+     * Returns the state that a successor session needs to replace this one without other nodes noticing, in the
+     * transport's own format. The successor is on this node and uses the same transport, possibly from another bundle
+     * version. Called repeatedly.
      */
     default byte[] handOver() {
         return new byte[0];
     }
 
     /**
-     * Goes on where another session is; called when this one is opened beside it, and again when that one is about to end and this
-     * one to be sent by.
+     * Continues from the state of a predecessor session. Called when this session is opened alongside the predecessor,
+     * and again just before sending switches to this session.
      *
-     * @param handedOver by that session; of a later version, it may have more at its end
+     * @param handedOver the result of the predecessor's {@link #handOver}; a later version may append data
      */
     default void takeOver(byte[] handedOver) {}
 
-    /** State of the links. Callable from any thread. */
+    /** Returns the state of the links. Callable from any thread. */
     List<LinkStatus> links();
 
     /**

@@ -7,18 +7,18 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * What a session needs to know.
+ * The configuration of a session.
  *
- * @param localNodeId this node; one of the nodes has this id
- * @param nodes all configured nodes, the local one included
+ * @param localNodeId the id of this node, which is one of {@code nodes}
+ * @param nodes all configured nodes, including this one
  * @param netMtuBytes {@code totem.netmtu}
- * @param tokenMillis effective token timeout, from which times of supervision follow
+ * @param tokenMillis the effective token timeout, from which the link monitoring intervals are derived
  * @param linkMode {@code totem.link_mode}: {@code passive}, {@code active} or {@code rr}
- * @param encryption absent if frames go in the clear
- * @param options other keys of the {@code totem} section as they stand in the configuration, e.g. {@code mcastaddr};
- *     keys of an interface section are prefixed, {@code interface.0.ttl}
- * @param accepted what is received with besides, while the cluster goes from one encryption to another; {@link
- *     Encryption#NONE}: in the clear
+ * @param encryption empty if frames are sent unencrypted
+ * @param options the other keys of the {@code totem} section as written, such as {@code mcastaddr}; keys of an
+ *     interface section have a prefix, as in {@code interface.0.ttl}
+ * @param accepted a second encryption that is accepted while the cluster changes its encryption; {@link
+ *     Encryption#NONE} accepts unencrypted frames
  */
 public record TransportSettings(
         int localNodeId,
@@ -30,7 +30,7 @@ public record TransportSettings(
         Map<String, String> options,
         Optional<Encryption> accepted) {
 
-    /** With one encryption only, as it is but for moments. */
+    /** Creates settings without a second accepted encryption, which is the normal case. */
     public TransportSettings(
             int localNodeId,
             List<Node> nodes,
@@ -45,11 +45,11 @@ public record TransportSettings(
     /**
      * A configured node.
      *
-     * @param addresses by link number; resolved
+     * @param addresses the resolved addresses by link number
      */
     public record Node(int nodeId, String name, SortedMap<Integer, InetSocketAddress> addresses) {}
 
-    /** The local entry of the nodes. */
+    /** Returns the entry of this node. */
     public Node local() {
         return nodes.stream()
                 .filter(node -> node.nodeId() == localNodeId)

@@ -1,10 +1,10 @@
 /**
- * What a transport implements: it carries datagrams between the configured nodes, unordered and unreliable as UDP.
+ * The extension point for transports, which carry datagrams between the configured nodes. As with UDP, delivery is
+ * unordered and unreliable.
  *
- * <p>A session belongs to one thread, the ring thread. All its methods are called there, except {@link
- * org.quorate.spi.transport.TransportSession#wakeup()} and {@link
- * org.quorate.spi.transport.TransportSession#links()}. The transport is chosen by {@code totem.transport}: among the
- * services whose property {@value org.quorate.spi.transport.Transport#NAME} has that value, the highest ranked.
+ * <p>A session is confined to the ring thread, except for the methods that state otherwise. {@code totem.transport}
+ * selects the transport: the highest-ranked service whose property {@value org.quorate.spi.transport.Transport#NAME}
+ * has that value is used.
  */
 @Export
 @Version("1.4.0")
