@@ -82,7 +82,7 @@ public record ClusterConfig(
         var totem = new TotemReader(totemKeys, nodelist).read(interfaces);
         boolean linked = totem.isLinked(nodelist.links().size());
         nodelist.checkFor(linked, document, findings);
-        interfaces.checkFor(totem.transport(), linked, clusterName, nodelist, findings);
+        interfaces.checkFor(TransportProfile.of(totem.transport()), linked, clusterName, nodelist, findings);
         if (!nodelist.given() && !totem.options().containsKey("interface.0.bindnetaddr")) {
             String message = "is missing, and no interface section of totem has a bindnetaddr either";
             findings.problem(0, "nodelist", "", message, "add a nodelist with a node section for each machine");
@@ -107,7 +107,7 @@ public record ClusterConfig(
      * several links without knet, only corosync 2 had; and so it is without a nodelist.
      */
     private static boolean hasRings(Keys totem, Nodelist nodelist) {
-        boolean knet = totem.text("transport").orElse("knet").equals("knet");
-        return !nodelist.given() || nodelist.links().size() > 1 && !knet;
+        var transport = totem.text("transport").map(TransportProfile::of).orElse(TransportProfile.DEFAULT);
+        return !nodelist.given() || nodelist.links().size() > 1 && !transport.alwaysUsesLinks();
     }
 }

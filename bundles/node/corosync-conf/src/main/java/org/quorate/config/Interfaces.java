@@ -82,11 +82,11 @@ record Interfaces(SortedMap<Integer, Keys> byLink) {
     }
 
     /** What depends on the transport and on the links that the nodes have. */
-    void checkFor(String transport, boolean linked, String clusterName, Nodelist nodelist, Findings findings) {
+    void checkFor(TransportProfile transport, boolean linked, String clusterName, Nodelist nodelist, Findings findings) {
         var links = nodelist.links();
         byLink.forEach((link, keys) -> {
-            if (!transport.equals("udp") && !keys.text("ttl").orElse("1").equals("1")) {
-                keys.problem("ttl", "is for transport udp only, the transport is " + transport, "remove it");
+            if (!transport.usesMulticast() && !keys.text("ttl").orElse("1").equals("1")) {
+                keys.problem("ttl", "is for transport " + TransportProfile.MULTICAST_DEFAULT.name() + " only, the transport is " + transport.name(), "remove it");
             }
             if (!linked
                     && !Set.of("0", "1")
@@ -95,7 +95,7 @@ record Interfaces(SortedMap<Integer, Keys> byLink) {
                 keys.problem("knet_link_priority", message, "remove it");
             }
             boolean says = keys.entries().stream().anyMatch(e -> !NUMBERS.contains(e.key()));
-            if (says && !links.isEmpty() && !links.contains(link) && !transport.equals("udp")) {
+            if (says && !links.isEmpty() && !links.contains(link) && !transport.usesMulticast()) {
                 String message = "has keys for a link on which no node has an address";
                 findings.problem(
                         keys.line(),
@@ -109,7 +109,7 @@ record Interfaces(SortedMap<Integer, Keys> byLink) {
             String message = "is of a second ring, which is not used: without a nodelist nobody knows its nodes";
             byLink.lastEntry().getValue().warning("ringnumber", message, "add a nodelist, or remove the section");
         }
-        if (transport.equals("udp")) {
+        if (transport.usesMulticast()) {
             boolean named = !clusterName.isEmpty();
             for (int link : links.isEmpty() ? Set.of(0) : links) {
                 named = checkMulticast(link, named, findings);

@@ -62,7 +62,7 @@ public record TotemOptions(
      * @param links how many each node has
      */
     public boolean isLinked(int links) {
-        return transport.equals("knet") || encrypted() || links > 1;
+        return TransportProfile.of(transport).usesLinks(encrypted(), links);
     }
 
     /** Whether frames are encrypted or at least authenticated, so that a key is needed. */

@@ -31,8 +31,6 @@ final class TotemReader {
             "link_mode",
             "ip_version");
 
-    private static final Set<String> COROSYNC_TRANSPORTS = Set.of("knet", "udpu", "udp");
-
     /** Other bundles bring others. */
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9._-]{0,31}");
 
@@ -68,16 +66,16 @@ final class TotemReader {
         String cipher = crypto("crypto_cipher", "aes256", "none", "aes256", "aes192", "aes128");
         String hash = crypto("crypto_hash", "sha256", "none", "md5", "sha1", "sha256", "sha384", "sha512");
         boolean encrypted = !cipher.equals("none") || !hash.equals("none");
-        String transport = transport(encrypted);
+        var transport = transport(encrypted);
         checkCrypto(transport, cipher, hash);
         warnOfLinks(transport, encrypted);
-        boolean linked = transport.equals("knet") || encrypted || links > 1;
+        boolean linked = transport.usesLinks(encrypted, links);
         int retransmits = count("token_retransmits_before_loss_const", 4);
         int token = token();
         int tokenRetransmit = tokenRetransmit(token, retransmits);
         int join = totem.millis("join", MIN_MILLIS).orElse(50);
         return new TotemOptions(
-                transport,
+                transport.name(),
                 token,
                 tokenRetransmit,
                 totem.millis("hold", MIN_HOLD_MILLIS).orElse(Timers.hold(tokenRetransmit)),
@@ -98,7 +96,7 @@ final class TotemReader {
                 hash,
                 linkMode(interfaces.rings()),
                 totem.choice(
-                        "ip_version", transport.equals("udp") ? "ipv4" : "ipv6-4", "ipv4", "ipv6", "ipv4-6", "ipv6-4"),
+                        "ip_version", transport.usesMulticast() ? "ipv4" : "ipv6-4", "ipv4", "ipv6", "ipv4-6", "ipv6-4"),
                 options(interfaces));
     }
 
@@ -174,13 +172,13 @@ final class TotemReader {
      * Files of corosync 2 without a nodelist mean multicast. Encryption is another matter: it is for nodes that are known, and
      * to send in the clear what was to be secret is no way out.
      */
-    private String transport(boolean encrypted) {
+    private TransportProfile transport(boolean encrypted) {
         boolean given = nodelist.given();
-        totem.check("transport", value -> NAME.matcher(value).matches(), "must be knet, udpu, udp or " + NAME_RULE);
-        String transport = totem.text("transport")
+        totem.check("transport", value -> NAME.matcher(value).matches(), "must be " + TransportProfile.builtInNames() + " or " + NAME_RULE);
+        var transport = totem.text("transport")
                 .filter(name -> NAME.matcher(name).matches())
-                .orElse(given || encrypted ? "knet" : "udp");
-        if (!COROSYNC_TRANSPORTS.contains(transport)) {
+                .map(TransportProfile::of).orElse(given || encrypted ? TransportProfile.DEFAULT : TransportProfile.MULTICAST_DEFAULT);
+        if (!transport.existsInCorosync()) {
             totem.warning(
                     "transport",
                     "is none of knet, udpu and udp, which come with this version and which corosync has",
@@ -189,24 +187,24 @@ final class TotemReader {
         if (given) {
             return transport;
         }
-        if (totem.has("transport") && !transport.equals("udp")) {
+        if (totem.has("transport") && !transport.usesMulticast()) {
             String message = "needs a nodelist, and there is none";
             totem.problem("transport", message, "add a nodelist with a node section for each machine");
         } else if (!totem.has("transport")) {
             String used = encrypted
-                    ? "is not given: knet is used, and since encryption needs a nodelist this node stays alone"
-                    : "is not given: udp is used, since without a nodelist other nodes are found by multicast only";
+                    ? "is not given: " + transport.name() + " is used, and since encryption needs a nodelist this node stays alone"
+                    : "is not given: " + transport.name() + " is used, since without a nodelist other nodes are found by multicast only";
             totem.warning("transport", used, "add a nodelist with a node section for each machine");
         }
         return transport;
     }
 
-    private void checkCrypto(String transport, String cipher, String hash) {
+    private void checkCrypto(TransportProfile transport, String cipher, String hash) {
         boolean cipherOn = !cipher.equals("none");
         if (cipherOn && hash.equals("none")) {
             totem.problem("crypto_hash", "must not be none with crypto_cipher " + cipher, "set crypto_hash to sha256");
         }
-        if (transport.equals("udp") && !nodelist.given() && (cipherOn || !hash.equals("none"))) {
+        if (transport.usesMulticast() && !nodelist.given() && (cipherOn || !hash.equals("none"))) {
             String message = "needs a nodelist, and there is none";
             totem.problem(cryptoKey(cipherOn), message, "add a nodelist with a node section for each machine");
         }
@@ -219,16 +217,16 @@ final class TotemReader {
     }
 
     /** On udpu and udp corosync has neither encryption nor several links. */
-    private void warnOfLinks(String transport, boolean encrypted) {
-        if (!transport.equals("knet")
-                && COROSYNC_TRANSPORTS.contains(transport)
+    private void warnOfLinks(TransportProfile transport, boolean encrypted) {
+        if (!transport.alwaysUsesLinks()
+                && transport.existsInCorosync()
                 && nodelist.given()
                 && (encrypted || links > 1)) {
             String with = !encrypted ? links + " links" : links > 1 ? "encryption and several links" : "encryption";
             totem.warning(
                     "transport",
                     "has " + with + " between Quorate nodes only: corosync refuses that",
-                    "use knet if corosync nodes are to be members");
+                    "use " + TransportProfile.DEFAULT.name() + " if corosync nodes are to be members");
         }
     }
 
