@@ -34,7 +34,7 @@ public final class AuthKey {
     public static final int MOST_BYTES = 4096;
 
     private static final String NEXT_STEP =
-            "copy the file of another node, or make the cluster's first with pvecm keygen FILE";
+            "copy the file of another node, or create the cluster's first key with pvecm keygen FILE";
 
     /** What corosync-keygen makes. */
     public static final int USUAL_BYTES = 256;
@@ -87,7 +87,7 @@ public final class AuthKey {
                     "a key has " + LEAST_BYTES + " to " + MOST_BYTES + " bytes, not " + bytes + "; 256 are usual");
         }
         if (!replace && Files.exists(keyfile, LinkOption.NOFOLLOW_LINKS)) {
-            throw new IOException(keyfile + " is there already; give -f to replace it by a new key");
+            throw new IOException(keyfile + " already exists; use -f to replace it with a new key");
         }
         var target = keyfile.toAbsolutePath();
         var key = new byte[bytes];
@@ -138,7 +138,7 @@ public final class AuthKey {
         try {
             boolean open = Files.getPosixFilePermissions(keyfile).stream().anyMatch(OF_OTHERS::contains);
             return open
-                    ? Optional.of(keyfile + ": others than its owner may read or write the cluster's key; chmod 400 it")
+                    ? Optional.of(keyfile + ": users other than the owner can read or write the cluster key; chmod 400 it")
                     : Optional.empty();
         } catch (UnsupportedOperationException _) {
             return Optional.empty(); // a file system without modes

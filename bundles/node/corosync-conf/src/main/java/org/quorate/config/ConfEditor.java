@@ -139,7 +139,7 @@ final class ConfEditor {
     private static void requireReadable(String key, String value) {
         var meant = new ConfLine.Setting(key, value);
         if (value.indexOf('\n') >= 0 || !ConfLine.of(key + ": " + value).equals(meant)) {
-            throw new IllegalArgumentException("cannot stand in one line: " + key + ": " + value);
+            throw new IllegalArgumentException("does not fit on one line: " + key + ": " + value);
         }
     }
 }

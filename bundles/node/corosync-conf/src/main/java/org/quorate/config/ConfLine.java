@@ -50,7 +50,7 @@ sealed interface ConfLine {
         }
         return new Malformed(
                 "must be \"name {\", \"}\", \"key: value\" or a comment",
-                "mend the line, or make it a comment with a # in front",
+                "correct the line, or comment it out with #",
                 false);
     }
 

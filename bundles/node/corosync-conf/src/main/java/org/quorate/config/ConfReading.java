@@ -61,7 +61,7 @@ record ConfReading(CorosyncConf document, boolean nested, Findings findings) {
         } catch (AccessDeniedException e) {
             throw unreadable(file, "cannot be read: permission denied", "let this user read it");
         } catch (IOException e) {
-            throw unreadable(file, "cannot be read: " + e.getMessage(), "check the file and its rights");
+            throw unreadable(file, "cannot be read: " + e.getMessage(), "check the file and its permissions");
         }
     }
 

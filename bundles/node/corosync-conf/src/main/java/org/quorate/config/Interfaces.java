@@ -91,7 +91,7 @@ record Interfaces(SortedMap<Integer, Keys> byLink) {
             if (!linked
                     && !Set.of("0", "1")
                             .contains(keys.text("knet_link_priority").orElse("1"))) {
-                String message = "is for several links, and there is one without any choice";
+                String message = "applies only to several links, but there is one";
                 keys.problem("knet_link_priority", message, "remove it");
             }
             boolean says = keys.entries().stream().anyMatch(e -> !NUMBERS.contains(e.key()));
@@ -106,7 +106,7 @@ record Interfaces(SortedMap<Integer, Keys> byLink) {
             }
         });
         if (!nodelist.given() && !byLink.isEmpty() && byLink.lastKey() > 0) {
-            String message = "is of a second ring, which is not used: without a nodelist nobody knows its nodes";
+            String message = "is of a second ring, which is not used: without a nodelist its nodes are unknown";
             byLink.lastEntry().getValue().warning("ringnumber", message, "add a nodelist, or remove the section");
         }
         if (transport.usesMulticast()) {

@@ -157,7 +157,7 @@ final class MemberResolution {
                     "add this machine, bring its network up, or start with --name NODE to wait for the addresses");
         } else if (candidates.size() > 1) {
             String message = "has several nodes with an address of this machine: " + names(candidates);
-            findings.problem(0, "nodelist", "", message, "say by its name which of them to start");
+            findings.problem(0, "nodelist", "", message, "select one with --name NODE");
         }
         return candidates.size() == 1 ? Optional.of(candidates.getFirst()) : Optional.empty();
     }

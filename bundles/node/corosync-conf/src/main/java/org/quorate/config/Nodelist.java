@@ -36,7 +36,7 @@ record Nodelist(boolean given, List<NodeEntry> nodes) {
                         second.line(),
                         "nodelist",
                         "",
-                        "is there already in line " + lists.getFirst().line(),
+                        "is already defined in line " + lists.getFirst().line(),
                         "make it one section"));
         if (!lists.isEmpty() && sections.isEmpty()) {
             findings.problem(

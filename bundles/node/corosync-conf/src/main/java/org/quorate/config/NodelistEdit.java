@@ -85,7 +85,7 @@ public final class NodelistEdit {
         var node = node(file, name);
         if (node.isEmpty()) {
             var names = nodes.stream().map(NodelistEdit::name).collect(Collectors.joining(", "));
-            throw refused(file, name, "is no node of this cluster; there are " + names);
+            throw refused(file, name, "is not a node of this cluster; its nodes are " + names);
         }
         if (nodes.size() == 1) {
             throw refused(file, name, "is the only node");
@@ -141,7 +141,7 @@ public final class NodelistEdit {
      */
     public static CorosyncConf withoutEnd(CorosyncConf file, String name) throws ConfigurationException {
         if (node(file, name).isEmpty()) {
-            throw refused(file, name, "is no node of this cluster, or not any more");
+            throw refused(file, name, "is not, or is no longer, a node of this cluster");
         }
         var without = without(file, name, COME_BY);
         return without == file ? file : next(without);

@@ -37,7 +37,7 @@ final class Placement {
         if (!expected.equals(parent)) {
             String where = expected.isEmpty() ? "at the top level" : "in " + expected;
             String message =
-                    "belongs " + where + ", and stands " + (parent.isEmpty() ? "at the top level" : "in " + parent);
+                    "belongs " + where + ", but is " + (parent.isEmpty() ? "at the top level" : "in " + parent);
             findings.problem(section.line(), section.name(), "", message, "look for a wrong brace above this line");
         }
         section.sections().forEach(inner -> check(inner, section.name(), findings));

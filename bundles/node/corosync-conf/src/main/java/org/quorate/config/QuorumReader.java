@@ -137,16 +137,16 @@ final class QuorumReader {
         }
         if (options.twoNode()) {
             quorum.warning(
-                    "auto_tie_breaker", "decides instead of two_node, which is off with it", "remove one of them");
+                    "auto_tie_breaker", "overrides and disables two_node", "remove one of them");
         }
         boolean odd = isOdd(options);
         boolean waits = options.waitForAll().orElse(options.twoNode());
         if (odd && !waits && options.lastManStanding()) {
-            String message = "cannot be had together with last_man_standing when the number of votes is odd, unless"
+            String message = "cannot be combined with last_man_standing when the number of votes is odd, unless"
                     + " wait_for_all is on";
             quorum.problem("auto_tie_breaker", message, "add wait_for_all, or remove one of them");
         } else if (odd && !waits) {
-            String message = "has nothing to decide when the number of votes is odd, and is off";
+            String message = "is disabled, because an odd number of votes cannot tie";
             quorum.warning("auto_tie_breaker", message, "add wait_for_all, or remove it");
         }
     }
@@ -154,7 +154,7 @@ final class QuorumReader {
     private void checkDevice(QuorumOptions options, QuorumOptions.Device arbiter) {
         for (String key : List.of("two_node", "last_man_standing", "auto_tie_breaker", "allow_downscale")) {
             if (quorum.text(key).equals(Optional.of("1"))) {
-                quorum.problem(key, "cannot be had together with a quorum device", "remove it, or the device");
+                quorum.problem(key, "cannot be combined with a quorum device", "remove it, or the device");
             }
         }
         OptionalInt expected = options.expectedVotes();
@@ -162,7 +162,7 @@ final class QuorumReader {
             if (expected.isPresent()) {
                 device.problem("votes", "is missing, and must be given when expected_votes is", "add it");
             } else if (!nodelist.nodes().stream().allMatch(node -> node.votes() == 1)) {
-                device.problem("votes", "is missing, and must be given when a node has not one vote", "add it");
+                device.problem("votes", "is missing, and must be given when a node does not have exactly one vote", "add it");
             }
         } else if (expected.isPresent() && expected.getAsInt() - arbiter.votes().orElse(0) < 2) {
             String message = "must leave at least 2 of the expected votes, " + expected.getAsInt() + ", to the nodes";

@@ -35,7 +35,7 @@ final class TotemReader {
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9._-]{0,31}");
 
     private static final String NAME_RULE =
-            "another name of at most 32 small letters, digits, dots, hyphens and underscores, a letter first";
+            "another name of at most 32 lowercase letters, digits, dots, hyphens and underscores, a letter first";
 
     /** Times below this are refused by corosync, too: a tick of the clock could be as long. */
     private static final int MIN_MILLIS = 30;
@@ -153,11 +153,11 @@ final class TotemReader {
             return mode;
         }
         if (links < 2) {
-            totem.warning("rrp_mode", "is of corosync 2 and means nothing with one link", "remove it");
+            totem.warning("rrp_mode", "is a corosync 2 option and has no effect with one link", "remove it");
         } else if (totem.has("link_mode")) {
-            totem.warning("rrp_mode", "is of corosync 2 and not used, since link_mode is " + mode, "remove it");
+            totem.warning("rrp_mode", "is a corosync 2 option and is ignored, since link_mode is " + mode, "remove it");
         } else {
-            totem.warning("rrp_mode", "is of corosync 2 and taken for link_mode " + rrp, "write link_mode instead");
+            totem.warning("rrp_mode", "is a corosync 2 option and is treated as link_mode " + rrp, "write link_mode instead");
             return rrp;
         }
         return mode;
@@ -182,7 +182,7 @@ final class TotemReader {
             totem.warning(
                     "transport",
                     "is none of knet, udpu and udp, which come with this version and which corosync has",
-                    "put a bundle that brings it into deploy, if it is not a slip");
+                    "check the spelling, or put a bundle that provides it into deploy");
         }
         if (given) {
             return transport;

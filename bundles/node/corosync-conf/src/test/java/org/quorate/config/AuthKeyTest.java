@@ -104,7 +104,7 @@ class AuthKeyTest {
         assertThat(first).hasSize(256);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("r--------");
-        assertThatThrownBy(() -> AuthKey.generate(file, 256, false)).hasMessageContaining("is there already; give -f");
+        assertThatThrownBy(() -> AuthKey.generate(file, 256, false)).hasMessageContaining("already exists; use -f");
         AuthKey.generate(file, 4096, true);
         assertThat(Files.readAllBytes(file)).hasSize(4096).isNotEqualTo(first);
         assertThatThrownBy(() -> AuthKey.generate(file, 127, true)).hasMessageContaining("128 to 4096 bytes, not 127");

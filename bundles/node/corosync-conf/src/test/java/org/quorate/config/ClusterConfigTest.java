@@ -65,7 +65,7 @@ class ClusterConfigTest {
                         ":2: totem.version: found \"1\", must be 2",
                         ":3: totem.token: found \"abc\", must be a number of milliseconds from 30 to 2147483647",
                         ":6: totem.link_mode: found \"fast\", must be passive, active or rr",
-                        ":7: found \"not a line\", must be \"name {\", \"}\", \"key: value\" or a comment; mend the line, or make it a comment with a # in front",
+                        ":7: found \"not a line\", must be \"name {\", \"}\", \"key: value\" or a comment; correct the line, or comment it out with #",
                         ":12: nodelist.node.nodeid: found \"0\", must be a number from 1 to 4294967295",
                         ":15: nodelist.node.ring0_addr: found \"10.0.0.1\", is an address of the node in line 10, too; give each node an address of its own",
                         ":16: nodelist.node.nodeid: found \"4294967296\", must be a number from 1 to 4294967295",
@@ -142,7 +142,7 @@ class ClusterConfigTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "udpu | interface {;knet_link_priority: 5;}     | is for several links, and there is one without any choice",
+                "udpu | interface {;knet_link_priority: 5;}     | applies only to several links, but there is one",
                 "knet | interface {;linknumber: 1;mcastport: 5;} | found \"1\", has keys for a link on which no node has an address",
                 "udp  | interface {;mcastaddr: 10.0.0.1;}       | must be a multicast address",
                 "udp  | cluster_name: x;interface {;mcastport: 1;} | must be from 2 to 65535",
@@ -192,7 +192,7 @@ class ClusterConfigTest {
         assertThat(TestFiles.problems("totem {\nversion: 2\n}\nnodelist {\n}\n"))
                 .containsExactly(":4: nodelist: has no node section; add one for each machine");
         assertThat(TestFiles.problems(TestFiles.cluster("", "", "") + "nodelist {\n}\n"))
-                .containsExactly(":22: nodelist: is there already in line 5; make it one section");
+                .containsExactly(":22: nodelist: is already defined in line 5; make it one section");
     }
 
     @Test
@@ -202,7 +202,7 @@ class ClusterConfigTest {
                 .singleElement()
                 .asString()
                 .isEqualTo(
-                        ":11: node: belongs in nodelist, and stands in node; look for a wrong brace above this line");
+                        ":11: node: belongs in nodelist, but is in node; look for a wrong brace above this line");
     }
 
     @Test
@@ -211,7 +211,7 @@ class ClusterConfigTest {
         assertThat(ClusterConfig.parse(text, "c").nodes()).hasSize(2);
         assertThat(TestFiles.problems(text + "node {\n}\n"))
                 .containsExactly(
-                        ":28: node: belongs in nodelist, and stands at the top level; look for a wrong brace above this line");
+                        ":28: node: belongs in nodelist, but is at the top level; look for a wrong brace above this line");
     }
 
     static Stream<Arguments> timers() {

@@ -82,7 +82,7 @@ class ClusterMembersTest {
                 .isEqualTo(2);
         assertProblems(TestFiles.cluster("", "", ""), "", both)
                 .hasMessage(
-                        "c: nodelist: has several nodes with an address of this machine: n1, n2; say by its name which of them to start");
+                        "c: nodelist: has several nodes with an address of this machine: n1, n2; select one with --name NODE");
     }
 
     @Test

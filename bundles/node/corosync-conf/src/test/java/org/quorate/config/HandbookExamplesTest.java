@@ -51,6 +51,6 @@ class HandbookExamplesTest {
         assertThat(config.warnings())
                 .anyMatch(
                         w -> w.contains(
-                                "rrp_mode: found \"passive\", is of corosync 2 and taken for link_mode passive; write link_mode"));
+                                "rrp_mode: found \"passive\", is a corosync 2 option and is treated as link_mode passive; write link_mode"));
     }
 }

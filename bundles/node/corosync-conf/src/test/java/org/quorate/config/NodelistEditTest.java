@@ -78,7 +78,7 @@ class NodelistEditTest {
         assertThat(NodelistEdit.waiting(expected)).isEqualTo(Map.of("n2", 1));
         assertThat(NodelistEdit.withoutEnd(expected, "n2")).isSameAs(expected);
         assertThat(NodelistEdit.admit(invited, "n2").text()).doesNotContain("come");
-        assertThatThrownBy(() -> NodelistEdit.withoutEnd(file(), "n2")).hasMessageContaining("not any more");
+        assertThatThrownBy(() -> NodelistEdit.withoutEnd(file(), "n2")).hasMessageContaining("is no longer");
     }
 
     @ParameterizedTest
@@ -106,6 +106,6 @@ class NodelistEditTest {
         assertThatThrownBy(() -> NodelistEdit.without(next, "n1")).hasMessageContaining("is the only node");
         assertThatThrownBy(() -> NodelistEdit.without(next, "n9"))
                 .hasMessage(
-                        "corosync.conf: nodelist.node.name: found \"n9\", is no node of this cluster; there are n1");
+                        "corosync.conf: nodelist.node.name: found \"n9\", is not a node of this cluster; its nodes are n1");
     }
 }

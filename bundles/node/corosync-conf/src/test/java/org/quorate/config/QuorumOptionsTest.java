@@ -98,11 +98,11 @@ class QuorumOptionsTest {
                 "expected_votes: 0          | expected_votes: found \"0\", must be a number from 1 to 2147483647",
                 "wait_for_all: 2            | wait_for_all: found \"2\", must be 0 or 1",
                 "auto_tie_breaker_node: n1  | auto_tie_breaker_node: found \"n1\", must be lowest, highest or a list of node ids",
-                "expected_votes: 3;auto_tie_breaker: 1;last_man_standing: 1 | auto_tie_breaker: found \"1\", cannot be had together with last_man_standing",
-                "two_node: 1;D              | two_node: found \"1\", cannot be had together with a quorum device",
-                "last_man_standing: 1;D     | last_man_standing: found \"1\", cannot be had together with a quorum device",
-                "auto_tie_breaker: 1;D      | auto_tie_breaker: found \"1\", cannot be had together with a quorum device",
-                "allow_downscale: 1;D       | allow_downscale: found \"1\", cannot be had together with a quorum device",
+                "expected_votes: 3;auto_tie_breaker: 1;last_man_standing: 1 | auto_tie_breaker: found \"1\", cannot be combined with last_man_standing",
+                "two_node: 1;D              | two_node: found \"1\", cannot be combined with a quorum device",
+                "last_man_standing: 1;D     | last_man_standing: found \"1\", cannot be combined with a quorum device",
+                "auto_tie_breaker: 1;D      | auto_tie_breaker: found \"1\", cannot be combined with a quorum device",
+                "allow_downscale: 1;D       | allow_downscale: found \"1\", cannot be combined with a quorum device",
                 "expected_votes: 2;D        | device.votes: found \"1\", must leave at least 2 of the expected votes, 2, to the nodes",
                 "expected_votes: 3;E        | device.votes: is missing, and must be given when expected_votes is",
             })
@@ -127,7 +127,7 @@ class QuorumOptionsTest {
     void theVotesOfTheDeviceCanOnlyBeCountedIfAllNodesHaveOne() {
         String uneven =
                 TestFiles.cluster("", "", DEVICE.formatted("")).replace("nodeid: 2", "nodeid: 2\nquorum_votes: 2");
-        assertThat(TestFiles.problems(uneven)).singleElement().asString().contains("when a node has not one vote");
+        assertThat(TestFiles.problems(uneven)).singleElement().asString().contains("when a node does not have exactly one vote");
     }
 
     @Test
@@ -142,8 +142,8 @@ class QuorumOptionsTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "auto_tie_breaker: 1;two_node: 1      | decides instead of two_node, which is off with it",
-                "auto_tie_breaker: 1;expected_votes: 3 | has nothing to decide when the number of votes is odd",
+                "auto_tie_breaker: 1;two_node: 1      | overrides and disables two_node",
+                "auto_tie_breaker: 1;expected_votes: 3 | is disabled, because an odd number of votes cannot tie",
                 "device {;votes: 1;}                  | is missing, so that the device is not used",
             })
     void whatVotequorumSwitchesOffIsMentioned(String keys, String warning) throws Exception {

@@ -84,7 +84,7 @@ public final class RulesFile {
             if (!known.contains(key)) {
                 throw new HaConfigException(
                         key,
-                        "'" + key + "' is unknown, there are "
+                        "'" + key + "' is unknown; valid keys are "
                                 + String.join(", ", known.stream().sorted().toList()));
             }
         }

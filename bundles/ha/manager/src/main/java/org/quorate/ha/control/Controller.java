@@ -272,7 +272,7 @@ public final class Controller {
 
     /** Begins to hand this node's services to others, because the machine is shutting down. */
     public void depart() {
-        host.log(Level.INFO, "this machine is switched off, and what runs here goes to others");
+        host.log(Level.INFO, "this machine is shutting down; its services move to other nodes");
         departing = true;
         host.wake();
     }

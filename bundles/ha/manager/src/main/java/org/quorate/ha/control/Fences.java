@@ -88,7 +88,7 @@ final class Fences {
     String problem(String node, Partition partition) {
         long end = end(node);
         return end > 0 && partition.isExclusive()
-                ? "what runs there ends by itself within " + end + " s, or by its watchdog"
+                ? "its services stop within " + end + " s, or its watchdog resets it"
                 : failure(node);
     }
 

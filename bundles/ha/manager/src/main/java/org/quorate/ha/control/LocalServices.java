@@ -274,7 +274,7 @@ final class LocalServices {
             case UNKNOWN -> "may run here";
             case RUNNING -> "runs here";
             case STOPPED -> "does not run here";
-            case BROKEN -> "does not run well, and is started again if it stays here";
+            case BROKEN -> "has failed and will be restarted if it stays on this node";
             case GIVEN_UP -> "cannot be started here";
         };
     }

@@ -71,12 +71,12 @@ final class SelfFence {
             problem = "";
             host.log(
                     Level.INFO,
-                    "the watchdog runs while there are services here; cut off, all of them end within " + end() + " s");
+                    "the watchdog is armed while services run on this node; if the node is isolated, they stop within " + end() + " s");
         } catch (IOException e) {
             triedNanos = host.nanos();
             var text = String.valueOf(e.getMessage());
             if (!text.equals(problem)) {
-                host.log(Level.ERROR, "without a watchdog only devices can fence this node: " + text);
+                host.log(Level.ERROR, "without a watchdog, only fence devices can fence this node: " + text);
                 problem = text;
             }
         }
@@ -151,13 +151,13 @@ final class SelfFence {
 
     private void log() {
         switch (phase) {
-            case HELD -> host.log(Level.INFO, "the others are there again");
+            case HELD -> host.log(Level.INFO, "this node is no longer isolated");
             case STOPPING ->
-                host.log(Level.WARNING, "this node is cut off, and stops its services: others may start them");
+                host.log(Level.WARNING, "this node is isolated and is stopping its services, because other nodes may start them");
             case STARVING ->
                 host.log(
                         Level.ERROR,
-                        "the watchdog resets this machine now, as a service could not be stopped while it is cut off");
+                        "the watchdog will reset this machine, because a service could not be stopped while the node is isolated");
         }
     }
 
@@ -179,7 +179,7 @@ final class SelfFence {
     /** Stops the watchdog that this process started, unless services run that other nodes may start. */
     synchronized void exit(boolean safe) {
         if (!safe) {
-            host.log(Level.ERROR, "services run that others may start, so the watchdog resets this machine");
+            host.log(Level.ERROR, "the watchdog will reset this machine, because it runs services that other nodes may start");
         } else if (started) {
             stop();
         }

@@ -65,7 +65,7 @@ public record LocalState(Condition condition, Optional<Report> report, int failu
     public LocalState probed(ResourceAnswer answer, int maxFailures) {
         return switch (answer) {
             case ResourceAnswer.Running _ -> running();
-            case ResourceAnswer.Stopped _ when isAlive() -> failed("it ended by itself", Remedy.HERE, maxFailures);
+            case ResourceAnswer.Stopped _ when isAlive() -> failed("it exited unexpectedly", Remedy.HERE, maxFailures);
             case ResourceAnswer.Stopped _ -> stopped();
             case ResourceAnswer.Failed(var reason, var remedy) when isAlive() -> failed(reason, remedy, maxFailures);
             case ResourceAnswer.Failed(var reason, var remedy) ->
@@ -99,7 +99,7 @@ public record LocalState(Condition condition, Optional<Report> report, int failu
     public LocalState started(ResourceAnswer answer, int maxFailures) {
         return switch (answer) {
             case ResourceAnswer.Running _ -> running();
-            case ResourceAnswer.Stopped _ -> failed("it ended at once", Remedy.HERE, maxFailures);
+            case ResourceAnswer.Stopped _ -> failed("it exited right after its start", Remedy.HERE, maxFailures);
             case ResourceAnswer.Failed(var reason, var remedy) ->
                 failed(reason, remedy, maxFailures).refusing(refused && remedy != Remedy.HERE);
         };

@@ -62,12 +62,12 @@ public final class Manager {
         }
         var problem = world.node(holder).isOnline()
                 ? notStopped(service, holder)
-                : holder + " has it, and is out of reach; it is stopped there as soon as it is back";
+                : holder + " owns it and is unreachable; it will be stopped when that node returns";
         return Assignment.of(ServiceState.REQUEST_STOP, Set.of(), problem);
     }
 
     private String notStopped(String service, String holder) {
-        var retries = holder + " cannot stop it, and tries again: ";
+        var retries = holder + " cannot stop it and will retry: ";
         return switch (world.report(holder, service).orElse(null)) {
             case Report.NotStopped(var reason, var _) -> retries + reason;
             case Report.Unclear(var reason) -> retries + reason; // as release 0.1.0 reports it
@@ -157,10 +157,10 @@ public final class Manager {
     private String unsure(String service, long question) {
         for (var name : world.ready()) {
             if (world.report(name, service).orElse(null) instanceof Report.Unclear(var reason)) {
-                return name + " may run it, and cannot tell: " + reason;
+                return name + " may be running it, but its probe failed: " + reason;
             }
             if (!world.hasAnswered(name, service, question)) {
-                return name + " has not said yet whether it runs there";
+                return name + " has not yet reported whether it runs the service";
             }
         }
         return "";

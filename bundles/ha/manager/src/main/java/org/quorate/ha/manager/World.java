@@ -65,7 +65,7 @@ public record World(
                 ? node
                 : NodeView.silent(
                         Presence.MISSING,
-                        name + " is no node of this cluster any more; if it is off, remove its folder nodes/" + name);
+                        name + " is no longer a cluster member; if it is powered off, remove its directory nodes/" + name);
     }
 
     Optional<Report> report(String node, String service) {

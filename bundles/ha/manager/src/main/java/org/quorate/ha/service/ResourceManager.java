@@ -87,43 +87,43 @@ public final class ResourceManager implements HighAvailability {
 
         @AttributeDefinition(
                 name = "Monitor interval",
-                description = "Seconds after which a node looks whether its services run still.",
+                description = "Seconds between checks that the services of a node are still running.",
                 min = "1")
         int monitor_seconds() default 10;
 
         @AttributeDefinition(
                 name = "Fence delay",
-                description = "Seconds that a node with services may be out of reach before it is fenced.",
+                description = "Seconds that a node with services may be unreachable before it is fenced.",
                 min = "0")
         int fence_delay_seconds() default 20;
 
         @AttributeDefinition(
-                name = "Fence delay at the start",
-                description = "The same for a node that has not been there since this one started.",
+                name = "Startup fence delay",
+                description = "Fence delay in seconds for a node that has not been seen since this node started.",
                 min = "0")
         int start_delay_seconds() default 180;
 
         @AttributeDefinition(
                 name = "Restart delay",
-                description = "The same for a node whose process was ended in order.",
+                description = "Fence delay in seconds for a node whose process was shut down cleanly.",
                 min = "0")
         int restart_delay_seconds() default 300;
 
         @AttributeDefinition(
                 name = "Watchdog",
                 description =
-                        "Device that resets this machine if it is cut off and its services cannot be stopped, /dev/watchdog for instance; none if empty.")
+                        "Device that resets this machine if it is isolated and cannot stop its services, such as /dev/watchdog. Empty disables the watchdog.")
         String watchdog() default "";
 
         @AttributeDefinition(
                 name = "Watchdog timeout",
-                description = "Seconds after which the device resets the machine, if the kernel does not tell.",
+                description = "Seconds after which the device resets the machine, if the kernel does not report the timeout.",
                 min = "2")
         int watchdog_seconds() default 60;
 
         @AttributeDefinition(
                 name = "Lease",
-                description = "Seconds after which a node with a watchdog stops its services when it is cut off.",
+                description = "Seconds after which a node with a watchdog stops its services when it is isolated.",
                 min = "5")
         int lease_seconds() default 60;
     }
@@ -244,7 +244,7 @@ public final class ResourceManager implements HighAvailability {
         try {
             controller.announceExit();
         } catch (TreeException e) {
-            LOG.log(Level.WARNING, "ha: the others take the end of this node for a failure: {0}", e.getMessage());
+            LOG.log(Level.WARNING, "ha: cannot announce the shutdown, so other nodes will treat it as a failure: {0}", e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -268,7 +268,7 @@ public final class ResourceManager implements HighAvailability {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException | AssertionError e) { // the next look may succeed
-            LOG.log(Level.ERROR, "ha: a defect, report it: " + e, e);
+            LOG.log(Level.ERROR, "ha: internal error; please report it: " + e, e);
         }
     }
 
@@ -276,10 +276,10 @@ public final class ResourceManager implements HighAvailability {
     private void refused(TreeException e) {
         if (e.error() == TreeError.EIO) {
             errors.stopNode(
-                    "ha: this node cannot write to its disk, and others can only take over what it does when it is gone; mend that, and start it again",
+                    "ha: this node cannot write to its disk and is stopping so that other nodes can take over; repair the disk, then start the node",
                     1);
         }
-        LOG.log(Level.DEBUG, "ha: tries again: {0}", e.getMessage());
+        LOG.log(Level.DEBUG, "ha: retrying: {0}", e.getMessage());
     }
 
     @Override
@@ -330,7 +330,7 @@ public final class ResourceManager implements HighAvailability {
         try {
             if (ResourcesFile.parse(new String(content, UTF_8)).containsKey(service) != mustExist) {
                 throw new HaRefusedException(
-                        mustExist ? "there is no service " + service : service + " is there already");
+                        mustExist ? "there is no service " + service : service + " already exists");
             }
             var next = edit.apply(SectionFile.parse(ResourcesFile.PATH, SectionSyntax.HA, content))
                     .bytes();
@@ -356,7 +356,7 @@ public final class ResourceManager implements HighAvailability {
         try {
             files.ask(request, self);
         } catch (TreeException e) {
-            throw new HaRefusedException("the master cannot be asked: " + e.getMessage());
+            throw new HaRefusedException("cannot send the request to the HA master: " + e.getMessage());
         }
     }
 }

@@ -81,7 +81,7 @@ final class Runtimes implements Ports.Agents {
         var runtime = of(service);
         if (runtime.isEmpty()) {
             return new ResourceAnswer.Failed(
-                    "this node has no bundle for services of type '" + type + "'", Remedy.ELSEWHERE);
+                    "this node has no plugin for services of type '" + type + "'", Remedy.ELSEWHERE);
         }
         var resource = new Resource(service.substring(type.length() + 1), options);
         try {

@@ -53,20 +53,20 @@ final class Watchdog implements Ports.WatchdogDevice {
                             Long.decode(Files.readString(file, US_ASCII).strip()))
                     : OptionalLong.empty();
         } catch (NumberFormatException e) {
-            throw new IOException(file + " has no number", e);
+            throw new IOException(file + " has no device number", e);
         }
     }
 
     /** Refuses a device that does not exist or could not be stopped again. */
     private void check() throws IOException {
         if (!Files.exists(path) || path.startsWith(DEVICES) && Files.isRegularFile(path)) {
-            throw new IOException(path + " is no device; load the module of your watchdog, or softdog");
+            throw new IOException(path + " is not a device; load the module of your watchdog, or softdog");
         }
         if (ofKernel(path, "nowayout").orElse(0) != 0) {
             throw new IOException(path + " cannot be stopped once it is started; load its module with nowayout=0");
         }
         if ((ofKernel(path, "options").orElse(MAGIC_CLOSE) & MAGIC_CLOSE) == 0) {
-            throw new IOException(path + " would stop when this process dies, as its driver knows no 'magic close'");
+            throw new IOException(path + " would stop when this process dies, because its driver does not support 'magic close'");
         }
     }
 

@@ -67,7 +67,7 @@ final class WatchdogTimer {
                 }
             }
         } catch (RuntimeException | Error e) { // otherwise the timer would end, and the machine be reset
-            host.log(Level.ERROR, "a defect, report it: " + e);
+            host.log(Level.ERROR, "internal error; please report it: " + e);
         }
     }
 

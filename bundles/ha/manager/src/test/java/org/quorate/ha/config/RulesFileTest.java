@@ -53,7 +53,7 @@ class RulesFileTest {
                 .hasMessage("line 1: affinity:a: must be 'node-affinity' or 'resource-affinity'; "
                         + "line 3: node-affinity:b: resources: 'web' must be TYPE:NAME; "
                         + "line 6: node-affinity:c: nodes: 'n1:high' must be NODE or NODE:PRIORITY; "
-                        + "line 9: node-affinity:d: 'node' is unknown, there are comment, disable, nodes, resources, strict; "
+                        + "line 9: node-affinity:d: 'node' is unknown; valid keys are comment, disable, nodes, resources, strict; "
                         + "line 11: resource-affinity:e: resources must name two or more; "
                         + "line 14: resource-affinity:f: affinity 'none' must be 'positive' or 'negative'");
     }

@@ -67,7 +67,7 @@ class ManagerTest {
     @Test
     void nothingIsStartedBeforeAllHaveSaidWhetherItRunsThere() {
         is("n3", Presence.ONLINE);
-        assertIs(ServiceState.RECOVERY, "", "", Set.of(), "n3 has not said yet whether it runs there");
+        assertIs(ServiceState.RECOVERY, "", "", Set.of(), "n3 has not yet reported whether it runs the service");
         says("n3", STOPPED);
         assertIs(ServiceState.REQUEST_START, "n1", "", Set.of(), "");
     }
@@ -163,14 +163,14 @@ class ManagerTest {
         runsOn("n2");
         want(RequestedState.STOPPED);
         says("n2", new Report.Unclear("it hangs"));
-        assertThat(next().problem()).isEqualTo("n2 cannot stop it, and tries again: it hangs");
+        assertThat(next().problem()).isEqualTo("n2 cannot stop it and will retry: it hangs");
     }
 
     @Test
     void aStopThatKeepsFailingLeadsToErrorUntilTheServiceIsDisabled() {
         runsOn("n2");
         says("n2", new Report.NotStopped("it hangs", 1));
-        assertIs(ServiceState.REQUEST_START, "n2", "", Set.of(), "n2 cannot stop it, and tries again: it hangs");
+        assertIs(ServiceState.REQUEST_START, "n2", "", Set.of(), "n2 cannot stop it and will retry: it hangs");
         says("n2", new Report.NotStopped("it hangs", Report.NotStopped.MAX_ATTEMPTS));
         assertThat(next().state()).isEqualTo(ServiceState.ERROR);
         assertThat(next().problem()).startsWith("n2 cannot stop it: it hangs").contains("fence:reboot -f n2");
@@ -203,7 +203,7 @@ class ManagerTest {
         runsOn("n2");
         nodes.remove("n2");
         assertThat(next().problem())
-                .isEqualTo("n2 is no node of this cluster any more; if it is off, remove its folder nodes/n2");
+                .isEqualTo("n2 is no longer a cluster member; if it is powered off, remove its directory nodes/n2");
     }
 
     @Test

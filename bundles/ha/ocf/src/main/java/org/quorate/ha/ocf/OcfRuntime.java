@@ -40,7 +40,7 @@ public final class OcfRuntime implements ResourceRuntime {
 
     @ObjectClassDefinition(name = "Services with OCF resource agents")
     @interface Config {
-        @AttributeDefinition(name = "Root", description = "The folder with resource.d, where the agents are.")
+        @AttributeDefinition(name = "Root", description = "The directory that contains resource.d with the agents.")
         String root() default "/usr/lib/ocf";
     }
 
@@ -89,7 +89,7 @@ public final class OcfRuntime implements ResourceRuntime {
         var program = agent.program();
         if (!Files.isExecutable(program)) {
             return new Failed(
-                    program + " is not there or cannot be executed: install its package on this node"
+                    program + " is missing or not executable: install its package on this node"
                             + " (of heartbeat: resource-agents), or correct agent",
                     Remedy.ELSEWHERE);
         }

@@ -175,7 +175,7 @@ class OcfRuntimeTest {
         assertThat(runtime.start(WEB, PATIENCE))
                 .isEqualTo(new Failed(
                         folder
-                                + "/resource.d/test/Web is not there or cannot be executed: install its package on this node"
+                                + "/resource.d/test/Web is missing or not executable: install its package on this node"
                                 + " (of heartbeat: resource-agents), or correct agent",
                         Remedy.ELSEWHERE));
     }

@@ -86,7 +86,7 @@ final class Newcomers {
             admitThoseWhoStay();
             takeBackThoseWhoDoNotCome();
         } catch (ConfigurationException e) {
-            LOG.log(Level.DEBUG, "{0}; it is tried again", e.getMessage());
+            LOG.log(Level.DEBUG, "{0}; retrying", e.getMessage());
             lookAfter(RETRY_MILLIS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -134,7 +134,7 @@ final class Newcomers {
                 quorum.setVotes(member.nodeId(), votes);
             }
             file.change(present -> NodelistEdit.admit(present, member.name()));
-            LOG.log(Level.INFO, "node {0} has come, and its votes count: {1}", member.name(), votes);
+            LOG.log(Level.INFO, "node {0} has joined, and its votes count: {1}", member.name(), votes);
         } catch (ConfigurationException | QuorumRefusedException e) {
             LOG.log(Level.WARNING, "node {0} has no vote yet: {1}", member.name(), e.getMessage());
         }
@@ -159,7 +159,7 @@ final class Newcomers {
             errors.stopNode(
                     "node " + self + " was to join the cluster "
                             + file.inUse().cluster().clusterName() + " by " + end
-                            + ", and has reached none of its nodes; see 'quorate netcheck' for what is between them",
+                            + ", but has not reached any member; run 'quorate netcheck' to test the network",
                     1);
         }
     }
@@ -175,7 +175,7 @@ final class Newcomers {
                 departure.takeBack(node.getKey());
                 LOG.log(
                         Level.WARNING,
-                        "node {0} was to join, and has neither come nor said that it has its files; it is taken back",
+                        "node {0} has neither joined nor confirmed that it has its files; rolling back the join",
                         node.getKey());
             } else {
                 next = Math.min(next, Math.max(left, SETTLE_MILLIS));

@@ -36,7 +36,7 @@ import org.quorate.tree.TreeWatch;
 public final class ReplicatedConfiguration {
     private static final System.Logger LOG = System.getLogger(ReplicatedConfiguration.class.getName());
 
-    private static final String NAME = "corosync.conf in the tree";
+    private static final String NAME = "corosync.conf in the cluster file system";
 
     /** The write that removes a running node may need that node's confirmation, so it does not stop at once. */
     private static final Duration STOP_DELAY = Duration.ofSeconds(2);
@@ -179,7 +179,7 @@ public final class ReplicatedConfiguration {
             if (Arrays.equals(content, seen)) {
                 LOG.log(
                         Level.WARNING,
-                        "{0}: is not used, as its config_version is not higher than {1}, which is in use; raise it",
+                        "{0}: ignored, because its config_version is not higher than the active version {1}; increase it",
                         NAME,
                         version());
             }
@@ -212,7 +212,7 @@ public final class ReplicatedConfiguration {
         @Override
         public void refused(ConfigurationException reason) {
             reason.problems().forEach(problem -> LOG.log(Level.ERROR, problem.toString()));
-            LOG.log(Level.ERROR, "{0}: is not used; the configuration stays as it is", NAME);
+            LOG.log(Level.ERROR, "{0}: ignored; the previous configuration stays active", NAME);
             tellAll(
                     ClusterLog.ERROR,
                     "not used, version " + version() + " stays: "

@@ -46,10 +46,10 @@ public final class ReplicatedNodes implements ClusterNodes, SharedConfiguration,
     @ObjectClassDefinition(name = "Nodes of the cluster")
     @interface Config {
         @AttributeDefinition(
-                name = "Patience with a node that joins",
+                name = "Join timeout",
                 min = "1",
                 description =
-                        "Seconds within which it must have come, or have said that it has its files. Then it is taken back.")
+                        "Seconds within which a new node must join or confirm that it has its files. After that, the join is rolled back.")
         int join_patience_seconds() default 300;
     }
 
@@ -191,7 +191,7 @@ public final class ReplicatedNodes implements ClusterNodes, SharedConfiguration,
         var next = file.change(present -> {
             if (!isStillToCome(name, present)) {
                 throw SharedFile.refused(
-                        "has no node " + name + " that is still to come", "remove a member with pvecm delnode");
+                        "has no node " + name + " with a pending join", "remove a member with pvecm delnode");
             }
             return NodelistEdit.without(present, name);
         });
@@ -248,7 +248,7 @@ public final class ReplicatedNodes implements ClusterNodes, SharedConfiguration,
             if (!folders.remove(gone)) {
                 LOG.log(
                         Level.WARNING,
-                        "nodes/{0} still has files, of guests perhaps: move them to other nodes, or remove them",
+                        "nodes/{0} still contains files, possibly of guests; move them to other nodes or remove them",
                         gone);
             }
         } catch (TreeException e) {
@@ -262,7 +262,7 @@ public final class ReplicatedNodes implements ClusterNodes, SharedConfiguration,
         } catch (AccessRefusedException e) {
             LOG.log(
                     Level.WARNING,
-                    "priv/authorized_keys still has the keys of {0}: {1}; take out the lines that end with @{0}",
+                    "priv/authorized_keys still has the keys of {0}: {1}; remove the lines that end with @{0}",
                     gone,
                     e.getMessage());
         }

@@ -19,7 +19,7 @@ import org.quorate.tree.TreeException;
 /** {@code corosync.conf} in the tree, changed by one node at a time, under the lock that Proxmox VE's tools take for it. */
 final class SharedFile {
     static final String FILE = "corosync.conf";
-    private static final String NAME = "corosync.conf in the tree";
+    private static final String NAME = "corosync.conf in the cluster file system";
     private static final String LOCK = "file-corosync_conf";
 
     /** Whoever holds it writes one file. */
@@ -79,7 +79,7 @@ final class SharedFile {
         write(next);
         whenWritten.run();
         await(
-                "version " + version + " is written, and not in use yet",
+                "version " + version + " was written but is not active yet",
                 () -> Long.compareUnsigned(configuration.cluster().configVersion(), version) >= 0);
         return configuration.cluster();
     }
@@ -129,8 +129,8 @@ final class SharedFile {
     void check(CorosyncConf next) throws ConfigurationException {
         if (ClusterConfig.of(next).totem().options().containsKey("key")) {
             throw refused(
-                    "would have the key of the cluster in it, for all who can read the tree",
-                    "move the key to a file of its own, as keyfile in corosync.conf(5) says");
+                    "would expose the cluster key to every reader of the cluster file system",
+                    "move the key to a separate file; see keyfile in corosync.conf(5)");
         }
         try {
             var file = Files.createTempFile("corosync", ".conf");
@@ -144,7 +144,7 @@ final class SharedFile {
                 Files.delete(file);
             }
         } catch (IOException e) {
-            throw refused("cannot be checked: " + e.getMessage(), "make room in the folder for temporary files");
+            throw refused("cannot be checked: " + e.getMessage(), "free space in the temporary directory");
         }
     }
 

@@ -104,7 +104,7 @@ class ReplicatedConfigurationTest {
         file = text(3).replace("127.0.0.1", "127.0.0.2");
         var component = component();
         assertThat(next())
-                .startsWith("fatal node 127.0.0.1 was removed from the cluster: corosync.conf in the tree has");
+                .startsWith("fatal node 127.0.0.1 was removed from the cluster: corosync.conf in the cluster file system has");
         component.close();
     }
 
@@ -181,7 +181,7 @@ class ReplicatedConfigurationTest {
     void aVersionThatIsNotHigherIsToldOnce() throws Exception {
         file = text(2) + "# other\n";
         var component = component();
-        assertThat(next()).startsWith("log {0}: is not used, as its config_version is not higher");
+        assertThat(next()).startsWith("log {0}: ignored, because its config_version is not higher");
         onChange.run();
         onChange.run();
         file = text(3);
@@ -207,8 +207,8 @@ class ReplicatedConfigurationTest {
     void aBadFileIsToldWithAllItsProblems() throws Exception {
         file = "bad";
         var component = component();
-        assertThat(next()).isEqualTo("log corosync.conf in the tree:1: k: found \"bad\", must be good");
-        assertThat(next()).isEqualTo("log {0}: is not used; the configuration stays as it is");
+        assertThat(next()).isEqualTo("log corosync.conf in the cluster file system:1: k: found \"bad\", must be good");
+        assertThat(next()).isEqualTo("log {0}: ignored; the previous configuration stays active");
         component.close();
     }
 
@@ -222,11 +222,11 @@ class ReplicatedConfigurationTest {
         file = "bad";
         onChange.run();
         assertThat(List.of(next(), next(), next()).toString())
-                .contains("all not used, version 2 stays: corosync.conf in the tree:1: k");
+                .contains("all not used, version 2 stays: corosync.conf in the cluster file system:1: k");
         file = text(4);
         onChange.run();
         assertThat(next()).isEqualTo("used " + text(4));
-        assertThat(next()).startsWith("all corosync.conf in the tree: version ").endsWith(" is used");
+        assertThat(next()).startsWith("all corosync.conf in the cluster file system: version ").endsWith(" is used");
         component.close();
     }
 

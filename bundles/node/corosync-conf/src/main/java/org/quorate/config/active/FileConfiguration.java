@@ -188,7 +188,7 @@ public final class FileConfiguration {
                         "",
                         "",
                         "cannot be written (" + e.getMessage() + ")",
-                        "make room for it, or let this user write it"))));
+                        "free disk space, or give this user write permission"))));
             }
         }
 

@@ -125,7 +125,7 @@ public final class Planner {
         } else if (way == Relocation.BY_SESSION) {
             step(
                     BEFORE_ALL,
-                    "all members hear each other there; beside corosync nodes: until all are restarted",
+                    "all members reach each other there; with corosync members: until all are restarted",
                     "",
                     "");
         }

@@ -107,7 +107,7 @@ class PlannerTest {
     @Test
     void aClusterWhoseAddressesAreAllOthersMovesAsAWhole() throws Exception {
         var heard =
-                "then wait until: all members hear each other there; beside corosync nodes: until all are restarted";
+                "then wait until: all members reach each other there; with corosync members: until all are restarted";
         var loaded = "then wait until: all members have loaded the new configuration";
         assertThat(plan(ONE_LINK, text -> text.replace("10.0.0", "10.7.0")))
                 .containsExactly(

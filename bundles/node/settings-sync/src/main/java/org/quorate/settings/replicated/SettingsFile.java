@@ -31,7 +31,7 @@ final class SettingsFile {
             var present = own.get(key);
             if (present == null) {
                 throw new BadSettingsException(
-                        "'" + key + "': is unknown, there are " + String.join(", ", own.keySet()));
+                        "'" + key + "': is unknown; valid keys are " + String.join(", ", own.keySet()));
             }
             settings.put(key, fitting(key, setting.getValue(), present));
         }

@@ -43,11 +43,11 @@ public final class TreeSettings {
 
     private static final System.Logger LOG = System.getLogger(TreeSettings.class.getName());
 
-    @ObjectClassDefinition(name = "Settings in the tree")
+    @ObjectClassDefinition(name = "Cluster-wide settings")
     @interface Config {
         @AttributeDefinition(
                 name = "PIDs",
-                description = "Whose settings may come from the tree. That of a factory allows all its configurations.")
+                description = "The PIDs whose settings may come from the cluster file system. A factory PID allows all its configurations.")
         String[] pids();
     }
 
@@ -129,18 +129,18 @@ public final class TreeSettings {
             for (var pid : node.replaced()) {
                 if (!files.containsKey(pid)) {
                     node.restore(pid);
-                    LOG.log(Level.INFO, "settings of {0}: those of this node are used again", pid);
+                    LOG.log(Level.INFO, "settings of {0}: using the local settings again", pid);
                 }
             }
             for (var file : files.entrySet()) {
                 use(file.getKey(), file.getValue());
             }
         } catch (IllegalStateException deleted) {
-            LOG.log(Level.DEBUG, "a configuration was deleted meanwhile; there is another look");
+            LOG.log(Level.DEBUG, "a configuration was deleted concurrently; the settings will be read again");
         } catch (IOException e) {
             LOG.log(
                     Level.ERROR,
-                    "settings of the tree: cannot be kept ({0}); check the disk of this node",
+                    "cluster-wide settings cannot be saved ({0}); check the disk of this node",
                     e.getMessage());
         }
     }
@@ -186,14 +186,14 @@ public final class TreeSettings {
         problems.remove(pid);
         untold.remove(pid);
         if (node.replace(pid, settings)) {
-            LOG.log(Level.INFO, "settings of {0}: those of the tree are used", pid);
+            LOG.log(Level.INFO, "settings of {0}: using the cluster-wide settings", pid);
         }
     }
 
     private void bad(String pid, String problem) {
         if (!problem.equals(problems.put(pid, problem))) {
-            LOG.log(Level.ERROR, "{0}; the settings before it stay in use", problem);
-            untold.put(pid, problem + "; the settings before it stay in use");
+            LOG.log(Level.ERROR, "{0}; the previous settings stay active", problem);
+            untold.put(pid, problem + "; the previous settings stay active");
             tellAll();
         }
     }
@@ -211,7 +211,7 @@ public final class TreeSettings {
         if (!pids.isEmpty() && !pids.equals(refused)) {
             LOG.log(
                     Level.WARNING,
-                    "settings of {0}: those of the tree are not used, as ''pids'' of {1} in etc/quorate.json does not have it"
+                    "settings of {0}: the cluster-wide settings are ignored, because ''pids'' of {1} in etc/quorate.json does not list this PID"
                             + " ({2} such files)",
                     pids.first(),
                     PID,
