@@ -138,7 +138,8 @@ public final class AuthKey {
         try {
             boolean open = Files.getPosixFilePermissions(keyfile).stream().anyMatch(OF_OTHERS::contains);
             return open
-                    ? Optional.of(keyfile + ": users other than the owner can read or write the cluster key; chmod 400 it")
+                    ? Optional.of(
+                            keyfile + ": users other than the owner can read or write the cluster key; chmod 400 it")
                     : Optional.empty();
         } catch (UnsupportedOperationException _) {
             return Optional.empty(); // a file system without modes

@@ -81,7 +81,8 @@ public record ClusterMembers(int localNodeId, List<ResolvedNode> nodes) {
      * @param where the configuration that lacks this node, and its version, unsigned
      */
     public String removal(String where, long version) {
-        return "node " + local().name() + " was removed from the cluster: " + where + " has not listed it since version "
+        return "node " + local().name() + " was removed from the cluster: " + where
+                + " has not listed it since version "
                 + Long.toUnsignedString(version)
                 + "; to join again, run 'pvecm add HOST --force' here, which renames the existing files; to make it standalone, run 'pvecm leave'";
     }

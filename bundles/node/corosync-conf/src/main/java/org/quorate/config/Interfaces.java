@@ -82,11 +82,16 @@ record Interfaces(SortedMap<Integer, Keys> byLink) {
     }
 
     /** What depends on the transport and on the links that the nodes have. */
-    void checkFor(TransportProfile transport, boolean linked, String clusterName, Nodelist nodelist, Findings findings) {
+    void checkFor(
+            TransportProfile transport, boolean linked, String clusterName, Nodelist nodelist, Findings findings) {
         var links = nodelist.links();
         byLink.forEach((link, keys) -> {
             if (!transport.usesMulticast() && !keys.text("ttl").orElse("1").equals("1")) {
-                keys.problem("ttl", "is for transport " + TransportProfile.MULTICAST_DEFAULT.name() + " only, the transport is " + transport.name(), "remove it");
+                keys.problem(
+                        "ttl",
+                        "is for transport " + TransportProfile.MULTICAST_DEFAULT.name() + " only, the transport is "
+                                + transport.name(),
+                        "remove it");
             }
             if (!linked
                     && !Set.of("0", "1")

@@ -136,8 +136,7 @@ final class QuorumReader {
             return;
         }
         if (options.twoNode()) {
-            quorum.warning(
-                    "auto_tie_breaker", "overrides and disables two_node", "remove one of them");
+            quorum.warning("auto_tie_breaker", "overrides and disables two_node", "remove one of them");
         }
         boolean odd = isOdd(options);
         boolean waits = options.waitForAll().orElse(options.twoNode());
@@ -162,7 +161,8 @@ final class QuorumReader {
             if (expected.isPresent()) {
                 device.problem("votes", "is missing, and must be given when expected_votes is", "add it");
             } else if (!nodelist.nodes().stream().allMatch(node -> node.votes() == 1)) {
-                device.problem("votes", "is missing, and must be given when a node does not have exactly one vote", "add it");
+                device.problem(
+                        "votes", "is missing, and must be given when a node does not have exactly one vote", "add it");
             }
         } else if (expected.isPresent() && expected.getAsInt() - arbiter.votes().orElse(0) < 2) {
             String message = "must leave at least 2 of the expected votes, " + expected.getAsInt() + ", to the nodes";

@@ -96,7 +96,12 @@ final class TotemReader {
                 hash,
                 linkMode(interfaces.rings()),
                 totem.choice(
-                        "ip_version", transport.usesMulticast() ? "ipv4" : "ipv6-4", "ipv4", "ipv6", "ipv4-6", "ipv6-4"),
+                        "ip_version",
+                        transport.usesMulticast() ? "ipv4" : "ipv6-4",
+                        "ipv4",
+                        "ipv6",
+                        "ipv4-6",
+                        "ipv6-4"),
                 options(interfaces));
     }
 
@@ -157,7 +162,8 @@ final class TotemReader {
         } else if (totem.has("link_mode")) {
             totem.warning("rrp_mode", "is a corosync 2 option and is ignored, since link_mode is " + mode, "remove it");
         } else {
-            totem.warning("rrp_mode", "is a corosync 2 option and is treated as link_mode " + rrp, "write link_mode instead");
+            totem.warning(
+                    "rrp_mode", "is a corosync 2 option and is treated as link_mode " + rrp, "write link_mode instead");
             return rrp;
         }
         return mode;
@@ -174,10 +180,14 @@ final class TotemReader {
      */
     private TransportProfile transport(boolean encrypted) {
         boolean given = nodelist.given();
-        totem.check("transport", value -> NAME.matcher(value).matches(), "must be " + TransportProfile.builtInNames() + " or " + NAME_RULE);
+        totem.check(
+                "transport",
+                value -> NAME.matcher(value).matches(),
+                "must be " + TransportProfile.builtInNames() + " or " + NAME_RULE);
         var transport = totem.text("transport")
                 .filter(name -> NAME.matcher(name).matches())
-                .map(TransportProfile::of).orElse(given || encrypted ? TransportProfile.DEFAULT : TransportProfile.MULTICAST_DEFAULT);
+                .map(TransportProfile::of)
+                .orElse(given || encrypted ? TransportProfile.DEFAULT : TransportProfile.MULTICAST_DEFAULT);
         if (!transport.existsInCorosync()) {
             totem.warning(
                     "transport",
@@ -192,8 +202,10 @@ final class TotemReader {
             totem.problem("transport", message, "add a nodelist with a node section for each machine");
         } else if (!totem.has("transport")) {
             String used = encrypted
-                    ? "is not given: " + transport.name() + " is used, and since encryption needs a nodelist this node stays alone"
-                    : "is not given: " + transport.name() + " is used, since without a nodelist other nodes are found by multicast only";
+                    ? "is not given: " + transport.name()
+                            + " is used, and since encryption needs a nodelist this node stays alone"
+                    : "is not given: " + transport.name()
+                            + " is used, since without a nodelist other nodes are found by multicast only";
             totem.warning("transport", used, "add a nodelist with a node section for each machine");
         }
         return transport;

@@ -201,8 +201,7 @@ class ClusterConfigTest {
         assertThat(TestFiles.problems(text))
                 .singleElement()
                 .asString()
-                .isEqualTo(
-                        ":11: node: belongs in nodelist, but is in node; look for a wrong brace above this line");
+                .isEqualTo(":11: node: belongs in nodelist, but is in node; look for a wrong brace above this line");
     }
 
     @Test

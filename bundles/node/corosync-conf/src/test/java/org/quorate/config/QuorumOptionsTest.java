@@ -127,7 +127,10 @@ class QuorumOptionsTest {
     void theVotesOfTheDeviceCanOnlyBeCountedIfAllNodesHaveOne() {
         String uneven =
                 TestFiles.cluster("", "", DEVICE.formatted("")).replace("nodeid: 2", "nodeid: 2\nquorum_votes: 2");
-        assertThat(TestFiles.problems(uneven)).singleElement().asString().contains("when a node does not have exactly one vote");
+        assertThat(TestFiles.problems(uneven))
+                .singleElement()
+                .asString()
+                .contains("when a node does not have exactly one vote");
     }
 
     @Test

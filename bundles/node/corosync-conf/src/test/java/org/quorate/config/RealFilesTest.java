@@ -121,7 +121,8 @@ class RealFilesTest {
                 .anyMatch(
                         w -> w.contains(
                                 ":18: totem.transport: found \"udpu\", has encryption between Quorate nodes only: corosync refuses that"))
-                .anyMatch(w -> w.contains(":4: totem.rrp_mode: found \"passive\", is a corosync 2 option and has no effect"))
+                .anyMatch(w ->
+                        w.contains(":4: totem.rrp_mode: found \"passive\", is a corosync 2 option and has no effect"))
                 .anyMatch(w -> w.contains("bindnetaddr"));
         String named = TestFiles.text(TestFiles.real(7))
                 .replace("nodeid: 1", "nodeid: 1\nname: a")
@@ -130,7 +131,8 @@ class RealFilesTest {
         assertThat(rings.totem().linkMode()).isEqualTo("passive");
         assertThat(rings.warnings())
                 .anyMatch(w -> w.contains("totem.transport: found \"udpu\", has 2 links between Quorate nodes only"))
-                .anyMatch(w -> w.contains("is a corosync 2 option and is treated as link_mode passive; write link_mode instead"));
+                .anyMatch(w -> w.contains(
+                        "is a corosync 2 option and is treated as link_mode passive; write link_mode instead"));
         var active = ClusterConfig.parse(named.replace("rrp_mode: passive", "rrp_mode: active"), "c");
         assertThat(active.totem().linkMode()).isEqualTo("active");
         String both = named.replace("rrp_mode: passive", "rrp_mode: passive\nlink_mode: rr");

@@ -71,7 +71,8 @@ final class SelfFence {
             problem = "";
             host.log(
                     Level.INFO,
-                    "the watchdog is armed while services run on this node; if the node is isolated, they stop within " + end() + " s");
+                    "the watchdog is armed while services run on this node; if the node is isolated, they stop within "
+                            + end() + " s");
         } catch (IOException e) {
             triedNanos = host.nanos();
             var text = String.valueOf(e.getMessage());
@@ -153,7 +154,9 @@ final class SelfFence {
         switch (phase) {
             case HELD -> host.log(Level.INFO, "this node is no longer isolated");
             case STOPPING ->
-                host.log(Level.WARNING, "this node is isolated and is stopping its services, because other nodes may start them");
+                host.log(
+                        Level.WARNING,
+                        "this node is isolated and is stopping its services, because other nodes may start them");
             case STARVING ->
                 host.log(
                         Level.ERROR,
@@ -179,7 +182,9 @@ final class SelfFence {
     /** Stops the watchdog that this process started, unless services run that other nodes may start. */
     synchronized void exit(boolean safe) {
         if (!safe) {
-            host.log(Level.ERROR, "the watchdog will reset this machine, because it runs services that other nodes may start");
+            host.log(
+                    Level.ERROR,
+                    "the watchdog will reset this machine, because it runs services that other nodes may start");
         } else if (started) {
             stop();
         }

@@ -65,7 +65,8 @@ public record World(
                 ? node
                 : NodeView.silent(
                         Presence.MISSING,
-                        name + " is no longer a cluster member; if it is powered off, remove its directory nodes/" + name);
+                        name + " is no longer a cluster member; if it is powered off, remove its directory nodes/"
+                                + name);
     }
 
     Optional<Report> report(String node, String service) {

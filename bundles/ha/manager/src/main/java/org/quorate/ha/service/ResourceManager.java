@@ -117,7 +117,8 @@ public final class ResourceManager implements HighAvailability {
 
         @AttributeDefinition(
                 name = "Watchdog timeout",
-                description = "Seconds after which the device resets the machine, if the kernel does not report the timeout.",
+                description =
+                        "Seconds after which the device resets the machine, if the kernel does not report the timeout.",
                 min = "2")
         int watchdog_seconds() default 60;
 
@@ -244,7 +245,10 @@ public final class ResourceManager implements HighAvailability {
         try {
             controller.announceExit();
         } catch (TreeException e) {
-            LOG.log(Level.WARNING, "ha: cannot announce the shutdown, so other nodes will treat it as a failure: {0}", e.getMessage());
+            LOG.log(
+                    Level.WARNING,
+                    "ha: cannot announce the shutdown, so other nodes will treat it as a failure: {0}",
+                    e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -66,7 +66,8 @@ final class Watchdog implements Ports.WatchdogDevice {
             throw new IOException(path + " cannot be stopped once it is started; load its module with nowayout=0");
         }
         if ((ofKernel(path, "options").orElse(MAGIC_CLOSE) & MAGIC_CLOSE) == 0) {
-            throw new IOException(path + " would stop when this process dies, because its driver does not support 'magic close'");
+            throw new IOException(
+                    path + " would stop when this process dies, because its driver does not support 'magic close'");
         }
     }
 

@@ -104,7 +104,8 @@ class ReplicatedConfigurationTest {
         file = text(3).replace("127.0.0.1", "127.0.0.2");
         var component = component();
         assertThat(next())
-                .startsWith("fatal node 127.0.0.1 was removed from the cluster: corosync.conf in the cluster file system has");
+                .startsWith(
+                        "fatal node 127.0.0.1 was removed from the cluster: corosync.conf in the cluster file system has");
         component.close();
     }
 
@@ -226,7 +227,9 @@ class ReplicatedConfigurationTest {
         file = text(4);
         onChange.run();
         assertThat(next()).isEqualTo("used " + text(4));
-        assertThat(next()).startsWith("all corosync.conf in the cluster file system: version ").endsWith(" is used");
+        assertThat(next())
+                .startsWith("all corosync.conf in the cluster file system: version ")
+                .endsWith(" is used");
         component.close();
     }
 

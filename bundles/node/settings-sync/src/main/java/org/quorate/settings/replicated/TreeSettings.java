@@ -47,7 +47,8 @@ public final class TreeSettings {
     @interface Config {
         @AttributeDefinition(
                 name = "PIDs",
-                description = "The PIDs whose settings may come from the cluster file system. A factory PID allows all its configurations.")
+                description =
+                        "The PIDs whose settings may come from the cluster file system. A factory PID allows all its configurations.")
         String[] pids();
     }
 
