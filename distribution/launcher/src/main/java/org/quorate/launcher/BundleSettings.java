@@ -20,7 +20,7 @@ final class BundleSettings {
     private BundleSettings() {}
 
     /** The document for the Configurator; absent if nothing is set. */
-    static Optional<URI> of(HomeFolders home) throws StartException {
+    static Optional<URI> of(HomeDirectories home) throws StartException {
         var file = home.settings();
         if (!Files.exists(file)) {
             return Optional.empty();

@@ -44,7 +44,7 @@ public final class ConfigurationCheck {
      *
      * @throws StartException if its tree still has the file
      */
-    static void neverHadOne(HomeFolders home) throws StartException {
+    static void neverHadOne(HomeDirectories home) throws StartException {
         if (ProvisioningBridge.isStored(
                 home.root(), home.defaultConfig().getFileName().toString())) {
             throw new StartException(
@@ -96,7 +96,7 @@ public final class ConfigurationCheck {
             } catch (BindException e) {
                 problems.add(refused(link, address, e));
             } catch (IOException e) {
-                problems.add("link " + link + ": " + text(address) + ": " + Reason.of(e));
+                problems.add("link " + link + ": " + text(address) + ": " + IoErrors.describe(e));
             }
         });
         if (!problems.isEmpty()) {

@@ -7,7 +7,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
 /**
- * The directories of a node. In addition to those that bundles use, {@code cache} belongs to the launcher and can be removed while the
+ * Replaced by HomeDirectories. In addition to those that bundles use, {@code cache} belongs to the launcher and can be removed while the
  * node is stopped.
  */
 public record HomeFolders(Path root) {

@@ -24,7 +24,7 @@ public final class HomeLock implements AutoCloseable {
     }
 
     /** Refuses to share it. */
-    public static HomeLock take(HomeFolders home) throws StartException {
+    public static HomeLock take(HomeDirectories home) throws StartException {
         var lock = tryTake(home);
         if (lock.isEmpty()) {
             throw StartException.environment("home " + home.root() + " is in use by process " + holder(pidFile(home))
@@ -34,7 +34,7 @@ public final class HomeLock implements AutoCloseable {
     }
 
     /** Nothing if another process has it. */
-    public static Optional<HomeLock> tryTake(HomeFolders home) throws StartException {
+    public static Optional<HomeLock> tryTake(HomeDirectories home) throws StartException {
         Path file = home.run().resolve("lock");
         try {
             FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -46,11 +46,11 @@ public final class HomeLock implements AutoCloseable {
             Files.writeString(pidFile(home), ProcessHandle.current().pid() + "\n");
             return Optional.of(new HomeLock(channel, pidFile(home)));
         } catch (IOException e) {
-            throw StartException.environment(file + ": " + Reason.of(e) + "; choose another --home");
+            throw StartException.environment(file + ": " + IoErrors.describe(e) + "; choose another --home");
         }
     }
 
-    private static Path pidFile(HomeFolders home) {
+    private static Path pidFile(HomeDirectories home) {
         return home.run().resolve("quorate.pid");
     }
 

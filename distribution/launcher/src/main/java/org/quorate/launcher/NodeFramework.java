@@ -76,7 +76,7 @@ final class NodeFramework {
     }
 
     private static Map<String, Object> properties(Path distribution, NodeOptions options) throws StartException {
-        HomeFolders home = options.home();
+        HomeDirectories home = options.home();
         var properties = new HashMap<String, Object>();
         properties.put("quorate.distribution", distribution.toString());
         properties.put("quorate.home", home.root().toString());
@@ -127,7 +127,8 @@ final class NodeFramework {
                 bundles.add(bundle);
             }
         } catch (IOException e) {
-            throw StartException.environment(folder + ": " + Reason.of(e) + "; rebuild or reinstall the distribution");
+            throw StartException.environment(
+                    folder + ": " + IoErrors.describe(e) + "; rebuild or reinstall the distribution");
         }
         felix.adapt(FrameworkWiring.class).resolveBundles(bundles);
         return bundles;

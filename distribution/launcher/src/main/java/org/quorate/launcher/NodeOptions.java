@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param pinned whether options fix the configuration or engine, so that the node does not become standalone when its file is removed
  */
 record NodeOptions(
-        HomeFolders home,
+        HomeDirectories home,
         Path config,
         Optional<String> name,
         Optional<Path> mount,
@@ -25,7 +25,7 @@ record NodeOptions(
         boolean alone,
         boolean pinned) {
     static NodeOptions of(NodeRequest request) {
-        var home = new HomeFolders(request.home());
+        var home = new HomeDirectories(request.home());
         boolean pinned = request.engine().isPresent() || request.config().isPresent();
         boolean alone = !pinned && Files.notExists(home.defaultConfig());
         return new NodeOptions(

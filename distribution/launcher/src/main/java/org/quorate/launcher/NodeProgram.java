@@ -128,7 +128,7 @@ public final class NodeProgram {
             return Integer.getInteger(EXIT_CODE, 0);
         } catch (IOException e) {
             throw StartException.environment(
-                    "home " + options.home().root() + ": " + Reason.of(e) + "; see its log directory");
+                    "home " + options.home().root() + ": " + IoErrors.describe(e) + "; see its log directory");
         }
     }
 }

@@ -15,7 +15,7 @@ public final class ProvisioningBridge {
     public static HomeLocker locker(Path home) {
         return () -> {
             try {
-                var directories = new HomeFolders(home);
+                var directories = new HomeDirectories(home);
                 directories.create();
                 return HomeLock.take(directories)::close;
             } catch (StartException e) {

@@ -4,16 +4,13 @@ import java.util.List;
 
 /** The transports that come with this version, by the names that {@code totem.transport} has for them. */
 public final class Transports {
-    /** The first is taken where nothing else is asked for. */
+    /** The first is the default. */
     public static final List<String> NAMES = List.of("udpu", "knet", "udp");
-
-    /** For usages. */
-    public static final String TEXT = String.join("|", NAMES);
 
     private Transports() {}
 
     /**
-     * The given one, if there is such a transport.
+     * Returns the name if it is that of a known transport.
      *
      * @param command for messages
      */

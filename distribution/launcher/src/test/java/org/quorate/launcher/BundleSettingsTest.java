@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BundleSettingsTest {
     @Test
     void aFileBeyondALimitIsRefusedInOneLine(@TempDir Path directory) throws Exception {
-        var home = new HomeFolders(directory);
+        var home = new HomeDirectories(directory);
         home.create();
         var files = Map.of(
                 " ".repeat(1 << 20) + "{}", "larger than the limit of 1048576 bytes",
@@ -31,7 +31,7 @@ class BundleSettingsTest {
 
     @Test
     void aByteOrderMarkIsIgnored(@TempDir Path directory) throws Exception {
-        var home = new HomeFolders(directory);
+        var home = new HomeDirectories(directory);
         home.create();
         Files.writeString(home.settings(), "\uFEFF{ }\r\n");
         assertThat(Files.readString(Path.of(BundleSettings.of(home).orElseThrow())))

@@ -91,7 +91,7 @@ class NodeProgramTest {
 
     @Test
     void aHomeBelongsToOneProcessAndIsFreeAfterIt() throws Exception {
-        var home = new HomeFolders(folder.resolve("home"));
+        var home = new HomeDirectories(folder.resolve("home"));
         home.create();
         try (HomeLock _ = HomeLock.take(home)) {
             assertThat(home.run().resolve("quorate.pid"))
@@ -104,7 +104,7 @@ class NodeProgramTest {
     @Test
     void aFolderThatCannotBeMadeIsNamedWithTheReason() throws IOException {
         Path file = Files.writeString(folder.resolve("file"), "");
-        assertThatThrownBy(() -> new HomeFolders(file.resolve("home")).create())
+        assertThatThrownBy(() -> new HomeDirectories(file.resolve("home")).create())
                 .isInstanceOfSatisfying(
                         StartException.class, e -> assertThat(e.exitCode()).isEqualTo(1))
                 .hasMessageContaining("cannot be written (")

@@ -12,7 +12,7 @@ import javax.xml.parsers.ParserConfigurationException;
 import org.jspecify.annotations.Nullable;
 import org.quorate.input.Excerpt;
 import org.quorate.input.LimitedInput;
-import org.quorate.launcher.Reason;
+import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
 import org.quorate.provisioning.CreateRequest;
 import org.quorate.provisioning.home.ClusterFiles;
@@ -65,7 +65,7 @@ final class CmanFile {
         } catch (LimitedInput.TooLargeException e) {
             throw StartException.usage(place + e.getMessage() + "; check that it is the cluster.conf of cman");
         } catch (IOException e) {
-            throw StartException.environment(place + Reason.of(e));
+            throw StartException.environment(place + IoErrors.describe(e));
         } catch (ParserConfigurationException e) {
             throw new IllegalStateException("the XML parser of this JVM does not support secure processing", e);
         }

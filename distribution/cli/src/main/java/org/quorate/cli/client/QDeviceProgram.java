@@ -17,7 +17,7 @@ import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.quorate.input.LimitedInput;
-import org.quorate.launcher.Reason;
+import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -139,7 +139,8 @@ final class QDeviceProgram implements Callable<Integer> {
             throw StartException.environment(
                     "the output of ssh is " + e.getMessage() + "; check the login scripts of " + target);
         } catch (IOException e) {
-            throw StartException.environment("ssh cannot be started: " + Reason.of(e) + "; install openssh-client");
+            throw StartException.environment(
+                    "ssh cannot be started: " + IoErrors.describe(e) + "; install openssh-client");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw StartException.environment("interrupted; nothing was changed in the cluster");

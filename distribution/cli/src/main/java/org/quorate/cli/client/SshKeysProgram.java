@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.quorate.input.LimitedInput;
-import org.quorate.launcher.Reason;
+import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,7 +60,7 @@ final class SshKeysProgram implements Callable<Integer> {
             return LimitedInput.text(file).strip();
         } catch (IOException e) {
             throw StartException.environment(
-                    COMMAND + ": " + file + ": " + Reason.of(e) + "; it must be a public SSH key");
+                    COMMAND + ": " + file + ": " + IoErrors.describe(e) + "; it must be a public SSH key");
         }
     }
 
@@ -72,7 +72,7 @@ final class SshKeysProgram implements Callable<Integer> {
                 keys.add(key(file));
             }
         } catch (IOException e) {
-            throw StartException.environment(COMMAND + ": " + directory + ": " + Reason.of(e) + "; " + remedy);
+            throw StartException.environment(COMMAND + ": " + directory + ": " + IoErrors.describe(e) + "; " + remedy);
         }
         if (keys.isEmpty()) {
             throw StartException.environment(COMMAND + ": " + directory + " has no " + names + "; " + remedy);

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.config.LocalAddresses;
 import org.quorate.input.LimitedInput;
-import org.quorate.launcher.Reason;
+import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
 import org.quorate.pve.formats.DatacenterConfig;
 import picocli.CommandLine.Command;
@@ -99,7 +99,7 @@ final class TunnelProgram implements Callable<Integer> {
                 line = input.readLine();
             }
         } catch (IOException e) {
-            throw StartException.environment(COMMAND + ": cannot read standard input: " + Reason.of(e));
+            throw StartException.environment(COMMAND + ": cannot read standard input: " + IoErrors.describe(e));
         }
     }
 
@@ -170,7 +170,7 @@ final class TunnelProgram implements Callable<Integer> {
         } catch (SocketTimeoutException e) {
             throw StartException.environment(COMMAND + ": no connection within " + ACCEPT_TIMEOUT_MILLIS / 1000 + " s");
         } catch (IOException e) {
-            throw StartException.environment(COMMAND + ": " + command.getFirst() + ": " + Reason.of(e));
+            throw StartException.environment(COMMAND + ": " + command.getFirst() + ": " + IoErrors.describe(e));
         }
     }
 

@@ -13,7 +13,7 @@ import org.quorate.cli.options.Commands;
 import org.quorate.clusterfs.service.Rows;
 import org.quorate.clusterfs.sqlite.TreeFile;
 import org.quorate.clusterfs.tree.Tree;
-import org.quorate.launcher.HomeFolders;
+import org.quorate.launcher.HomeDirectories;
 import org.quorate.launcher.HomeLock;
 import org.quorate.launcher.StartException;
 import org.quorate.provisioning.home.TreeImport;
@@ -160,9 +160,9 @@ public abstract class TransferProgram implements Callable<Integer> {
         if (home.isEmpty()) {
             return merged(file(), items, problems);
         }
-        var folders = new HomeFolders(home.get());
-        folders.create();
-        var lock = HomeLock.tryTake(folders);
+        var directories = new HomeDirectories(home.get());
+        directories.create();
+        var lock = HomeLock.tryTake(directories);
         if (lock.isPresent()) {
             try (var _ = lock.get()) {
                 return merged(file(), items, problems);

@@ -1,0 +1,24 @@
+package org.quorate.launcher;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+
+/** Describes I/O errors for the operator; Java's own messages are often only the path. */
+public final class IoErrors {
+    private IoErrors() {}
+
+    /** Returns the cause in a few words. */
+    public static String describe(IOException e) {
+        return switch (e) {
+            case AccessDeniedException _ -> "permission denied";
+            case NoSuchFileException _ -> "no such file or directory";
+            case NotDirectoryException _, FileAlreadyExistsException _ -> "a file is in the way";
+            case FileSystemException failed when failed.getReason() != null -> failed.getReason();
+            default -> e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
+        };
+    }
+}
