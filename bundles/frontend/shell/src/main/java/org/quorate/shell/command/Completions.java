@@ -3,8 +3,10 @@ package org.quorate.shell.command;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.logging.LogManager;
 import org.apache.felix.gogo.jline.Shell;
+import org.apache.felix.service.command.CommandProcessor;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.annotations.GogoCommand;
 import org.jline.reader.Candidate;
@@ -17,6 +19,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
+import org.quorate.shell.result.CommandHelp;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeException;
@@ -25,7 +28,7 @@ import org.quorate.tree.TreeException;
 @Component(service = Completions.class)
 @GogoCommand(
         scope = "quorate",
-        function = {"__tree", "__bundles", "__loggers"})
+        function = {"__tree", "__bundles", "__loggers", "__commands"})
 public final class Completions {
     private final BundleContext context;
 
@@ -67,6 +70,18 @@ public final class Completions {
     /** All that exist. */
     public List<String> __loggers() {
         return Collections.list(LogManager.getLogManager().getLoggerNames());
+    }
+
+    /** Returns the commands with their descriptions. Bundles that wait for lazy activation are skipped: inspecting a command would start them. */
+    public List<CommandHelp> __commands(CommandSession session) {
+        var lazyScopes = Arrays.stream(context.getBundles())
+                .filter(bundle -> bundle.getState() == Bundle.STARTING)
+                .map(Bundle::getRegisteredServices)
+                .filter(Objects::nonNull)
+                .flatMap(Arrays::stream)
+                .map(service -> service.getProperty(CommandProcessor.COMMAND_SCOPE) + ":")
+                .toList();
+        return SessionCommands.describe(session, command -> lazyScopes.stream().noneMatch(command::startsWith));
     }
 
     private static Candidate candidate(String folder, TreeEntry child) {

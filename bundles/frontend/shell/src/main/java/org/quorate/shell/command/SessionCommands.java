@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.apache.felix.gogo.jline.Shell;
 import org.apache.felix.gogo.runtime.CommandProxy;
 import org.apache.felix.service.command.CommandProcessor;
@@ -41,10 +42,15 @@ public final class SessionCommands {
     /** Of all bundles, plugins included, as far as they say what they do. */
     @Descriptor("Lists the commands")
     public List<CommandHelp> help(CommandSession session) {
+        return describe(session, _ -> true);
+    }
+
+    /** Returns the selected commands that have a description, sorted by name. */
+    static List<CommandHelp> describe(CommandSession session, Predicate<String> selected) {
         var help = new ArrayList<CommandHelp>();
         Set<String> commands = new TreeSet<>(Shell.getCommands(session));
         for (String command : commands) {
-            String description = description(session, command);
+            String description = selected.test(command) ? description(session, command) : "";
             if (!description.isEmpty()) {
                 help.add(new CommandHelp(command, description));
             }
