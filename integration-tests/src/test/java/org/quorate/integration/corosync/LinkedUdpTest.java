@@ -66,7 +66,7 @@ class LinkedUdpTest {
                 assertThat(cluster.network().watched(2, "seen1") > 0).isEqualTo(transport.equals("udp"));
             }
             assertThat(cluster.node(1).counter("operational_entered")).isEqualTo(rings);
-            assertThat(cluster.node(1).log()).contains("is of corosync 2 and taken for link_mode passive");
+            assertThat(cluster.node(1).log()).contains("is a corosync 2 option and is treated as link_mode passive");
         }
     }
 

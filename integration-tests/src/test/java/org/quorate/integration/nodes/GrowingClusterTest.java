@@ -166,7 +166,7 @@ class GrowingClusterTest {
             var joined = joining.join();
             assertThat(joined.exitCode()).as(joined.toString()).isOne();
             assertThat(joined.output()).contains("is standalone again");
-            assertThat(machines.output(2)).contains("n2 was to join the cluster deaf", "has reached none of its nodes");
+            assertThat(machines.output(2)).contains("n2 was to join the cluster deaf", "has not reached any member");
             assertThat(machines.shell(2, "tree:ls")).contains("former");
             Await.until(
                     "n1 expects nobody",

@@ -93,7 +93,7 @@ class HighAvailabilityTest {
         assertThat(runsOn("b")).containsExactly(2);
         assertThat(runsOn("c")).containsExactly(3);
         assertThat(machine(1).resolve("a")).hasContent("one");
-        assertThat(cluster.shell(2, "ha:add ocf:a agent=test:File").output()).contains("ocf:a is there already");
+        assertThat(cluster.shell(2, "ha:add ocf:a agent=test:File").output()).contains("ocf:a already exists");
         cluster.shell(2, "ha:add ocf:d agent=test:File");
         awaitStatus("ocf:d +started ");
         cluster.shell(3, "ha:set ocf:d state=stopped");
@@ -110,7 +110,7 @@ class HighAvailabilityTest {
     @Order(2)
     void aMistakeInTheNameOfAnAgentCanBeMended() throws Exception {
         cluster.shell(1, "ha:add ocf:e agent=test:Fiel");
-        awaitStatus("ocf:e +error +- .* is not there or cannot be executed");
+        awaitStatus("ocf:e +error +- .* is missing or not executable");
         cluster.shell(1, "ha:set ocf:e agent=test:File state=disabled");
         awaitStatus("ocf:e +stopped ");
         cluster.shell(1, "ha:set ocf:e state=started");

@@ -156,7 +156,7 @@ class LiveConfigurationTest {
             awaitInUse(cluster, 4);
 
             publish(cluster, 1, configuration(5, "aes512", 1));
-            var refusal = "corosync.conf in the tree:5: totem.crypto_cipher: found \"aes512\"";
+            var refusal = "corosync.conf in the cluster file system:5: totem.crypto_cipher: found \"aes512\"";
             for (int node : NODES) {
                 Await.until("n" + node + " says why", () -> cluster.log(node).contains(refusal));
                 assertThat(Files.readString(cluster.configuration(node))).isEqualTo(configuration(4, "aes256", 1));

@@ -213,7 +213,7 @@ class RestApiTest {
         start(2, "--rest", address(2) + ":0");
         Await.until("n2 has come", () -> ask("pvecm:nodes").output().contains("n2"));
         expect(401, "was used by n2", api.call("PUT", "cluster/config/nodes/n2", ""));
-        expect(409, "still to come", api.call("DELETE", "cluster/config/nodes/n2", ""));
+        expect(409, "with a pending join", api.call("DELETE", "cluster/config/nodes/n2", ""));
         api.headers = known;
         Await.until(
                 "both have votes",
@@ -395,7 +395,7 @@ class RestApiTest {
     private void configureServices(ApiClient api) throws IOException, InterruptedException {
         var agent = "options=agent%3Dno:Such%0Aport%3D80";
         expect(200, "null", api.call("POST", "cluster/ha/resources", "sid=ocf:web&state=stopped&" + agent));
-        expect(409, "is there already", api.call("POST", "cluster/ha/resources", "sid=ocf:web"));
+        expect(409, "already exists", api.call("POST", "cluster/ha/resources", "sid=ocf:web"));
         expect(400, "'started'", api.call("PUT", "cluster/ha/resources/ocf:web", "state=on"));
         expect(200, "null", api.call("PUT", "cluster/ha/resources/ocf:web", "max_restart=2&delete=port"));
         expect(

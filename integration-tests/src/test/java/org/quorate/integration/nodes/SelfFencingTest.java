@@ -75,7 +75,7 @@ class SelfFencingTest {
     void whatRanOnADeadNodeRunsElsewhereWhenItsWatchdogHasHadItsTime() throws Exception {
         awaitFood(3);
         cluster.kill(3);
-        awaitStatus("ocf:c +fence +n3 .*what runs there ends by itself within 19 s, or by its watchdog");
+        awaitStatus("ocf:c +fence +n3 .*its services stop within 19 s, or its watchdog resets it");
         awaitStatus("ocf:c +started +n[12] ");
         assertThat(cluster.shell(1, "fence:history").output()).containsPattern("n3 +off +watchdog");
         assertThat(last(3)).isNotEqualTo(FAREWELL);
@@ -89,7 +89,7 @@ class SelfFencingTest {
                 "n1 has stopped what it had",
                 () -> !Files.exists(services.machine(1).resolve("a")));
         awaitFood(1);
-        assertThat(cluster.log(1)).contains("this node is cut off, and stops its services");
+        assertThat(cluster.log(1)).contains("this node is isolated and is stopping its services");
         cluster.restart(2);
         cluster.restart(3);
         Await.until(

@@ -100,10 +100,10 @@ class TreeSettingsTest {
         put(FOR_ALL + TREE, "{ \"max.bytes\": 1048576,\n }");
         untilTold(FOR_ALL + TREE + ": line 2, column ");
         put(FOR_ALL + TREE, "{ \"max.bytes\": \"much\" }");
-        untilTold(FOR_ALL + TREE + ": 'max.bytes': found 'much', must be a whole number; the settings before it stay");
+        untilTold(FOR_ALL + TREE + ": 'max.bytes': found 'much', must be a whole number; the previous settings stay");
         put(FOR_ALL + TREE, "{ \"max_bytes\": 1048576 }");
         untilTold(FOR_ALL + TREE
-                + ": 'max_bytes': is unknown, there are deadline.ms, max.bytes, max.entries, max.file.bytes");
+                + ": 'max_bytes': is unknown; valid keys are deadline.ms, max.bytes, max.entries, max.file.bytes");
         assertThat(node.sh(LIMIT)).isEqualTo("200");
         put(FOR_ALL + TREE, mebibytes(250));
         untilLimit(250);
@@ -124,8 +124,9 @@ class TreeSettingsTest {
         remove(FOR_ALL + TREE);
         untilLimit(OWN_LIMIT); // so the first look at all of them is over
         assertThat(log())
-                .contains("settings of org.quorate.clusterfs.sqlite: those of the tree are not used, as 'pids'")
-                .doesNotContain("settings of org.quorate.clusterfs.sqlite: those of the tree are used")
-                .doesNotContain("settings of org.quorate.settings.replicated: those of the tree are used");
+                .contains(
+                        "settings of org.quorate.clusterfs.sqlite: the cluster-wide settings are ignored, because 'pids'")
+                .doesNotContain("settings of org.quorate.clusterfs.sqlite: using the cluster-wide settings")
+                .doesNotContain("settings of org.quorate.settings.replicated: using the cluster-wide settings");
     }
 }

@@ -32,7 +32,10 @@ public record Realm(String type, String name, Map<String, String> properties) {
     /**
      * Returns the sections of a file by name, and the built-in realms. Only an empty line or the next header ends a section. Comments and
      * lines that cannot be read are ignored, and do not hide the keys after them. Of a repeated key the first counts.
+     *
+     * @deprecated Reports no invalid lines. Use {@code org.quorate.pve.formats.DomainsConfig}.
      */
+    @Deprecated(since = "0.2.0")
     public static Map<String, Realm> all(String file) {
         var realms = new TreeMap<String, Realm>();
         realms.put("pam", new Realm("pam", "pam", Map.of()));

@@ -54,7 +54,7 @@ class RemovedNodesTest {
                 .singleElement()
                 .asString()
                 .startsWith(
-                        "2 node n2 was removed from the cluster: corosync.conf of node 1 has it no more since version 9;");
+                        "2 node n2 was removed from the cluster: corosync.conf of node 1 has not listed it since version 9;");
     }
 
     @Test

@@ -106,6 +106,7 @@ class LoginRulesTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // the released method must keep working
     void aCommentDoesNotEndARealm() {
         var realms = Realm.all("ldap: corp\n\tbase_dn dc=a\n#\tserver1 old\n\tserver1 new\n\n\tport 1\n");
         assertThat(realms)
