@@ -1,11 +1,8 @@
 package org.quorate.cli.client;
 
 import java.util.Arrays;
-import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.quorate.launcher.StartException;
 import org.quorate.provisioning.Link;
@@ -40,15 +37,6 @@ final class LinkOptions {
 
     @Option(names = "--link7", paramLabel = "ADDR", description = "Address of this node on link 7.")
     private @Nullable String link7;
-
-    /** Returns the names of these options and of the given ones. */
-    static Set<String> and(String... others) {
-        var names = new TreeSet<>(List.of(others));
-        for (int link = 0; link < Link.MAX_LINKS; link++) {
-            names.add("--link" + link);
-        }
-        return names;
-    }
 
     /** Returns the given links by number. */
     SortedMap<Integer, Link> links(String command) throws StartException {

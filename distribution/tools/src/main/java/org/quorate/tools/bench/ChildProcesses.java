@@ -10,7 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.quorate.launcher.Reason;
+import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
 
 /** Starts the processes of a run and stops those that remain when it is closed. Thread-safe. */
@@ -37,8 +37,8 @@ final class ChildProcesses {
             started.add(process);
             return process;
         } catch (IOException e) {
-            throw StartException.environment(builder.command().getFirst() + " cannot be started: " + Reason.of(e)
-                    + "; check that it is installed");
+            throw StartException.environment(builder.command().getFirst() + " cannot be started: "
+                    + IoErrors.describe(e) + "; check that it is installed");
         }
     }
 
@@ -60,7 +60,7 @@ final class ChildProcesses {
             String text = new String(output.readAllBytes(), StandardCharsets.UTF_8);
             return new Output(process.waitFor(), text);
         } catch (IOException e) {
-            throw StartException.environment(argv + ": " + Reason.of(e));
+            throw StartException.environment(argv + ": " + IoErrors.describe(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw StartException.environment("interrupted");

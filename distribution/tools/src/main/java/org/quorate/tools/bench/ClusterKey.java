@@ -8,7 +8,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Set;
-import org.quorate.launcher.Reason;
+import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
 
 /**
@@ -55,6 +55,6 @@ record ClusterKey(Path file) {
     }
 
     private static StartException notWritten(Path file, IOException e) {
-        return StartException.environment(file + ": " + Reason.of(e) + "; choose another --dir");
+        return StartException.environment(file + ": " + IoErrors.describe(e) + "; choose another --dir");
     }
 }

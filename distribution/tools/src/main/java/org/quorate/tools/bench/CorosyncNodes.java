@@ -13,8 +13,8 @@ import java.util.OptionalDouble;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.Mounts;
-import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
 
 /** A corosync cluster in network namespaces. The load comes from {@code cpg_bench}, an ordinary CPG client. */
@@ -113,7 +113,7 @@ final class CorosyncNodes implements BenchCluster {
             }
             Files.writeString(file, text);
         } catch (IOException e) {
-            throw StartException.environment(file + ": " + Reason.of(e));
+            throw StartException.environment(file + ": " + IoErrors.describe(e));
         }
     }
 
@@ -242,7 +242,7 @@ final class CorosyncNodes implements BenchCluster {
         try {
             return Files.createTempDirectory(Files.createDirectories(parent), "n");
         } catch (IOException e) {
-            throw StartException.environment(parent + ": " + Reason.of(e));
+            throw StartException.environment(parent + ": " + IoErrors.describe(e));
         }
     }
 
@@ -252,7 +252,7 @@ final class CorosyncNodes implements BenchCluster {
             awaitLine(process.inputReader(), "ready");
             return process;
         } catch (IOException e) {
-            throw StartException.environment("cpg_tree of node " + node + ": " + Reason.of(e));
+            throw StartException.environment("cpg_tree of node " + node + ": " + IoErrors.describe(e));
         }
     }
 
@@ -319,7 +319,7 @@ final class CorosyncNodes implements BenchCluster {
             running.remove(node);
             return (seenNanos - killedNanos) / 1e9;
         } catch (IOException e) {
-            throw StartException.environment("cpg_bench watch: " + Reason.of(e));
+            throw StartException.environment("cpg_bench watch: " + IoErrors.describe(e));
         } finally {
             ChildProcesses.stop(List.of(watcher, victims));
         }

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.launcher.Reason;
+import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
 
 /**
@@ -82,7 +82,7 @@ record CorosyncTools(Path program, Optional<FilePrograms> files, String version)
             Files.copy(in, source);
             return source;
         } catch (IOException e) {
-            throw StartException.environment(source + ": " + Reason.of(e) + "; choose another --dir");
+            throw StartException.environment(source + ": " + IoErrors.describe(e) + "; choose another --dir");
         }
     }
 

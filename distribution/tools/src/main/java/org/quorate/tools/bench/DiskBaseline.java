@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.quorate.launcher.Reason;
+import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
 
 /**
@@ -37,7 +37,7 @@ record DiskBaseline(String fileSystem, List<Double> millis) {
                     Files.getFileStore(directory).type(),
                     millis.stream().sorted().toList());
         } catch (IOException e) {
-            throw StartException.environment(file + ": " + Reason.of(e) + "; choose another --dir");
+            throw StartException.environment(file + ": " + IoErrors.describe(e) + "; choose another --dir");
         }
     }
 

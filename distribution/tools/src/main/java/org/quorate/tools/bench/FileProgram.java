@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.quorate.launcher.Reason;
+import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
 
 /**
@@ -33,7 +33,7 @@ final class FileProgram implements FileLoad {
             try {
                 operation.prepare(directory);
             } catch (IOException e) {
-                throw StartException.environment(directory + ": " + Reason.of(e));
+                throw StartException.environment(directory + ": " + IoErrors.describe(e));
             }
         }
         return result(Parallel.on(

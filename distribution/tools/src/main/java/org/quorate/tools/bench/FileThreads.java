@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.quorate.launcher.Reason;
+import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
 
 /** Generates load with threads of this process. Each thread performs at least one operation. */
@@ -48,11 +48,12 @@ final class FileThreads implements FileLoad {
                     Statistics.quantile(millis, 0.99).orElseThrow());
         } catch (ExecutionException e) {
             if (e.getCause() instanceof IOException failed) {
-                throw StartException.environment(operation.text() + " in " + directories + ": " + Reason.of(failed));
+                throw StartException.environment(
+                        operation.text() + " in " + directories + ": " + IoErrors.describe(failed));
             }
             throw new IllegalStateException(e.getCause());
         } catch (IOException e) {
-            throw StartException.environment(directories + ": " + Reason.of(e));
+            throw StartException.environment(directories + ": " + IoErrors.describe(e));
         }
     }
 

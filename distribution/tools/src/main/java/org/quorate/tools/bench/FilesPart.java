@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.quorate.launcher.Reason;
+import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
 import org.quorate.tools.bench.FileLoad.Operation;
 
@@ -202,7 +202,7 @@ final class FilesPart {
             remove(all.filter(directory -> directory.getFileName().toString().startsWith(DIRECTORY))
                     .toList());
         } catch (IOException e) {
-            throw StartException.environment(tree + ": " + Reason.of(e));
+            throw StartException.environment(tree + ": " + IoErrors.describe(e));
         }
     }
 
@@ -215,7 +215,8 @@ final class FilesPart {
                 WorkDirectory.delete(directories.get(number));
                 return true;
             } catch (IOException e) {
-                throw StartException.environment("cannot remove " + directories.get(number) + ": " + Reason.of(e));
+                throw StartException.environment(
+                        "cannot remove " + directories.get(number) + ": " + IoErrors.describe(e));
             }
         });
     }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.quorate.launcher.Reason;
+import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
 
 /**
@@ -32,7 +32,7 @@ record FormedRing(LocalDateTime open, LocalDateTime formed) {
         try {
             return of(Files.readAllLines(log), members);
         } catch (IOException e) {
-            throw StartException.environment(log + ": " + Reason.of(e));
+            throw StartException.environment(log + ": " + IoErrors.describe(e));
         }
     }
 

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.Mounts;
-import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
 import org.quorate.tools.bench.FileLoad.Operation;
 
@@ -51,7 +51,7 @@ final class FuseBaseline {
             Files.createDirectories(source);
             Files.createDirectories(mount);
         } catch (IOException e) {
-            throw StartException.environment(mount + ": " + Reason.of(e) + "; choose another --dir");
+            throw StartException.environment(mount + ": " + IoErrors.describe(e) + "; choose another --dir");
         }
         var reply = children.run(List.of("bindfs", source.toString(), mount.toString()), SECONDS);
         if (reply.exitCode() != 0) {

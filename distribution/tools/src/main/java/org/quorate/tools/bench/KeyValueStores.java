@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.quorate.launcher.Reason;
+import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
 
 /**
@@ -83,7 +83,7 @@ final class KeyValueStores {
             try {
                 ProcessHandle.of(Long.parseLong(Files.readString(file).strip())).ifPresent(servers::add);
             } catch (IOException e) {
-                throw StartException.environment(file + ": " + Reason.of(e));
+                throw StartException.environment(file + ": " + IoErrors.describe(e));
             }
         }
     }

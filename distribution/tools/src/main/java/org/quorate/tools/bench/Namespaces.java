@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.launcher.Reason;
+import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
 
 /**
@@ -147,7 +147,7 @@ final class Namespaces {
                 return new ChildProcesses.Output(process.waitFor(), text);
             }
         } catch (IOException e) {
-            throw StartException.environment(scripts + "/cluster.sh: " + Reason.of(e));
+            throw StartException.environment(scripts + "/cluster.sh: " + IoErrors.describe(e));
         }
     }
 }

@@ -16,9 +16,9 @@ import java.util.function.IntFunction;
 import org.quorate.cli.client.CommandClient;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
-import org.quorate.launcher.HomeFolders;
+import org.quorate.launcher.HomeDirectories;
+import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.Mounts;
-import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
 import org.quorate.tools.demo.DemoNode;
 import org.quorate.tools.demo.DemoState;
@@ -110,7 +110,7 @@ final class QuorateNodes implements BenchCluster {
                 Files.createDirectories(config.getParent());
                 Files.writeString(config, BenchConfig.text(network, transportSettings, token, nodes, second));
             } catch (IOException e) {
-                throw StartException.environment(config + ": " + Reason.of(e) + "; choose another --dir");
+                throw StartException.environment(config + ": " + IoErrors.describe(e) + "; choose another --dir");
             }
             if (settings.isPresent()) {
                 copySettings(settings.get(), node(number).home());
@@ -127,9 +127,9 @@ final class QuorateNodes implements BenchCluster {
 
     private static void copySettings(Path file, Path home) throws StartException {
         try {
-            Files.copy(file, new HomeFolders(home).settings());
+            Files.copy(file, new HomeDirectories(home).settings());
         } catch (IOException e) {
-            throw StartException.environment("--settings " + file + ": " + Reason.of(e));
+            throw StartException.environment("--settings " + file + ": " + IoErrors.describe(e));
         }
     }
 
@@ -160,7 +160,7 @@ final class QuorateNodes implements BenchCluster {
                 }
             }
         } catch (IOException e) {
-            throw StartException.environment(home + ": " + Reason.of(e));
+            throw StartException.environment(home + ": " + IoErrors.describe(e));
         }
         throw StartException.environment(node(number).name() + " did not receive the cluster file system; see " + log);
     }

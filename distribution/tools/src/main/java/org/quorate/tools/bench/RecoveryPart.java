@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import org.quorate.launcher.Reason;
+import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
 import org.quorate.tools.bench.FileLoad.Operation;
 
@@ -72,7 +72,7 @@ final class RecoveryPart {
                 Files.write(directory.resolve("r" + number), new byte[Operation.SMALL_BYTES]);
             }
         } catch (IOException e) {
-            throw StartException.environment(directory + ": " + Reason.of(e));
+            throw StartException.environment(directory + ": " + IoErrors.describe(e));
         }
     }
 
@@ -83,7 +83,7 @@ final class RecoveryPart {
                 throw StartException.environment(directory + " has " + found + " files, not " + FILES);
             }
         } catch (IOException e) {
-            throw StartException.environment(directory + ": " + Reason.of(e));
+            throw StartException.environment(directory + ": " + IoErrors.describe(e));
         }
     }
 
@@ -136,7 +136,7 @@ final class RecoveryPart {
             try {
                 Files.write(file, new byte[Operation.SMALL_BYTES]);
             } catch (IOException e) {
-                throw StartException.environment(file + ", while another node was killed: " + Reason.of(e));
+                throw StartException.environment(file + ", while another node was killed: " + IoErrors.describe(e));
             }
             longestNanos = Math.max(longestNanos, System.nanoTime() - beganNanos);
         }

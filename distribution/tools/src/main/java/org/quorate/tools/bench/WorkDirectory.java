@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
-import org.quorate.launcher.Reason;
+import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
 import org.quorate.tools.demo.DemoNode;
 
@@ -30,7 +30,7 @@ record WorkDirectory(Path path, boolean temporary) {
             return new WorkDirectory(Files.createDirectories(path), false);
         } catch (IOException e) {
             throw StartException.environment(
-                    "cannot create the work directory: " + Reason.of(e) + "; choose one with --dir");
+                    "cannot create the work directory: " + IoErrors.describe(e) + "; choose one with --dir");
         }
     }
 

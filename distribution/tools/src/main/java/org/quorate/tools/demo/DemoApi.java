@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import org.quorate.cli.client.CommandClient;
-import org.quorate.launcher.Reason;
+import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
 
 /** Sets the password of {@code root@pam} and reports the REST addresses of the nodes. */
@@ -39,7 +39,7 @@ final class DemoApi {
             lines.add("REST API: user root@pam, password " + password + " (" + first.resolve(FILE)
                     + "). For the web console, omit /api2/json:");
         } catch (IOException e) {
-            return List.of("Cannot set the password for the REST API: " + Reason.of(e));
+            return List.of("Cannot set the password for the REST API: " + IoErrors.describe(e));
         }
         long end = System.nanoTime() + TIMEOUT.toNanos();
         for (var node : cluster.nodes()) {

@@ -15,8 +15,8 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.NodeEntry;
 import org.quorate.config.Problem;
+import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.Mounts;
-import org.quorate.launcher.Reason;
 import org.quorate.launcher.StartException;
 
 /**
@@ -70,7 +70,7 @@ record DemoCluster(Path directory, List<DemoNode> nodes, String net, boolean fre
             }
         } catch (IOException e) {
             throw StartException.environment(
-                    options.directory() + " cannot be written (" + Reason.of(e) + "); choose another --dir");
+                    options.directory() + " cannot be written (" + IoErrors.describe(e) + "); choose another --dir");
         }
         return cluster;
     }

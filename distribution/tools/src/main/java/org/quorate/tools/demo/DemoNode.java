@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.launcher.Reason;
+import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
 
 /**
@@ -94,7 +94,7 @@ public record DemoNode(Path directory, int number) {
 
     private StartException notStarted(Path program, IOException e) {
         return StartException.environment(
-                name() + " cannot be started: " + Reason.of(e) + "; check that " + program + " exists");
+                name() + " cannot be started: " + IoErrors.describe(e) + "; check that " + program + " exists");
     }
 
     /** Returns the running process, even if it was started manually. A reused process ID is ignored. */
@@ -116,7 +116,10 @@ public record DemoNode(Path directory, int number) {
                     Arrays.asList(Files.readString(process.resolve("cmdline")).split("\0"));
             Path started = Files.readSymbolicLink(process.resolve("cwd"));
             int option = argv.indexOf("--home");
-            return argv.stream().anyMatch(word -> word.endsWith("/org.quorate.cli.jar"))
+            // Nodes started by 0.1.0 run from the launcher jar.
+            return argv.stream()
+                            .anyMatch(word ->
+                                    word.endsWith("/org.quorate.cli.jar") || word.endsWith("/org.quorate.launcher.jar"))
                     && option > 0
                     && option + 1 < argv.size()
                     && started.resolve(argv.get(option + 1)).normalize().equals(home());
