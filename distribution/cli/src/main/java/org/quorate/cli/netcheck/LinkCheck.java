@@ -18,7 +18,7 @@ import org.quorate.netcheck.host.Exchange;
 import org.quorate.netcheck.host.Places;
 import org.quorate.netcheck.probe.Check;
 import org.quorate.netcheck.probe.Check.Place;
-import org.quorate.netcheck.probe.Seal;
+import org.quorate.netcheck.probe.PacketAuthenticator;
 
 /** Measures for some seconds the way from this machine to a node that listens for it, link by link. */
 public final class LinkCheck {
@@ -52,7 +52,8 @@ public final class LinkCheck {
                 common.add(Places.of(link, NetcheckProgram.free(address)));
             }
         }
-        var check = new Check(name, new SecureRandom().nextLong(), Seal.ofCode(code), PLAN, PATIENCE, false);
+        var check =
+                new Check(name, new SecureRandom().nextLong(), PacketAuthenticator.ofCode(code), PLAN, PATIENCE, false);
         try (var exchange = new Exchange(check, common)) {
             for (var place : exchange.places()) {
                 check.add(place, "", Objects.requireNonNull(places.get(place.link())), System.nanoTime());

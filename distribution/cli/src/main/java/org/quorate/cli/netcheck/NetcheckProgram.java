@@ -23,7 +23,7 @@ import org.quorate.netcheck.host.Places;
 import org.quorate.netcheck.host.Reachability;
 import org.quorate.netcheck.probe.Check;
 import org.quorate.netcheck.probe.Check.Place;
-import org.quorate.netcheck.probe.Seal;
+import org.quorate.netcheck.probe.PacketAuthenticator;
 import org.quorate.netcheck.probe.Session;
 
 /** Measures before there is a cluster; the report on standard output, everything else on standard error. */
@@ -156,7 +156,13 @@ final class NetcheckProgram {
     }
 
     private Check check(String code, String name, CheckPlan plan, boolean listening) {
-        return new Check(name, new SecureRandom().nextLong(), Seal.ofCode(code), plan, options.timeout(), listening);
+        return new Check(
+                name,
+                new SecureRandom().nextLong(),
+                PacketAuthenticator.ofCode(code),
+                plan,
+                options.timeout(),
+                listening);
     }
 
     private boolean print(Check check, List<Session> sessions, List<Finding> hints) throws InterruptedException {
