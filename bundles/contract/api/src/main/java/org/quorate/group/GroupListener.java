@@ -22,7 +22,9 @@ public interface GroupListener {
      *
      * @param message little endian, read-only, valid only during the call
      * @return whether the listener consumed the message
+     * @deprecated A scheduling hint for the built-in bundles. Plugins use {@link #delivered}.
      */
+    @Deprecated(since = "0.2.0")
     default boolean take(GroupMember sender, ByteBuffer message) {
         return false;
     }

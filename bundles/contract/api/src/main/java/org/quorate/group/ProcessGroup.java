@@ -30,7 +30,10 @@ public interface ProcessGroup extends AutoCloseable {
     /**
      * Queues a message like {@link #send(Duration, ByteBuffer...)}, with a scheduling hint that the provider may
      * ignore.
+     *
+     * @deprecated A scheduling hint for the built-in bundles. Plugins use {@link #send(Duration, ByteBuffer...)}.
      */
+    @Deprecated(since = "0.2.0")
     default void send(Urgency urgency, Duration deadline, ByteBuffer... parts)
             throws GroupException, InterruptedException {
         send(deadline, parts);
@@ -40,7 +43,10 @@ public interface ProcessGroup extends AutoCloseable {
      * Runs a non-blocking task that sends messages. If this node holds an idle token, the provider may order the
      * messages on the calling thread and {@linkplain GroupListener#take offer} them to their listeners before
      * returning. This saves two thread wake-ups.
+     *
+     * @deprecated A scheduling hint for the built-in bundles. Plugins use {@link #send(Duration, ByteBuffer...)} directly.
      */
+    @Deprecated(since = "0.2.0")
     default void promptly(Runnable sending) {
         sending.run();
     }
@@ -62,7 +68,10 @@ public interface ProcessGroup extends AutoCloseable {
      * Runs a non-blocking task, on any thread, once the messages delivered to this process so far have left this node.
      * The task runs immediately unless the provider briefly delays transmission because other local senders are about
      * to send. Per-message work can then be done once for the batch.
+     *
+     * @deprecated A scheduling hint for the built-in bundles. Plugins use {@link #whenHeldByAll}.
      */
+    @Deprecated(since = "0.2.0")
     default void whenSent(Runnable task) {
         task.run();
     }

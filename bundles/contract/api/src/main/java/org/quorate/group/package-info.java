@@ -4,11 +4,10 @@
  *
  * <p>A sender also receives its own messages, at their position in that order. Membership changes are events in the
  * same order. Each joined process has its own delivery thread, which calls its {@link org.quorate.group.GroupListener},
- * so a slow listener delays no other process. A latency-critical listener can
- * {@linkplain org.quorate.group.GroupListener#take take} a message before it reaches that thread.
+ * so a slow listener delays no other process.
  */
 @Export
-@Version("1.3.0")
+@Version("1.3.1")
 @NullMarked
 package org.quorate.group;
 

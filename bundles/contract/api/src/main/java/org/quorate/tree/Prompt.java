@@ -6,7 +6,10 @@ import java.util.function.Supplier;
  * Declares that a callback is non-blocking and returns within microseconds. Such a callback may run on the thread that
  * handles the ring's token, which saves a thread switch. A callback that blocks there stalls the cluster and can cause
  * token loss, so it should only record the event or hand it to another thread.
+ *
+ * @deprecated A scheduling hint for the built-in bundles. Plugins use {@link ClusterTree#watch} and the plain methods.
  */
+@Deprecated(since = "0.2.0")
 public final class Prompt {
     /**
      * The service property that marks a listener or recorder as non-blocking if it is {@code true}. A service without

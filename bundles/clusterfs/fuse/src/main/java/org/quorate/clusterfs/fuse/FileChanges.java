@@ -14,6 +14,7 @@ import org.quorate.tree.TreeEntry.Kind;
 import org.quorate.tree.TreeException;
 
 /** Requests that open files and change their content. Thread safe; nothing here waits. */
+@SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
 final class FileChanges {
     private static final int O_ACCMODE = 03;
     private static final int O_TRUNC = 01000;

@@ -17,6 +17,7 @@ import org.quorate.tree.TreeListener;
  * the same thing in that time gives one more event, which is told, and by then both are made; or ours is refused, and then
  * the event that was kept back is told after all. Thread safe.
  */
+@SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
 final class OwnChanges implements TreeListener {
     /** How many changes touch a thing, and how many of their events did not come yet. */
     private static final class UnderWay {

@@ -31,6 +31,7 @@ import org.quorate.tree.TreeStatus;
  * limits, errors, events. What the ring does to a change is done by an executor: it decides when the change is applied.
  * Thread safe.
  */
+@SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
 public final class InMemoryTree implements ClusterTree {
     private static final int MAX_FILE_BYTES = 1 << 20;
     private static final int MAX_ENTRIES = 1 << 18;

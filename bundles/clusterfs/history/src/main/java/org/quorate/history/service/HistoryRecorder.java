@@ -37,6 +37,7 @@ import org.quorate.tree.Prompt;
         service = {TreeRecorder.class, HistoryRecorder.class},
         property = Prompt.PROPERTY + ":Boolean=true")
 @Designate(ocd = HistoryRecorder.Config.class)
+@SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
 public final class HistoryRecorder implements TreeRecorder {
     static final String PID = "org.quorate.history";
     static final String FILE_NAME = "history.db";

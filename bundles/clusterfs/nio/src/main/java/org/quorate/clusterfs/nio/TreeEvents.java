@@ -15,6 +15,7 @@ import org.quorate.tree.TreeListener;
 @Component(
         service = {TreeListener.class, TreeEvents.class},
         property = Prompt.PROPERTY + ":Boolean=true")
+@SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
 public final class TreeEvents implements TreeListener {
     private final List<TreeListener> watches = new CopyOnWriteArrayList<>();
 

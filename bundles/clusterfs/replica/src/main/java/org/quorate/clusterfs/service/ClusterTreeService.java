@@ -68,6 +68,7 @@ import org.quorate.tree.TreeWatch;
         configurationPolicy = ConfigurationPolicy.REQUIRE,
         service = ClusterTree.class)
 @Designate(ocd = ClusterTreeService.Config.class)
+@SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
 public final class ClusterTreeService implements ClusterTree {
     static final String PID = "org.quorate.clusterfs";
 

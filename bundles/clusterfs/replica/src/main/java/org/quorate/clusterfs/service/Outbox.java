@@ -29,6 +29,7 @@ import org.quorate.group.Urgency;
  * until the group has taken the message. While the replica is not synced, changes are held back, since what a member
  * sends then can come at another place in the order elsewhere.
  */
+@SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
 final class Outbox {
     private static final int MAX_HELD = 10_000;
     private static final long MAX_HELD_BYTES = 64L << 20;

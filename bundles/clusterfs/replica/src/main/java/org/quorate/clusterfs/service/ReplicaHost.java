@@ -49,6 +49,7 @@ import org.quorate.tree.TreeProblem;
  * <p>The guard is that of the replica. Nothing that waits is called with it held. A change that takes microseconds is made on the thread of
  * the ring itself, which never waits for the guard.
  */
+@SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
 final class ReplicaHost {
     private static final System.Logger LOG = System.getLogger(ReplicaHost.class.getName());
 

@@ -20,6 +20,7 @@ import org.quorate.tree.Prompt;
  *
  * <p>It is answered when all its messages are delivered here or could not be sent. The first error counts.
  */
+@SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
 final class Request {
     private final String what;
     private final List<Operation> operations;

@@ -11,6 +11,7 @@ import org.quorate.group.ProcessGroup;
 import org.quorate.group.ProcessGroups;
 
 /** One life in the group, from joining to leaving: turns what the group says into events of the replica. */
+@SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
 final class Session implements GroupListener {
     private final ReplicaHost host;
     private final ProcessGroups provider;

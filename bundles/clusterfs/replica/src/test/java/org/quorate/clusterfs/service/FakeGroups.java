@@ -22,6 +22,7 @@ import org.quorate.group.ProcessGroups;
  * One group in memory. Each member has a delivery thread; the order is that of a lock. Who sends is the ring: what listeners take at
  * once, they take on that thread.
  */
+@SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
 final class FakeGroups {
     private final List<Member> members = new ArrayList<>();
     private final List<Runnable> unconfirmed = new ArrayList<>();

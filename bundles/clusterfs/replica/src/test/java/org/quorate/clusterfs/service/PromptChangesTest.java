@@ -17,6 +17,7 @@ import org.quorate.tree.TreeListener;
 
 /** Which thread makes a change and tells of it. That of the ring is here the one that asks for it. */
 @Timeout(300)
+@SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
 class PromptChangesTest {
     private final FakeGroups medium = new FakeGroups();
 

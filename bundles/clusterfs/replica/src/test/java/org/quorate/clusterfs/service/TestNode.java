@@ -27,6 +27,7 @@ import org.quorate.tree.TreeException;
 import org.quorate.tree.TreeListener;
 
 /** The service of one node with fakes around it. */
+@SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
 final class TestNode implements AutoCloseable, Quorum {
     /** Only a failure takes so long. */
     static final int DEADLINE_MILLIS = 60_000;

@@ -20,6 +20,7 @@ import org.quorate.tree.TreeListener;
 @Component(
         service = {EventQueues.class, QuorumListener.class, TreeListener.class},
         property = Prompt.PROPERTY + ":Boolean=true")
+@SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
 public final class EventQueues implements QuorumListener, TreeListener {
     private static final int QUEUE_CAPACITY = 1000;
 

@@ -29,6 +29,7 @@ import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 
 /** What nodes have in common, as files of the tree. Who writes waits until all have it. */
+@SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
 final class HaFiles implements HaStore {
     private static final String RESOURCES = ResourcesFile.PATH;
     private static final String RULES = RulesFile.PATH;

@@ -30,6 +30,7 @@ import org.quorate.totem.cpg.CpgReason;
  * A local process in a group: sends by way of the ring host, and hears on a thread of its own. What its listener takes at once, it
  * hears on the ring thread, or on that of a sender who stands in for it, unless something waits before it.
  */
+@SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
 final class LocalProcess implements ProcessGroup, CpgListener {
     private static final System.Logger LOG = System.getLogger(LocalProcess.class.getName());
 

@@ -15,6 +15,7 @@ import org.quorate.group.GroupMember;
 import org.quorate.group.MembershipChange;
 
 /** Writes down what a process hears, and lets a test wait for it. */
+@SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
 final class Recorder implements GroupListener {
     private final List<String> messages = new ArrayList<>();
     private List<GroupMember> members = List.of();

@@ -41,6 +41,7 @@ import org.quorate.totem.RingEvent;
 import org.quorate.totem.RingSettings;
 import org.quorate.totem.cpg.CpgProcess;
 
+@SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
 class RingHostTest {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
