@@ -8,7 +8,7 @@
  * calls the core on one thread and carries out its effects in order.
  *
  * <p>The rules and their names are those of corosync's {@code votequorum(5)}; where they are kept more strictly, the
- * README of the bundle says so.
+ * manual says so in {@code docs/guide/quorum.md}.
  *
  * <p>Exported for the simulator, which runs this very code; no contract.
  */
