@@ -8,7 +8,7 @@
  *
  * <p>A node of the kernel is an inode of the tree plus one, so that the root is 1 and nodes survive a rename. Reads and
  * writes bypass the page cache; each write is one change of the cluster, and its error is the error of the call. The
- * behaviour at the mount is that of pmxcfs where its users depend on it; the README lists the differences.
+ * behaviour at the mount is that of pmxcfs where its users depend on it; see docs/reference/compatibility.md.
  */
 @NullMarked
 package org.quorate.clusterfs.fuse;
