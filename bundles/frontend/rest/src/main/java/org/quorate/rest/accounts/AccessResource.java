@@ -27,7 +27,7 @@ import org.quorate.pve.formats.DomainsConfig;
 import org.quorate.rest.accounts.AccountReplies.Child;
 import org.quorate.rest.accounts.AccountReplies.ListedRealm;
 import org.quorate.rest.accounts.AccountReplies.RealmDetails;
-import org.quorate.rest.response.Refused;
+import org.quorate.rest.response.ApiException;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 import org.quorate.tree.ClusterTree;
@@ -85,11 +85,11 @@ public final class AccessResource {
             @Context SecurityContext context) {
         var caller = Rights.of(accounts, context).caller();
         if (!caller.may("Sys.Audit", "/access/realm") && !caller.may("Realm.Allocate", "/access/realm")) {
-            throw Refused.forbidden("Sys.Audit or Realm.Allocate on /access/realm");
+            throw ApiException.forbidden("Sys.Audit or Realm.Allocate on /access/realm");
         }
         var realm = DomainsConfig.parse(domains()).realms().get(name);
         if (realm == null) {
-            throw Refused.wrong("realm", "there is no realm " + name);
+            throw ApiException.invalid("realm", "there is no realm " + name);
         }
         var shown = new TreeMap<>(realm.properties());
         shown.keySet().removeAll(SECRETS);
@@ -127,7 +127,7 @@ public final class AccessResource {
             throws InterruptedException {
         var rights = Rights.of(accounts, context);
         if (rights.isToken()) {
-            throw new Refused(FORBIDDEN, "a token cannot change passwords; log in as its user");
+            throw new ApiException(FORBIDDEN, "a token cannot change passwords; log in as its user");
         }
         var file = accounts.present();
         if (!rights.is(user)) {
@@ -135,7 +135,7 @@ public final class AccessResource {
             rights.requireRealm(user);
         }
         if (!file.entries(Kind.USER).containsKey(user)) {
-            throw Refused.wrong("userid", "there is no user " + user);
+            throw ApiException.invalid("userid", "there is no user " + user);
         }
         rights.requireStoredPassword(user);
         Edits.checkPassword(password);
@@ -145,19 +145,19 @@ public final class AccessResource {
         try {
             access.setPassword(user, password);
         } catch (AccessRefusedException e) {
-            throw Refused.conflict(e.getMessage());
+            throw ApiException.conflict(e.getMessage());
         }
     }
 
     /** A wrong password counts as a failed login. A ticket, which a login accepts, confirms nothing. */
     private void confirm(String caller, @Nullable String password, String from) throws InterruptedException {
         if (password == null || password.startsWith(Ticket.START)) {
-            throw Refused.wrong(CONFIRMATION, "must be the current password of " + caller);
+            throw ApiException.invalid(CONFIRMATION, "must be the current password of " + caller);
         }
         try {
             access.login(caller, password, from);
         } catch (AccessRefusedException e) {
-            throw Refused.forbidden(CONFIRMATION + " of " + caller + ": " + e.getMessage());
+            throw ApiException.forbidden(CONFIRMATION + " of " + caller + ": " + e.getMessage());
         }
     }
 }

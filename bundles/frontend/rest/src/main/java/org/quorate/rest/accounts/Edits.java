@@ -9,7 +9,7 @@ import org.quorate.access.AccessControl;
 import org.quorate.access.AccessRefusedException;
 import org.quorate.access.Accounts;
 import org.quorate.access.UserConfig;
-import org.quorate.rest.response.Refused;
+import org.quorate.rest.response.ApiException;
 
 /** What the changes of accounts have in common. */
 final class Edits {
@@ -22,7 +22,7 @@ final class Edits {
         try {
             accounts.change(change);
         } catch (AccessRefusedException e) {
-            throw Refused.conflict(e.getMessage());
+            throw ApiException.conflict(e.getMessage());
         }
     }
 
@@ -30,7 +30,7 @@ final class Edits {
     static void checkPassword(String password) {
         int length = password.getBytes(UTF_8).length;
         if (length < AccessControl.SHORTEST_PASSWORD || length > AccessControl.LONGEST_PASSWORD) {
-            throw Refused.wrong(
+            throw ApiException.invalid(
                     "password",
                     "has " + length + " bytes; the length must be " + AccessControl.SHORTEST_PASSWORD + " to "
                             + AccessControl.LONGEST_PASSWORD);

@@ -23,7 +23,7 @@ import org.quorate.access.UserConfig;
 import org.quorate.access.UserConfig.Kind;
 import org.quorate.rest.accounts.AccountReplies.GroupDetails;
 import org.quorate.rest.accounts.AccountReplies.ListedGroup;
-import org.quorate.rest.response.Refused;
+import org.quorate.rest.response.ApiException;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 
@@ -67,7 +67,7 @@ public final class GroupsResource {
             throws InterruptedException {
         Rights.of(accounts, context).change(present -> {
             if (present.entries(Kind.GROUP).containsKey(group)) {
-                throw Refused.wrong("groupid", "already exists");
+                throw ApiException.invalid("groupid", "already exists");
             }
             return present.with(Kind.GROUP, group, comment == null ? Map.of() : Map.of("comment", comment));
         });
@@ -76,7 +76,7 @@ public final class GroupsResource {
     private static Map<String, String> fields(UserConfig file, String group) {
         var fields = file.entries(Kind.GROUP).get(group);
         if (fields == null) {
-            throw Refused.wrong("groupid", "there is no group " + group);
+            throw ApiException.invalid("groupid", "there is no group " + group);
         }
         return fields;
     }
@@ -90,7 +90,7 @@ public final class GroupsResource {
                     String group,
             @Context SecurityContext context) {
         if (!Rights.of(accounts, context).mayReadGroup(group)) {
-            throw Refused.forbidden("Sys.Audit, User.Modify or Group.Allocate on " + Rights.GROUPS + "/" + group);
+            throw ApiException.forbidden("Sys.Audit, User.Modify or Group.Allocate on " + Rights.GROUPS + "/" + group);
         }
         var fields = fields(accounts.present(), group);
         return new GroupDetails(UserConfig.words(fields.getOrDefault("users", "")), fields.getOrDefault("comment", ""));

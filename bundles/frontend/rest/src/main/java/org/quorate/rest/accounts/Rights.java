@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.quorate.access.Accounts;
 import org.quorate.access.Caller;
 import org.quorate.access.UserConfig;
-import org.quorate.rest.response.Refused;
+import org.quorate.rest.response.ApiException;
 
 /** Decides what the caller of one request may do with accounts. Each {@code require} method refuses with status 403. */
 record Rights(Accounts accounts, Caller caller) {
@@ -36,7 +36,7 @@ record Rights(Accounts accounts, Caller caller) {
     }
 
     private static void refuse(String reason) {
-        throw Refused.forbidden(reason);
+        throw ApiException.forbidden(reason);
     }
 
     boolean isToken() {
@@ -123,7 +123,7 @@ record Rights(Accounts accounts, Caller caller) {
      */
     void requireStoredPassword(String user) {
         if (!accounts.acceptsPassword(user)) {
-            throw Refused.wrong(
+            throw ApiException.invalid(
                     "password",
                     "cannot be stored for users of realm " + UserConfig.realmOf(user)
                             + "; set it in that realm's directory");

@@ -23,7 +23,7 @@ import org.quorate.access.Accounts;
 import org.quorate.access.UserConfig;
 import org.quorate.access.UserConfig.Kind;
 import org.quorate.rest.accounts.AccountReplies.Role;
-import org.quorate.rest.response.Refused;
+import org.quorate.rest.response.ApiException;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 
@@ -72,7 +72,7 @@ public final class RolesResource {
         Rights.of(accounts, context).change(present -> {
             if (accounts.knownRoles().containsKey(role)
                     || present.entries(Kind.ROLE).containsKey(role)) {
-                throw Refused.wrong("roleid", "already exists");
+                throw ApiException.invalid("roleid", "already exists");
             }
             return present.with(Kind.ROLE, role, Map.of(PRIVILEGES, privileges == null ? "" : privileges));
         });
@@ -80,7 +80,7 @@ public final class RolesResource {
 
     private static UserConfig mustHave(UserConfig file, String role) {
         if (!file.entries(Kind.ROLE).containsKey(role)) {
-            throw Refused.wrong("roleid", "there is no role " + role + " that can be changed");
+            throw ApiException.invalid("roleid", "there is no role " + role + " that can be changed");
         }
         return file;
     }

@@ -21,7 +21,7 @@ import org.quorate.access.UserConfig;
 import org.quorate.access.UserConfig.Kind;
 import org.quorate.access.UserConfig.Rule;
 import org.quorate.rest.accounts.AccountReplies.AclEntry;
-import org.quorate.rest.response.Refused;
+import org.quorate.rest.response.ApiException;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 
@@ -140,7 +140,7 @@ public final class RulesResource {
         }
         if (SUBSTITUTES.entrySet().stream()
                 .noneMatch(area -> path.startsWith(area.getKey()) && caller.may(area.getValue(), path))) {
-            throw Refused.forbidden(MODIFY + " on " + path);
+            throw ApiException.forbidden(MODIFY + " on " + path);
         }
         for (var role : roles) {
             var defined = file.entries(Kind.ROLE).getOrDefault(role, Map.of()).getOrDefault("privs", "");
@@ -150,7 +150,7 @@ public final class RulesResource {
                     || !privileges.stream()
                             .allMatch(privilege -> caller.may(privilege, path)
                                     && (!propagates || caller.may(privilege, path + "/*")))) {
-                throw Refused.forbidden(
+                throw ApiException.forbidden(
                         MODIFY + " on " + path + " for role " + role + ", which is not within your own privileges");
             }
         }
@@ -160,7 +160,7 @@ public final class RulesResource {
             List<String> names, String parameter, @Nullable String list, String before, Set<String> known) {
         for (var name : UserConfig.words(list == null ? "" : list)) {
             if (!known.contains(name)) {
-                throw Refused.wrong(parameter, name + " does not exist");
+                throw ApiException.invalid(parameter, name + " does not exist");
             }
             names.add(before + name);
         }

@@ -23,7 +23,7 @@ import org.quorate.access.UserConfig.Kind;
 import org.quorate.rest.accounts.AccountReplies.CreatedToken;
 import org.quorate.rest.accounts.AccountReplies.ListedToken;
 import org.quorate.rest.accounts.AccountReplies.Token;
-import org.quorate.rest.response.Refused;
+import org.quorate.rest.response.ApiException;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 
@@ -62,7 +62,7 @@ public final class TokensResource {
     private static Map<String, String> fields(UserConfig file, String id) {
         var fields = file.entries(Kind.TOKEN).get(id);
         if (fields == null) {
-            throw Refused.wrong("tokenid", "there is no token " + id);
+            throw ApiException.invalid("tokenid", "there is no token " + id);
         }
         return fields;
     }
@@ -101,10 +101,10 @@ public final class TokensResource {
         rights.change(present -> {
             rights.requireIssue(present, id);
             if (!present.entries(Kind.USER).containsKey(user)) {
-                throw Refused.wrong("userid", "there is no user " + user);
+                throw ApiException.invalid("userid", "there is no user " + user);
             }
             if (present.entries(Kind.TOKEN).containsKey(id)) {
-                throw Refused.wrong("tokenid", "already exists");
+                throw ApiException.invalid("tokenid", "already exists");
             }
             return present.with(Kind.TOKEN, id, fields);
         });
@@ -112,7 +112,7 @@ public final class TokensResource {
             return new CreatedToken(id, Token.of(fields), accounts.renewSecret(id));
         } catch (AccessRefusedException e) {
             Edits.change(accounts, present -> present.without(Kind.TOKEN, id));
-            throw Refused.conflict(e.getMessage());
+            throw ApiException.conflict(e.getMessage());
         }
     }
 

@@ -33,7 +33,7 @@ import org.quorate.rest.accounts.AccountReplies.ListedUser;
 import org.quorate.rest.accounts.AccountReplies.Token;
 import org.quorate.rest.accounts.AccountReplies.User;
 import org.quorate.rest.accounts.AccountReplies.UserDetails;
-import org.quorate.rest.response.Refused;
+import org.quorate.rest.response.ApiException;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 
@@ -113,7 +113,7 @@ public final class UsersResource {
         }
         rights.change(present -> {
             if (present.entries(Kind.USER).containsKey(user)) {
-                throw Refused.wrong("userid", "already exists");
+                throw ApiException.invalid("userid", "already exists");
             }
             var added = present.with(Kind.USER, user, fields.over(Map.of("enable", "1", "expire", "0")));
             return groups == null ? added : inGroups(added, user, groups, false);
@@ -123,7 +123,7 @@ public final class UsersResource {
                 access.setPassword(user, password);
             } catch (AccessRefusedException e) {
                 Edits.change(accounts, present -> present.without(Kind.USER, user));
-                throw Refused.conflict(e.getMessage());
+                throw ApiException.conflict(e.getMessage());
             }
         }
     }
@@ -133,7 +133,7 @@ public final class UsersResource {
         var known = file.entries(Kind.GROUP);
         for (var group : groups) {
             if (!known.containsKey(group)) {
-                throw Refused.wrong("groups", "there is no group " + group);
+                throw ApiException.invalid("groups", "there is no group " + group);
             }
         }
         if (also) {
@@ -145,7 +145,7 @@ public final class UsersResource {
     private static Map<String, String> fields(UserConfig file, String user) {
         var fields = file.entries(Kind.USER).get(user);
         if (fields == null) {
-            throw Refused.wrong("userid", "there is no user " + user);
+            throw ApiException.invalid("userid", "there is no user " + user);
         }
         return fields;
     }
@@ -220,7 +220,7 @@ public final class UsersResource {
 
     private static void protectFactors(Rights rights, String before, String after) {
         if (!before.equals(after) && (rights.isToken() || !rights.caller().isRootEquivalent())) {
-            throw Refused.forbidden(
+            throw ApiException.forbidden(
                     "changing 'keys' requires Permissions.Modify on / and is not allowed with an API token");
         }
     }
@@ -238,7 +238,7 @@ public final class UsersResource {
         var rights = Rights.of(accounts, context);
         rights.requireRealm(user);
         if (user.equals(UserConfig.ROOT)) {
-            throw Refused.wrong("userid", UserConfig.ROOT + " cannot be removed");
+            throw ApiException.invalid("userid", UserConfig.ROOT + " cannot be removed");
         }
         rights.change(present -> {
             rights.requireManage(present, user);

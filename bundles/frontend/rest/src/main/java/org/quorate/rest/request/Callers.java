@@ -15,7 +15,7 @@ import org.quorate.access.AccessRefusedException;
 import org.quorate.access.AuditLog;
 import org.quorate.access.Caller;
 import org.quorate.access.JoinTokens;
-import org.quorate.rest.response.Refused;
+import org.quorate.rest.response.ApiException;
 
 /** Finds out who calls: by the cookie with a ticket, or by a token in the header {@code Authorization}. */
 @Component(service = Callers.class)
@@ -53,17 +53,17 @@ public final class Callers {
             }
             var cookie = RequestLimits.cookies(request).get(COOKIE);
             if (cookie == null) {
-                throw new Refused(UNKNOWN, "no ticket");
+                throw new ApiException(UNKNOWN, "no ticket");
             }
             var ticket = ticket(cookie.getValue());
             var caller = access.ofTicket(ticket);
             if (!request.getMethod().equals("GET")
                     && !isEqual(request.getHeaderString(CSRF), access.csrfToken(ticket))) {
-                throw new Refused(UNKNOWN, "permission denied - invalid csrf token");
+                throw new ApiException(UNKNOWN, "permission denied - invalid csrf token");
             }
             return caller;
         } catch (AccessRefusedException e) {
-            throw new Refused(UNKNOWN, String.valueOf(e.getMessage()));
+            throw new ApiException(UNKNOWN, String.valueOf(e.getMessage()));
         }
     }
 
@@ -109,7 +109,7 @@ public final class Callers {
             return joiner;
         } catch (AccessRefusedException e) {
             audit.refused(Audit.PROGRAM, joiner.getName(), Origin.of(request), String.valueOf(e.getMessage()));
-            throw new Refused(UNKNOWN, String.valueOf(e.getMessage()));
+            throw new ApiException(UNKNOWN, String.valueOf(e.getMessage()));
         }
     }
 }

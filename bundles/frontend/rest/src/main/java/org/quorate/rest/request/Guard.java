@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.access.Caller;
-import org.quorate.rest.response.Refused;
+import org.quorate.rest.response.ApiException;
 import org.quorate.spi.rest.Allowed;
 
 /** Stands before one method: lets only those in who may, with parameters that are as they must be. */
@@ -82,13 +82,14 @@ final class Guard implements ContainerRequestFilter {
                         .isPresent();
         if (!may) {
             var needed = declaration.allowed().map(rule -> rule.value() + " on " + place(rule, path));
-            throw new Refused(FORBIDDEN, "Permission check failed (" + needed.orElse("only root@pam is allowed") + ")");
+            throw new ApiException(
+                    FORBIDDEN, "Permission check failed (" + needed.orElse("only root@pam is allowed") + ")");
         }
     }
 
     private static void refuse(Map<String, String> errors) {
         if (!errors.isEmpty()) {
-            throw Refused.wrong(errors);
+            throw ApiException.invalid(errors);
         }
     }
 

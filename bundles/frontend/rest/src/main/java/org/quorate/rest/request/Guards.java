@@ -14,7 +14,7 @@ import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 import org.quorate.access.AuditLog;
-import org.quorate.rest.response.Refused;
+import org.quorate.rest.response.ApiException;
 
 /** Puts a guard before each method of each resource, whoever brings it. */
 @Component(
@@ -46,7 +46,7 @@ public final class Guards implements DynamicFeature, Feature {
 
         @Override
         public void filter(ContainerRequestContext request) {
-            throw new Refused(
+            throw new ApiException(
                     FAILED,
                     "this route is disabled because its parameter declarations are invalid; see the log of this node");
         }

@@ -3,7 +3,7 @@ package org.quorate.rest.request;
 import org.quorate.access.AccessRefusedException;
 import org.quorate.access.Caller;
 import org.quorate.access.JoinTokens;
-import org.quorate.rest.response.Refused;
+import org.quorate.rest.response.ApiException;
 
 /** A machine that presents a join token for one node. It has no privileges. */
 public record Joiner(JoinTokens tokens, String token, String node) implements Caller {
@@ -14,7 +14,7 @@ public record Joiner(JoinTokens tokens, String token, String node) implements Ca
         try {
             tokens.use(token, node, step);
         } catch (AccessRefusedException e) {
-            throw new Refused(UNAUTHORIZED, String.valueOf(e.getMessage()));
+            throw new ApiException(UNAUTHORIZED, String.valueOf(e.getMessage()));
         }
     }
 

@@ -26,8 +26,8 @@ import org.quorate.access.NodeCertificates;
 import org.quorate.access.PinnedServer;
 import org.quorate.config.ClusterMembers.ResolvedNode;
 import org.quorate.config.KnownNodes;
+import org.quorate.rest.response.ApiException;
 import org.quorate.rest.response.ForwardedBody;
-import org.quorate.rest.response.Refused;
 import org.quorate.status.ClusterStatus;
 
 /**
@@ -85,9 +85,10 @@ public final class NodeProxy {
         var node = members.nodes().stream()
                 .filter(member -> member.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> Refused.wrong("node", "there is no node " + name));
+                .orElseThrow(() -> ApiException.invalid("node", "there is no node " + name));
         if (request.getHeaderString(FORWARDED) != null) {
-            throw new Refused(UNREACHABLE, "this node is " + members.local().name() + ", not " + name);
+            throw new ApiException(
+                    UNREACHABLE, "this node is " + members.local().name() + ", not " + name);
         }
         return Optional.of(send(request, node, form));
     }
@@ -95,10 +96,10 @@ public final class NodeProxy {
     private Response send(ContainerRequestContext request, ResolvedNode node, byte[] form) {
         var address = status.value(node.nodeId(), ADDRESS_KEY)
                 .map(value -> new String(value, UTF_8))
-                .orElseThrow(() -> new Refused(UNREACHABLE, node.name() + " is offline or has no REST API"));
+                .orElseThrow(() -> new ApiException(UNREACHABLE, node.name() + " is offline or has no REST API"));
         var fingerprint = certificates
                 .fingerprint(node.name())
-                .orElseThrow(() -> new Refused(UNREACHABLE, node.name() + " has no certificate"));
+                .orElseThrow(() -> new ApiException(UNREACHABLE, node.name() + " has no certificate"));
         var uri = request.getUriInfo().getRequestUri();
         var query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();
         var forwarded = HttpRequest.newBuilder(URI.create("https://" + address + uri.getRawPath() + query))
@@ -124,10 +125,10 @@ public final class NodeProxy {
                     .entity(new ForwardedBody(response.body()))
                     .build();
         } catch (IOException e) {
-            throw new Refused(UNREACHABLE, node.name() + " is not responding at " + address);
+            throw new ApiException(UNREACHABLE, node.name() + " is not responding at " + address);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Refused(UNREACHABLE, "this node is shutting down");
+            throw new ApiException(UNREACHABLE, "this node is shutting down");
         }
     }
 

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.input.JsonLimits;
-import org.quorate.rest.response.Refused;
+import org.quorate.rest.response.ApiException;
 
 /** Parameters in the body of a request: a form, or a JSON object with texts, numbers and truth values. */
 final class RequestBody {
@@ -50,7 +50,8 @@ final class RequestBody {
         if (type == null || type.isCompatible(MediaType.APPLICATION_FORM_URLENCODED_TYPE)) {
             return ofForm(new String(content, UTF_8));
         }
-        throw new Refused(OF_OTHER_TYPE, "send parameters as application/x-www-form-urlencoded or application/json");
+        throw new ApiException(
+                OF_OTHER_TYPE, "send parameters as application/x-www-form-urlencoded or application/json");
     }
 
     private static Map<String, List<String>> ofForm(String text) {
@@ -72,14 +73,14 @@ final class RequestBody {
         try {
             return URLDecoder.decode(text, UTF_8);
         } catch (IllegalArgumentException e) {
-            throw new Refused(BAD, "the form contains a % that is not followed by two hexadecimal digits");
+            throw new ApiException(BAD, "the form contains a % that is not followed by two hexadecimal digits");
         }
     }
 
     private static Map<String, List<String>> ofJson(byte[] content) {
         var text = decoded(content);
         JsonLimits.violation(text).ifPresent(problem -> {
-            throw new Refused(BAD, "the JSON body exceeds a limit in " + problem);
+            throw new ApiException(BAD, "the JSON body exceeds a limit in " + problem);
         });
         try (var reader = JSON.createReader(new StringReader(text))) {
             countFields(text);
@@ -87,9 +88,9 @@ final class RequestBody {
             reader.readObject().forEach((name, value) -> parameters.put(name, texts(value)));
             return parameters;
         } catch (JsonException | IllegalStateException e) {
-            throw new Refused(BAD, "the body is not a JSON object: " + e.getMessage());
+            throw new ApiException(BAD, "the body is not a JSON object: " + e.getMessage());
         } catch (NumberFormatException _) {
-            throw new Refused(BAD, "the JSON body has a number whose exponent is out of range");
+            throw new ApiException(BAD, "the JSON body has a number whose exponent is out of range");
         }
     }
 

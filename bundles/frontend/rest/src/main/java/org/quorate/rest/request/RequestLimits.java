@@ -10,7 +10,7 @@ import java.util.Map;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsExtension;
 import org.quorate.input.LimitedInput;
-import org.quorate.rest.response.Refused;
+import org.quorate.rest.response.ApiException;
 
 /**
  * Applies the limits that hold for every request, before it is matched or authenticated. The body limit also covers
@@ -45,7 +45,7 @@ public final class RequestLimits implements ContainerRequestFilter {
 
     static void checkFields(String where, long count) {
         if (count > MAX_FIELDS) {
-            throw new Refused(BAD_REQUEST, "the " + where + " has more than " + MAX_FIELDS + " fields");
+            throw new ApiException(BAD_REQUEST, "the " + where + " has more than " + MAX_FIELDS + " fields");
         }
     }
 
@@ -54,12 +54,12 @@ public final class RequestLimits implements ContainerRequestFilter {
         try {
             return request.getCookies();
         } catch (IllegalArgumentException _) {
-            throw new Refused(BAD_REQUEST, "the Cookie header is malformed");
+            throw new ApiException(BAD_REQUEST, "the Cookie header is malformed");
         }
     }
 
-    static Refused tooLarge(int maxBytes) {
-        return new Refused(TOO_LARGE, "the request has more than " + maxBytes + " bytes");
+    static ApiException tooLarge(int maxBytes) {
+        return new ApiException(TOO_LARGE, "the request has more than " + maxBytes + " bytes");
     }
 
     /** Reports a body that is too large, truncated or badly chunked as the client's fault, not as status 500. */
@@ -93,10 +93,10 @@ public final class RequestLimits implements ContainerRequestFilter {
             source.close();
         }
 
-        private static Refused refusal(IOException e) {
+        private static ApiException refusal(IOException e) {
             return e instanceof LimitedInput.TooLargeException
                     ? tooLarge(MAX_BODY_BYTES)
-                    : new Refused(BAD_REQUEST, "the body of the request is incomplete; send it again");
+                    : new ApiException(BAD_REQUEST, "the body of the request is incomplete; send it again");
         }
     }
 }

@@ -22,8 +22,8 @@ import org.quorate.inventory.ClusterNode;
 import org.quorate.inventory.NodeDirectory;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumExplainer;
+import org.quorate.rest.response.ApiException;
 import org.quorate.rest.response.IndexEntry;
-import org.quorate.rest.response.Refused;
 import org.quorate.rest.response.Reply;
 import org.quorate.rest.response.StandardJson;
 import org.quorate.spi.rest.Allowed;
@@ -136,7 +136,7 @@ public final class ClusterResource {
     private int nodeId(String name) {
         return nodes.find(name)
                 .map(ClusterNode::nodeId)
-                .orElseThrow(() -> Refused.wrong("without", "there is no node " + name));
+                .orElseThrow(() -> ApiException.invalid("without", "there is no node " + name));
     }
 
     /** Lists the newest log entries. Without {@code Sys.Syslog}, callers see only their own. */

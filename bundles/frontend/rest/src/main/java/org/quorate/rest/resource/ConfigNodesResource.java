@@ -41,7 +41,7 @@ import org.quorate.node.NodeHome;
 import org.quorate.quorum.Quorum;
 import org.quorate.rest.request.ByJoiner;
 import org.quorate.rest.request.Joiner;
-import org.quorate.rest.response.Refused;
+import org.quorate.rest.response.ApiException;
 import org.quorate.spi.rest.Field;
 
 /** {@code /cluster/config/nodes/NODE}: who belongs to the cluster. */
@@ -104,7 +104,7 @@ public final class ConfigNodesResource {
         ConfigReplies.JoinFiles files;
         try {
             files = invite(node, newcomer, links);
-        } catch (Refused e) {
+        } catch (ApiException e) {
             release(token, node);
             throw e;
         }
@@ -127,7 +127,7 @@ public final class ConfigNodesResource {
         } catch (ConfigurationException e) {
             throw refused(e);
         } catch (IllegalArgumentException e) {
-            throw Refused.wrong("link0", String.valueOf(e.getMessage()));
+            throw ApiException.invalid("link0", String.valueOf(e.getMessage()));
         }
     }
 
@@ -143,7 +143,7 @@ public final class ConfigNodesResource {
     }
 
     /** Keys of the file are named as the parameters that they come from. Where none is wrong, the cluster does not allow it now. */
-    private static Refused refused(ConfigurationException e) {
+    private static ApiException refused(ConfigurationException e) {
         var errors = new TreeMap<String, String>();
         for (var problem : e.problems()) {
             var key = problem.key().substring(problem.key().lastIndexOf('.') + 1);
@@ -156,8 +156,8 @@ public final class ConfigNodesResource {
             }
         }
         return errors.isEmpty()
-                ? Refused.conflict(e.getMessage())
-                : new Refused(BAD, String.valueOf(e.getMessage()), errors);
+                ? ApiException.conflict(e.getMessage())
+                : new ApiException(BAD, String.valueOf(e.getMessage()), errors);
     }
 
     private static ConfigReplies.JoinFiles files(ClusterConfig cluster, String key) {
@@ -174,7 +174,7 @@ public final class ConfigNodesResource {
             throws InterruptedException {
         if (caller.getUserPrincipal() instanceof Joiner joiner) {
             if (!isJoining(node)) {
-                throw new Refused(
+                throw new ApiException(
                         UNAUTHORIZED,
                         "this token was used by " + node
                                 + ", whose join has ended; create a new one with 'pvecm token'");

@@ -15,10 +15,10 @@ import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ClusterConfig;
 import org.quorate.provisioning.Request;
 import org.quorate.provisioning.RequestCodec;
-import org.quorate.rest.response.Refused;
+import org.quorate.rest.response.ApiException;
 import org.quorate.tasks.Tasks;
 
-/** The way of this node into a cluster: a task, as the node has to start again for it. */
+/** Creates or joins a cluster. This runs as a task, because the node restarts. */
 @Component(service = Entry.class)
 public final class Entry {
     private static final int IN_NO_CLUSTER = 424;
@@ -31,20 +31,20 @@ public final class Entry {
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable ActiveConfiguration configuration;
 
-    /** Begins such tasks. */
+    /** Creates the component. */
     @Activate
     public Entry(@Reference Tasks tasks) {
         this.tasks = tasks;
     }
 
-    /** That of this node; absent in no cluster. */
+    /** Returns the configuration of the cluster; empty on a standalone node. */
     Optional<ClusterConfig> cluster() {
         return Optional.ofNullable(configuration).map(ActiveConfiguration::cluster);
     }
 
-    /** For calls that are about a cluster; Proxmox VE has that status for it. */
-    static Refused inNoCluster() {
-        return new Refused(IN_NO_CLUSTER, "this node is in no cluster; make one, or join one");
+    /** Refuses a call that needs a cluster, with the status that Proxmox VE uses. */
+    static ApiException inNoCluster() {
+        return new ApiException(IN_NO_CLUSTER, "this node is not in a cluster; create or join one");
     }
 
     /**
@@ -55,8 +55,8 @@ public final class Entry {
     String begin(String type, String subject, SecurityContext caller, Request request) throws IOException {
         var present = cluster();
         if (present.isPresent()) {
-            throw Refused.conflict(
-                    "this node belongs to the cluster " + present.get().clusterName() + " already");
+            throw ApiException.conflict(
+                    "this node already belongs to the cluster " + present.get().clusterName());
         }
         return tasks.start(
                 type,

@@ -21,7 +21,7 @@ import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.AccessControl;
 import org.quorate.access.AccessRefusedException;
 import org.quorate.access.Caller;
-import org.quorate.rest.response.Refused;
+import org.quorate.rest.response.ApiException;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.tree.ClusterTree;
 
@@ -73,7 +73,7 @@ public final class EventsResource {
     @Allowed(AUDIT)
     public StreamingOutput events(@Context SecurityContext context) {
         if (changes.clients() >= MOST_CLIENTS) {
-            throw new Refused(
+            throw new ApiException(
                     TOO_MANY, MOST_CLIENTS + " clients are already connected to the event stream; try again later");
         }
         var caller = (Caller) context.getUserPrincipal();

@@ -17,8 +17,8 @@ import org.quorate.fence.FencePath;
 import org.quorate.fence.FenceProof;
 import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.Fencing;
+import org.quorate.rest.response.ApiException;
 import org.quorate.rest.response.IndexEntry;
-import org.quorate.rest.response.Refused;
 import org.quorate.rest.response.Reply;
 import org.quorate.spi.rest.Allowed;
 
@@ -58,7 +58,7 @@ public final class FenceResource {
     private Fencing fencing() {
         var present = fencing;
         if (present == null) {
-            throw Refused.conflict("the fencing service is not running on this node");
+            throw ApiException.conflict("the fencing service is not running on this node");
         }
         return present;
     }
@@ -78,7 +78,7 @@ public final class FenceResource {
         try {
             return fencing().paths().stream().map(FenceResource::device).toList();
         } catch (FenceRefusedException e) {
-            throw Refused.conflict(e.getMessage());
+            throw ApiException.conflict(e.getMessage());
         }
     }
 

@@ -26,8 +26,8 @@ import org.quorate.access.Caller;
 import org.quorate.ha.HaRefusedException;
 import org.quorate.ha.HighAvailability;
 import org.quorate.quorum.Quorum;
+import org.quorate.rest.response.ApiException;
 import org.quorate.rest.response.Inline;
-import org.quorate.rest.response.Refused;
 import org.quorate.rest.response.Reply;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
@@ -75,7 +75,7 @@ public final class HaResource {
     private HighAvailability availability() {
         var present = availability;
         if (present == null) {
-            throw Refused.conflict("the HA service is not running on this node");
+            throw ApiException.conflict("the HA service is not running on this node");
         }
         return present;
     }
@@ -84,7 +84,7 @@ public final class HaResource {
         try {
             order.to(availability());
         } catch (HaRefusedException e) {
-            throw Refused.conflict(e.getMessage());
+            throw ApiException.conflict(e.getMessage());
         }
     }
 
@@ -133,7 +133,7 @@ public final class HaResource {
             @PathParam("sid") @Field(value = "service ID", pattern = SERVICE, rule = SERVICE_RULE) String service) {
         var values = availability().configuration().get(service);
         if (values == null) {
-            throw Refused.wrong("sid", "there is no service " + service);
+            throw ApiException.invalid("sid", "there is no service " + service);
         }
         return resource(service, values);
     }

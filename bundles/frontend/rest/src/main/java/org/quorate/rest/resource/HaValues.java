@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.access.Caller;
-import org.quorate.rest.response.Refused;
+import org.quorate.rest.response.ApiException;
 import org.quorate.spi.rest.Field;
 
 /** What can be said of a service. */
@@ -52,7 +52,8 @@ public final class HaValues {
     static void authorize(Set<String> keys, Caller caller) {
         for (var key : keys) {
             if (!OF_MANAGER.contains(key) && !caller.isRootEquivalent()) {
-                throw Refused.forbidden("Permissions.Modify on / to change '" + key + "', because agents run as root");
+                throw ApiException.forbidden(
+                        "Permissions.Modify on / to change '" + key + "', because agents run as root");
             }
         }
     }

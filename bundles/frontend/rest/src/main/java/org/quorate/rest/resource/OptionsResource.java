@@ -16,7 +16,7 @@ import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.inventory.Inventory;
 import org.quorate.pve.formats.DatacenterConfig;
 import org.quorate.pve.formats.FormatException;
-import org.quorate.rest.response.Refused;
+import org.quorate.rest.response.ApiException;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 import org.quorate.tree.ClusterTree;
@@ -63,9 +63,9 @@ public final class OptionsResource {
                     DatacenterConfig.FILE,
                     content -> DatacenterConfig.parse(content).with(next, gone).bytes());
         } catch (FormatException e) {
-            throw Refused.conflict(DatacenterConfig.FILE + ": " + e.getMessage());
+            throw ApiException.conflict(DatacenterConfig.FILE + ": " + e.getMessage());
         } catch (TreeException e) {
-            throw Refused.conflict(e.getMessage());
+            throw ApiException.conflict(e.getMessage());
         }
     }
 
@@ -89,7 +89,7 @@ public final class OptionsResource {
         var taken = inventory.guestIds();
         if (wanted != null) {
             if (taken.contains(wanted)) {
-                throw Refused.wrong("vmid", "VM " + wanted + " already exists");
+                throw ApiException.invalid("vmid", "VM " + wanted + " already exists");
             }
             return wanted.toString();
         }
@@ -100,6 +100,6 @@ public final class OptionsResource {
                 return Long.toString(id);
             }
         }
-        throw Refused.conflict("there is no free VMID below " + end + "; see next-id in datacenter.cfg");
+        throw ApiException.conflict("there is no free VMID below " + end + "; see next-id in datacenter.cfg");
     }
 }

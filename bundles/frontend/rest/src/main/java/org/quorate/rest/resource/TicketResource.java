@@ -20,8 +20,8 @@ import org.quorate.access.AuditLog;
 import org.quorate.access.Ticket;
 import org.quorate.access.UserConfig;
 import org.quorate.config.KnownNodes;
+import org.quorate.rest.response.ApiException;
 import org.quorate.rest.response.JsonName;
-import org.quorate.rest.response.Refused;
 import org.quorate.rest.response.Reply;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
@@ -88,7 +88,7 @@ public final class TicketResource {
         } catch (AccessRefusedException e) {
             var why = String.valueOf(e.getMessage());
             audit.refused(PROGRAM, user, from, why);
-            throw new Refused(REFUSED, why);
+            throw new ApiException(REFUSED, why);
         }
     }
 

@@ -15,7 +15,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.Caller;
-import org.quorate.rest.response.Refused;
+import org.quorate.rest.response.ApiException;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 import org.quorate.tasks.Task;
@@ -89,6 +89,6 @@ public final class NodeTasksResource {
     private Task task(String upid, SecurityContext caller) {
         return Upid.parse(upid)
                 .flatMap(id -> tasks.find(id, (Caller) caller.getUserPrincipal()))
-                .orElseThrow(() -> Refused.wrong("upid", "there is no such task"));
+                .orElseThrow(() -> ApiException.invalid("upid", "there is no such task"));
     }
 }
