@@ -116,7 +116,7 @@ class RestApiTest {
         nodes.removeFirst().waitFor();
         start(1, "--rest", address(1) + ":0");
         var alone = api(1);
-        expect(424, "in no cluster", alone.call("GET", "cluster/config/join", ""));
+        expect(424, "not in a cluster", alone.call("GET", "cluster/config/join", ""));
         expect(200, "\"nodeid\":0", alone.call("GET", "cluster/status", ""));
         expect(200, "\"status\":\"online\"", alone.call("GET", "nodes", ""));
         expect(200, "\"status\":\"online\"", alone.call("GET", "nodes", ""));
@@ -385,7 +385,7 @@ class RestApiTest {
         expect(200, "null", api.call("DELETE", "access/users/joe@pve", ""));
         expect(200, "null", api.call("PUT", "cluster/options", "keyboard=de&delete=next-id"));
         expect(200, "{\"data\":{\"keyboard\":\"de\"}}", api.call("GET", "cluster/options", ""));
-        expect(409, "belongs to the cluster rest already", api.call("POST", "cluster/config", "clustername=other"));
+        expect(409, "already belongs to the cluster rest", api.call("POST", "cluster/config", "clustername=other"));
         configureServices(api);
         assertThat(shell("status:log"))
                 .contains("joe@pve", "PUT access/password: 200")

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -19,8 +18,8 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.Invitation;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.NodeEntry;
 import org.quorate.provisioning.CreateRequest;
+import org.quorate.rest.response.IndexEntry;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 
@@ -40,10 +39,8 @@ public final class ConfigResource {
     /** Lists the resources below this path. */
     @GET
     @Allowed("Sys.Audit")
-    public List<Map<String, String>> index() {
-        return Stream.of("nodes", "totem", "join", "qdevice", "apiversion")
-                .map(name -> Map.of("name", name))
-                .toList();
+    public List<IndexEntry> index() {
+        return IndexEntry.of("nodes", "totem", "join", "qdevice", "apiversion");
     }
 
     /** Returns the version of the join API. Nodes with different versions cannot join each other. */
@@ -87,21 +84,11 @@ public final class ConfigResource {
     @GET
     @Path("nodes")
     @Allowed("Sys.Audit")
-    public List<Map<String, Object>> nodes() {
+    public List<ConfigReplies.Node> nodes() {
         return entry.cluster().stream()
                 .flatMap(cluster -> cluster.nodes().stream())
-                .map(ConfigResource::entry)
+                .map(ConfigReplies.Node::of)
                 .toList();
-    }
-
-    static Map<String, Object> entry(NodeEntry node) {
-        var entry = new TreeMap<String, Object>(Map.of(
-                "node", node.name(),
-                "name", node.name(),
-                "nodeid", Integer.toUnsignedString(node.nodeId()),
-                "quorum_votes", Integer.toString(node.votes())));
-        node.ringAddresses().forEach((link, address) -> entry.put("ring" + link + "_addr", address));
-        return entry;
     }
 
     /** Returns the totem section; empty on a standalone node. */

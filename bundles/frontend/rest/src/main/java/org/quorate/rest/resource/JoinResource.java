@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -25,7 +24,7 @@ import org.quorate.config.NodeEntry;
 import org.quorate.node.NodeIdentity;
 import org.quorate.provisioning.Credentials;
 import org.quorate.provisioning.JoinRequest;
-import org.quorate.rest.response.Refused;
+import org.quorate.rest.response.ApiException;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 
@@ -50,7 +49,7 @@ public final class JoinResource {
     /** Returns the information that a node needs to join this cluster. */
     @GET
     @Allowed("Sys.Audit")
-    public Map<String, Object> information(
+    public ConfigReplies.JoinInformation information(
             @QueryParam("node")
                     @Field(
                             value = "member that the joining node should contact",
@@ -62,24 +61,20 @@ public final class JoinResource {
         var cluster = entry.cluster().orElseThrow(Entry::inNoCluster);
         var nodes = cluster.nodes();
         if (node != null && nodes.stream().noneMatch(known -> known.name().equals(node))) {
-            throw Refused.wrong("node", "there is no node " + node);
+            throw ApiException.invalid("node", "there is no node " + node);
         }
-        return Map.of(
-                "nodelist",
+        return new ConfigReplies.JoinInformation(
                 nodes.stream().map(this::joinable).toList(),
-                "preferred_node",
                 node == null ? self.name() : node,
-                "totem",
                 ConfigResource.totem(cluster),
-                "config_digest",
                 digest(cluster.document().text()));
     }
 
-    private Map<String, Object> joinable(NodeEntry node) {
-        var joinable = ConfigResource.entry(node);
-        joinable.put("pve_addr", node.ringAddresses().firstEntry().getValue());
-        certificates.fingerprint(node.name()).ifPresent(fingerprint -> joinable.put("pve_fp", fingerprint));
-        return joinable;
+    private ConfigReplies.JoinTarget joinable(NodeEntry node) {
+        return new ConfigReplies.JoinTarget(
+                ConfigReplies.Node.of(node),
+                node.ringAddresses().firstEntry().getValue(),
+                certificates.fingerprint(node.name()));
     }
 
     private static String digest(String text) {
