@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.integration.nodes.Await;
 
-/** What is on the wire between corosync nodes and ours. The numbers are those of the table in README.md. */
+/** What is on the wire between corosync nodes and ours. */
 @Tag("system")
 class KnetConformanceTest extends KnetCheckpoints {
     /** So that each message is a packet. */

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.integration.nodes.Await;
 
-/** Ciphers, keys, and what changes them while messages flow. The numbers are those of the table in README.md. */
+/** Ciphers, keys, and what changes them while messages flow. */
 @Tag("system")
 class KnetEncryptionTest extends KnetCheckpoints {
     @ParameterizedTest

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.integration.nodes.Await;
 
-/** Links that fail, and those of all kinds. The numbers are those of the table in README.md. */
+/** Links that fail, and those of all kinds. */
 @Tag("system")
 class KnetLinksTest extends KnetCheckpoints {
     private static final String QUICK = "\n    knet_ping_interval: 200\n    knet_ping_timeout: 800";

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.integration.nodes.Await;
 
 /**
- * Two real corosync nodes and one Quorate node over udpu, or udp. The numbers are those of the table in README.md; subclasses
+ * Two real corosync nodes and one Quorate node over udpu, or udp. Subclasses
  * give the Quorate node each of the three ids.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -29,7 +29,8 @@ public final class Peers {
             }
         }
         if (!missing.isEmpty()) {
-            System.err.println("SKIPPED: tests with real corosync nodes need " + missing + "; see README.md");
+            System.err.println(
+                    "SKIPPED: tests with real corosync nodes need " + missing + "; see docs/contributing.md");
         }
         assumeTrue(missing.isEmpty(), () -> "needs " + missing);
     }

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Real corosync nodes and one Quorate node over udp: what is on the wire, where the nodes meet. The numbers are those of the
- * table in README.md. What a ring does is the same as over udpu; {@code UdpIs...Test} have it all, in the long form.
+ * Real corosync nodes and one Quorate node over udp: what is on the wire, where the nodes meet.
+ * What a ring does is the same as over udpu; {@code UdpIs...Test} have it all, in the long form.
  */
 @Tag("system")
 class UdpConformanceTest {

@@ -47,7 +47,7 @@ public final class Requires {
     }
 
     static void skip(String reason) {
-        System.err.println("SKIPPED: " + reason + "; see README.md");
+        System.err.println("SKIPPED: " + reason + "; see docs/contributing.md");
         abort(reason);
     }
 }

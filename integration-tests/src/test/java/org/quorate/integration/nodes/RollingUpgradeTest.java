@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Upgrades a cluster of the last release node by node, while a client writes and an HA service runs. The property
- * {@code quorate.previous} names the distribution of that release; see {@code cnf/README.md}.
+ * {@code quorate.previous} names the distribution of that release; see {@code docs/contributing.md}.
  */
 @Tag("extended")
 @Tag("system")
