@@ -13,6 +13,8 @@ node=$distribution/lib/node.jsa
 client=$distribution/lib/client.aot
 
 . "$distribution/lib/java25.sh"
+"$java" -XX:TieredStopAtLevel=1 "$(dirname -- "$0")/UpgradeClassFiles.java" "$distribution/lib/picocli.jar" \
+    || echo "picocli is not archived, pvecm will start slower" >&2
 key=$(cat "$distribution"/lib/*.jar "$distribution"/system/*.jar "$distribution/bin/quorate" \
     "$(dirname -- "$(dirname -- "$java")")/release" | sha256sum | cut -c1-32)
 if [ -f "$cache/$key.jsa" ] && [ -f "$cache/$key.aot" ]; then
