@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,7 +26,7 @@ import org.quorate.config.ConfigurationException;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 
-/** The walls of docs/architecture.md: arrows run down, providers do not know each other, cores know nobody. */
+/** Enforces the dependency rules of docs/architecture.md. */
 class LayeringTest {
     private static final Path BUNDLES = Path.of("../bundles");
     private static final JavaClasses ALL = importAll();
@@ -256,6 +257,68 @@ class LayeringTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(PROVIDERS.toArray(String[]::new)));
+    }
+
+    @Test
+    void theLauncherOnlyStartsANode() {
+        checkProgram(
+                "launcher",
+                "node..",
+                "input..",
+                "config",
+                "provisioning",
+                "provisioning.home",
+                "clusterfs.fuse.kernel",
+                "clusterfs.tree");
+    }
+
+    /** The CLI reaches a running node through its shell socket. It uses the store only for the database of a stopped node. */
+    @Test
+    void theCliUsesContractsAndLibraries() {
+        checkProgram(
+                "cli",
+                "launcher",
+                "access",
+                "input",
+                "config",
+                "provisioning..",
+                "pve.formats",
+                "shell.wire",
+                "shell.corosync",
+                "netcheck",
+                "netcheck.command",
+                "netcheck.host",
+                "netcheck.probe",
+                "spi.store",
+                "clusterfs.tree",
+                "clusterfs.sqlite",
+                "clusterfs.service");
+    }
+
+    @Test
+    void theToolsUseTheCliAndTheSimulator() {
+        checkProgram("tools", "cli..", "launcher", "config", "simulator..");
+    }
+
+    @Test
+    void noBundleDependsOnAProgram() {
+        check(noClasses()
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("org.quorate.launcher..", "org.quorate.cli..", "org.quorate.tools.."));
+    }
+
+    /** Checks that a module of the distribution uses, of our own packages, only itself and those given. */
+    private static void checkProgram(String module, String... allowed) {
+        var own = "org.quorate." + module + "..";
+        var others = Stream.of(allowed).map(name -> "org.quorate." + name).toArray(String[]::new);
+        noClasses()
+                .should()
+                .dependOnClassesThat(resideInAnyPackage("org.quorate..")
+                        .and(resideInAnyPackage(own)
+                                .or(resideInAnyPackage(others))
+                                .negate()))
+                .check(new ClassFileImporter().importPath(Path.of("../distribution", module, "target/classes")));
     }
 
     /** The JDK's executors hide failures, and cancel a periodic task after its first one. */

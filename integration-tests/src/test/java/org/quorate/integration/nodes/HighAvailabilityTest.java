@@ -126,7 +126,7 @@ class HighAvailabilityTest {
         Files.writeString(odd.resolve("n1.00000000-0000-0000-0000-000000000000"), "{}");
         var before = Files.readString(cluster.file(1, RESOURCES));
         configure("ocf: a\n\tagent test:File\n\ttext two\nocf b\n");
-        awaitStatus("ha/resources.cfg: line 4: must be 'TYPE: NAME'");
+        awaitStatus("ha/resources.cfg: line 4: expected 'TYPE: NAME'");
         assertThat(machine(1).resolve("a")).hasContent("one");
         assertThat(runsOn("b")).containsExactly(2);
         configure(before.replace("one", "two"));
@@ -172,7 +172,7 @@ class HighAvailabilityTest {
     @Order(7)
     void aNodeInMaintenanceHasNoServicesAndGetsThemBack() throws Exception {
         assertThat(cluster.shell(1, "ha:maintenance enable n7").output())
-                .contains("there is no node n7; there are n1, n2, n3");
+                .contains("there is no node n7; the nodes are n1, n2, n3");
         cluster.shell(3, "ha:maintenance enable n2");
         awaitStatus("n2 maintenance.*ocf:b +started +n[13] ");
         assertThat(runsOn("b")).hasSize(1).doesNotContain(2);
