@@ -5,7 +5,7 @@ import org.quorate.totem.frame.Token;
 /**
  * Where the token rests, and how soon: at the node that spoke last, as that is the one most likely to speak next. With one that alone speaks
  * it waits a moment for the next message. The representative takes it if the one that spoke last does not: not all corosync nodes can. Why
- * it is so is told in {@code docs/design/loss.md}.
+ * it is so is told in {@code docs/design/scheduling.md}.
  */
 final class TokenRest {
     /** Visits without traffic that a hole is given to be filled, before the token rests nevertheless. */

@@ -39,10 +39,11 @@ final class MountSession implements AutoCloseable {
         this.notifying = thread("quorate-mount-notify", notifier);
         var requests = new Requests(
                 settings, trees, state.known(), state.handles(), state.negotiation(), replies::interrupt, own);
-        var polling = new Polling(settings.poll(), System::nanoTime);
-        var crowd = new Crowd();
+        // The kernel wakes sleeping readers in turn, so polling helps only a single one.
+        var poll = settings.readers() == 1 ? settings.poll() : Duration.ZERO;
         for (int i = 1; i <= settings.readers(); i++) {
-            var reader = new Reader(state.device(), requests, replies, polling, crowd, i > 1, this::ended);
+            var reader =
+                    new Reader(state.device(), requests, replies, new Polling(poll, System::nanoTime), this::ended);
             readers.put(reader, thread("quorate-mount-" + i, reader));
         }
     }

@@ -22,8 +22,6 @@ final class Reader implements Runnable {
     private final Requests requests;
     private final Replies replies;
     private final Polling polling;
-    private final Crowd crowd;
-    private final boolean standsBy;
     private final IntConsumer ended;
     private final Interruption interruption = new Interruption();
     private volatile boolean stopped;
@@ -31,23 +29,15 @@ final class Reader implements Runnable {
     /**
      * Not running yet.
      *
-     * @param standsBy whether it reads only while there is a crowd
      * @param ended is told the errno
      */
-    Reader(
-            FuseDevice device,
-            Requests requests,
-            Replies replies,
-            Polling polling,
-            Crowd crowd,
-            boolean standsBy,
-            IntConsumer ended) {
+    Reader(FuseDevice device, Requests requests, Replies replies, Polling polling, IntConsumer ended) {
+
         this.device = device;
         this.requests = requests;
         this.replies = replies;
         this.polling = polling;
-        this.crowd = crowd;
-        this.standsBy = standsBy;
+
         this.ended = ended;
     }
 
@@ -59,40 +49,24 @@ final class Reader implements Runnable {
     /** What it has taken is served, the rest stays with the kernel. To be repeated until its thread has ended. */
     void stop() {
         stopped = true;
-        crowd.wake();
         interruption.interrupt();
     }
 
     private void serveAll() {
         try (var arena = Arena.ofConfined()) {
             var buffer = new NativeBuffer(arena, Negotiation.BUFFER_BYTES);
-            while (awaitTurn()) {
+            while (!stopped) {
                 int length = device.read(buffer);
-                if (length >= 0 && standsBy) {
-                    serve(buffer, length);
-                } else if (length >= 0) {
+                if (length >= 0) {
                     polling.requested();
                     serve(buffer, length);
-                    if (!crowd.isThere()) {
-                        polling.await(() -> stopped || device.isReadable(buffer), replies.areAwaited());
-                    }
+
+                    polling.await(() -> stopped || device.isReadable(buffer), replies.areAwaited());
                 } else if (!isPassing(-length)) {
                     ended.accept(-length);
                     return;
                 }
             }
-        }
-    }
-
-    /** Answers false if it is stopped. */
-    private boolean awaitTurn() {
-        try {
-            if (standsBy) {
-                crowd.await(() -> stopped);
-            }
-            return !stopped;
-        } catch (InterruptedException e) {
-            throw new AssertionError("a reader is interrupted only by a signal", e);
         }
     }
 
@@ -104,7 +78,6 @@ final class Reader implements Runnable {
     private void serve(NativeBuffer buffer, int length) {
         try {
             var header = RequestHeader.read(buffer.bytes(), length);
-            crowd.count(header.caller(), header.isChange());
             replies.answer(header.unique(), header.caller(), answer(header, buffer), buffer);
         } catch (MalformedRequestException malformed) {
             LOG.log(Level.WARNING, "mount: dropped {0}", malformed.getMessage());

@@ -7,22 +7,20 @@ import java.time.Duration;
  *
  * @param uid owner of everything
  * @param gid group of everything
- * @param readers threads that take requests; all but one only while there is a {@link Crowd}
- * @param poll how long that one stays awake after a request
+ * @param readers threads that take requests
+ * @param poll how long a single reader polls after a request
  * @param cacheSeconds how long the kernel may believe names and attributes; what changes meanwhile it is told
  * @param treeWait how long callers wait while there is no tree
  * @param interruptGrace interval at which a caller that received a signal is checked for being terminated
  */
 record Settings(
         int uid, int gid, int readers, Duration poll, int cacheSeconds, Duration treeWait, Duration interruptGrace) {
-    private static final int MOST_READERS = 4;
     private static final int CACHE_SECONDS = 1;
     private static final Duration INTERRUPT_GRACE = Duration.ofSeconds(1);
 
     /** As configured; 0 readers: by the number of processors. */
     static Settings of(int gid, int readers, Duration poll, Duration treeWait) {
-        int processors = Runtime.getRuntime().availableProcessors();
-        int threads = readers > 0 ? readers : Math.min(processors, MOST_READERS);
+        int threads = Math.max(readers, 1);
         return new Settings(0, gid, threads, poll, CACHE_SECONDS, treeWait, INTERRUPT_GRACE);
     }
 }

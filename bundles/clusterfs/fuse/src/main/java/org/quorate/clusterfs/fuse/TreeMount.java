@@ -50,8 +50,7 @@ public final class TreeMount {
                 name = "Readers",
                 min = "0",
                 max = "16",
-                description = "Number of threads that handle kernel requests while several programs read concurrently;"
-                        + " otherwise one thread is used. 0: one per processor, at most 4.")
+                description = "Threads that take requests from the kernel; 0 is one. Several readers do not poll.")
         int readers() default 0;
 
         @AttributeDefinition(

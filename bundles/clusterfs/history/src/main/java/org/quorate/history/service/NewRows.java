@@ -13,15 +13,13 @@ import java.util.List;
 final class NewRows {
     private static final int ROWS_AT_ONCE = 16;
 
-    private final Runnable between;
     private final int columns;
     private final Prepared one;
     private final Prepared several;
     private final List<Object> values = new ArrayList<>();
 
     /** With what is run after each statement. */
-    NewRows(Connection connection, Runnable between, String table, String... names) {
-        this.between = between;
+    NewRows(Connection connection, String table, String... names) {
         columns = names.length;
         var head = "INSERT OR ROLLBACK INTO " + table + " (" + String.join(", ", names) + ") VALUES ";
         var row = "(" + String.join(", ", Collections.nCopies(columns, "?")) + ")";
@@ -45,7 +43,6 @@ final class NewRows {
     private void flush(Prepared statement, int parameters) throws SQLException {
         for (int from = 0; from < values.size(); from += parameters) {
             statement.update(values.subList(from, from + parameters).toArray());
-            between.run();
         }
         values.clear();
     }

@@ -48,8 +48,8 @@ final class NewStates {
     }
 
     /** With what is run between two statements. */
-    NewStates(Connection connection, Runnable between) {
-        rows = new NewRows(connection, between, "state", "folder", "name", "seq", "states");
+    NewStates(Connection connection) {
+        rows = new NewRows(connection, "state", "folder", "name", "seq", "states");
         pathsRow = new Prepared(connection, "INSERT INTO path (id, paths) VALUES (?, ?)");
         contentRow = new Prepared(
                 connection,

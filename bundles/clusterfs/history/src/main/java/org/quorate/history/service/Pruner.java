@@ -20,7 +20,6 @@ final class Pruner {
     private final Connection connection;
     private final Steps steps;
     private final States states;
-    private final Courtesy courtesy;
     private final Prepared deleteStates;
     private final Prepared insertState;
     private final Prepared deletePaths;
@@ -29,11 +28,10 @@ final class Pruner {
     private final Prepared releaseContent;
     private final Packer packer = new Packer();
 
-    Pruner(Connection connection, Steps steps, States states, Courtesy courtesy) {
+    Pruner(Connection connection, Steps steps, States states) {
         this.connection = connection;
         this.steps = steps;
         this.states = states;
-        this.courtesy = courtesy;
         deleteStates = new Prepared(connection, "DELETE FROM state WHERE folder = ? AND name = ? AND seq <= ?");
         insertState = new Prepared(connection, "INSERT INTO state (folder, name, seq, states) VALUES (?, ?, ?, ?)");
         deletePaths = new Prepared(connection, "DELETE FROM path WHERE id = ?");
@@ -103,7 +101,6 @@ final class Pruner {
             deletePaths.update(row.firstId());
             for (var path : new TreeSet<>(row.paths())) {
                 prune(path, row, lastSeq, snapshots);
-                courtesy.giveWay();
             }
             id = row.endId();
         }

@@ -22,7 +22,6 @@ final class StepWriter implements AutoCloseable {
     private static final int SPAN_BYTES = 64 << 10;
 
     private final Connection connection;
-    private final Courtesy courtesy = new Courtesy();
     private final Steps steps;
     private final States states;
     private final NewStates newStates;
@@ -45,8 +44,8 @@ final class StepWriter implements AutoCloseable {
         this.connection = connection;
         steps = new Steps(connection);
         states = new States(connection);
-        newStates = new NewStates(connection, courtesy::giveWay);
-        pruner = new Pruner(connection, steps, states, courtesy);
+        newStates = new NewStates(connection);
+        pruner = new Pruner(connection, steps, states);
         spanRow = new Prepared(
                 connection, "INSERT INTO span (" + Span.COLUMNS + ", alone) VALUES (?, ?, ?, ?, ?, ?, ?, ?)");
         shared = new Prepared(connection, "UPDATE span SET alone = 0 WHERE alone");
@@ -63,10 +62,8 @@ final class StepWriter implements AutoCloseable {
             seq = newest.map(Step::seq).orElse(0L);
             newStates.begin(newest.map(Step::endState).orElse(1L));
             span.clear();
-            courtesy.begin();
             for (var waiting : batch) {
                 write(waiting).ifPresent(lost::add);
-                courtesy.giveWay();
             }
             flush();
         });

@@ -3,8 +3,7 @@ package org.quorate.spi.history;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * A whiteboard service that receives each step of this node's replica, starting with {@link TreeStep.Found}. It should
- * have the property {@link org.quorate.tree.Prompt#PROPERTY}.
+ * A whiteboard service that receives each step of this node's replica, starting with {@link TreeStep.Found}.
  */
 @ConsumerType
 public interface TreeRecorder {

@@ -236,7 +236,7 @@ final class Master {
         };
         if (!nodes.containsKey(node)) {
             throw new HaRefusedException(
-                    "there is no node " + node + "; there are " + String.join(", ", nodes.keySet()));
+                    "there is no node " + node + "; the nodes are " + String.join(", ", nodes.keySet()));
         }
         if (request instanceof Request.Relocate relocate) {
             var plan = store.plan();

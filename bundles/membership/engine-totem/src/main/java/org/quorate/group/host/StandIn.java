@@ -10,7 +10,7 @@ import org.quorate.totem.service.Executive;
 
 /**
  * Lets another thread drive the core while the ring thread sleeps and the token is here: a message is then in order after microseconds, and
- * neither thread has to wake the other ({@code docs/design/ring-thread.md}).
+ * neither thread has to wake the other ({@code docs/design/scheduling.md}).
  *
  * <p>The ring thread has the lock of the core whenever it is awake. A stand-in never waits for it, calls no listener with it, and does not touch
  * the transport: frames wait here for the ring thread.

@@ -19,15 +19,6 @@ public record RequestHeader(int length, int opcode, long unique, long node, int 
     /** Length in bytes. */
     public static final int BYTES = 40;
 
-    /** Whether it asks for a change of the tree. */
-    public boolean isChange() {
-        return switch (opcode) {
-            case Opcode.WRITE, Opcode.CREATE, Opcode.MKNOD, Opcode.MKDIR, Opcode.SETATTR -> true;
-            case Opcode.UNLINK, Opcode.RMDIR, Opcode.RENAME, Opcode.RENAME2 -> true;
-            default -> false;
-        };
-    }
-
     /** Reads the header at the start of a request of the given length. */
     public static RequestHeader read(ByteBuffer in, int length) throws MalformedRequestException {
         if (length < BYTES || in.getInt(0) != length) {
