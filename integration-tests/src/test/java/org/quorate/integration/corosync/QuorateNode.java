@@ -38,7 +38,8 @@ public final class QuorateNode implements Node {
         this.folder = folder;
         this.process = new NodeProcess(folder.resolve("output"));
         var deploy = Files.createDirectories(home().resolve("deploy"));
-        try (var jars = Files.newDirectoryStream(Path.of("examples/group-probe/target"), "org.quorate.probe.group-*.jar")) {
+        try (var jars =
+                Files.newDirectoryStream(Path.of("examples/group-probe/target"), "org.quorate.probe.group-*.jar")) {
             for (var jar : jars) {
                 Files.copy(jar, deploy.resolve(jar.getFileName()));
             }
