@@ -8,6 +8,7 @@ import org.apache.felix.service.command.Converter;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleActivator;
 import org.osgi.framework.BundleContext;
+import org.quorate.threads.Supervised;
 
 /**
  * Registers the result converter once the bundle is in use. The converter must not be a component: Gogo fetches every
@@ -28,7 +29,7 @@ public final class BenchActivator implements BundleActivator {
         Thread.ofPlatform()
                 .name("quorate-bench-start")
                 .inheritInheritableThreadLocals(false)
-                .start(task);
+                .start(Supervised.logged(task));
         task.get(START_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
