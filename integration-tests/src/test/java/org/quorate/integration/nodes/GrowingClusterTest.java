@@ -82,7 +82,7 @@ class GrowingClusterTest {
                             .output())
                     .contains("is an address of the node in line", "too");
             assertThat(machines.pvecm(2, "delnode", "n2").output()).contains("which is this node");
-            assertThat(machines.pvecm(2, "delnode", "n9").output()).contains("there are n1, n2, n3");
+            assertThat(machines.pvecm(2, "delnode", "n9").output()).contains("its nodes are n1, n2, n3");
 
             loseAJoiner(machines);
             machines.done(2, "delnode", "n3");

@@ -420,7 +420,7 @@ class RestApiTest {
         assertThat(wrong.body()).contains("\"node\":", "\"votes\":", "\"link0\":", "\"linkk\":");
         expect(404, "message", api.call("GET", "nothing", ""));
         expect(400, "not a JSON object", api.call("POST", "cluster/config/nodes/n2", "{"));
-        expect(400, "there are n1", api.call("DELETE", "cluster/config/nodes/n9", ""));
+        expect(400, "its nodes are n1", api.call("DELETE", "cluster/config/nodes/n9", ""));
         var known = api.headers;
         api.headers = Arrays.copyOf(known, 2);
         expect(401, "csrf", api.call("DELETE", "cluster/config/nodes/n2", ""));
