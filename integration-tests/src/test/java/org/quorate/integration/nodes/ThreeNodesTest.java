@@ -193,7 +193,7 @@ class ThreeNodesTest {
         cluster.awaitVotes(2, 1);
         assertThat(cluster.status(3, "Quorate")).isEqualTo("No");
         assertThat(cluster.pvecm(2, "explain").output())
-                .contains("this node casts no votes: its tree is an old copy, of version ");
+                .contains("this node casts no votes: its database is an old copy, of version ");
 
         cluster.restart(1);
         cluster.awaitContent(2, "after", "after");
