@@ -40,7 +40,7 @@ class DaemonEngineTest extends EngineContractTest {
                 .asString()
                 .contains("corosync: the daemon is not responding (")
                 .contains("start it (systemctl start corosync); this node reconnects automatically");
-        assertThat(log).contains("corosync: connected, as node 2");
+        assertThat(log).contains("corosync: connected as node 2");
         node.shell("tree:rm /before");
         node.shell("tree:rm /meanwhile");
     }
