@@ -3,9 +3,9 @@ package org.quorate.totem;
 import org.quorate.totem.frame.Token;
 
 /**
- * Where the token rests, and how soon: at the node that spoke last, as that is the one most likely to speak next. With one that alone speaks
- * it waits a moment for the next message. The representative takes it if the one that spoke last does not: not all corosync nodes can. Why
- * it is so is told in {@code docs/design/scheduling.md}.
+ * Decides where and when the token is held. The last sender holds it, because that node is the most likely next sender, and a sole
+ * sender keeps it briefly for its next message. If the last sender does not hold it, as a corosync node may not, the representative
+ * does. See {@code docs/design/scheduling.md}.
  */
 final class TokenRest {
     /** Visits without traffic that a hole is given to be filled, before the token rests nevertheless. */

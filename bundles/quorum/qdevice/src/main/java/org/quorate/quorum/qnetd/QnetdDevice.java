@@ -26,7 +26,7 @@ import org.quorate.spi.quorum.DeviceVotes.Opinion;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 
-/** Asks the QNetd server of {@code quorum.device}, if there is one, and tells whoever counts the votes what it says. */
+/** Requests the vote of the QNetd server in {@code quorum.device}, if any, and reports it to the quorum provider. */
 @Component(
         service = {},
         immediate = true)
