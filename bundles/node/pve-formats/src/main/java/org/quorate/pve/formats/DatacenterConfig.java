@@ -10,15 +10,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The cluster-wide options of {@code datacenter.cfg}: one {@code key: value} per line. Of a repeated key, the last value counts. */
+/**
+ * The cluster-wide options of {@code datacenter.cfg}: one {@code key: value} per line.
+ *
+ * <p>A repeated key is reported and resolved as in release 0.1.0, so that old and new nodes agree. The shutdown policy and the migration
+ * network come from the first line that sets them. For everything else, the last line applies.
+ */
 public final class DatacenterConfig {
     /** The path in the cluster file system. */
     public static final String FILE = "datacenter.cfg";
 
     private static final Pattern KEY = Pattern.compile("[a-z][a-z0-9_-]*");
-    private static final Pattern GUEST_ID = Pattern.compile("[0-9]{1,9}");
+    private static final String VALUE = "[^,;#\\s]+";
     private static final Map<String, PropertyString> FORMATS = Map.of(
             "ha", new PropertyString("", Set.of(), Set.of("shutdown_policy")),
             "migration", new PropertyString("type", Set.of(), Set.of("network")),
@@ -88,12 +94,12 @@ public final class DatacenterConfig {
 
     /** Returns what happens to HA services when a node shuts down. The default is {@code conditional}. */
     public String shutdownPolicy() {
-        return property("ha", "shutdown_policy").orElse("conditional");
+        return property("ha", "shutdown_policy", "[a-z]+|" + VALUE).orElse("conditional");
     }
 
     /** Returns the network for guest migrations, as it is written. */
     public Optional<String> migrationNetwork() {
-        return property("migration", "network");
+        return property("migration", "network", VALUE);
     }
 
     /** Returns the lowest id for a new guest. The default is 100. */
@@ -107,15 +113,18 @@ public final class DatacenterConfig {
     }
 
     private Optional<Long> guestId(String bound) {
-        return property("next-id", bound).filter(GUEST_ID.asMatchPredicate()).map(Long::valueOf);
+        var found = Pattern.compile("\\b" + bound + "=([0-9]{1,9})(?![^,;#\\s])")
+                .matcher(options().getOrDefault("next-id", ""));
+        return found.find() ? Optional.of(Long.valueOf(found.group(1))) : Optional.empty();
     }
 
     /** Finds a property even if the rest of its line is invalid, as release 0.1.0 did: a typo must not reset the shutdown policy. */
-    private Optional<String> property(String key, String name) {
-        var pattern = Pattern.compile("\\b" + name + "=([^,;#\\s]+)");
-        return options.reversed().stream()
+    private Optional<String> property(String key, String name, String valuePattern) {
+        var pattern = Pattern.compile(".*\\b" + name + "=(" + valuePattern + ")");
+        return options.stream()
                 .filter(option -> option.key().equals(key))
-                .flatMap(option -> pattern.matcher(option.value()).results())
+                .map(option -> pattern.matcher(option.value()))
+                .filter(Matcher::lookingAt)
                 .map(found -> found.group(1))
                 .findFirst();
     }

@@ -36,6 +36,29 @@ class DatacenterConfigTest {
     }
 
     @Test
+    void repeatedKeysResolveAsInTheFirstRelease() {
+        var config = parse("""
+                ha: shutdown_policy=migrate,shutdown_policy=freeze
+                ha: shutdown_policy=failover
+                migration: secure
+                migration: network=192.0.2.0/24
+                migration: network=198.51.100.0/24
+                next-id: lower=200,upper=300
+                next-id: lower=400
+                """);
+        assertThat(config.shutdownPolicy()).isEqualTo("freeze");
+        assertThat(config.migrationNetwork()).contains("192.0.2.0/24");
+        assertThat(List.of(config.lowerGuestId(), config.upperGuestId())).containsExactly(400L, 1_000_000L);
+        assertThat(config.options()).containsEntry("ha", "shutdown_policy=failover");
+        assertThat(config.problems()).extracting(FormatProblem::line).contains(2, 4, 5, 7);
+    }
+
+    @Test
+    void aQuotedLineStillSetsTheShutdownPolicy() {
+        assertThat(parse("ha: \"shutdown_policy=freeze\"\n").shutdownPolicy()).isEqualTo("freeze");
+    }
+
+    @Test
     void anEditKeepsTheOtherLines() throws FormatException {
         var config = parse("\uFEFF# note\r\na: 1\r\nb:  2 \r\na: 3\r\nc: 4\r\nstray");
         assertThat(new String(
