@@ -15,12 +15,14 @@ import java.time.Duration;
  */
 record Settings(
         int uid, int gid, int readers, Duration poll, int cacheSeconds, Duration treeWait, Duration interruptGrace) {
+    private static final int MAX_AUTOMATIC_READERS = 4;
     private static final int CACHE_SECONDS = 1;
     private static final Duration INTERRUPT_GRACE = Duration.ofSeconds(1);
 
-    /** As configured; 0 readers: by the number of processors. */
+    /** Returns the configured settings. 0 readers means one per processor, at most 4. */
     static Settings of(int gid, int readers, Duration poll, Duration treeWait) {
-        int threads = Math.max(readers, 1);
+        int threads =
+                readers > 0 ? readers : Math.min(Runtime.getRuntime().availableProcessors(), MAX_AUTOMATIC_READERS);
         return new Settings(0, gid, threads, poll, CACHE_SECONDS, treeWait, INTERRUPT_GRACE);
     }
 }

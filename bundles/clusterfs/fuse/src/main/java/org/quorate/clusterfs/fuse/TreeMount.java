@@ -50,8 +50,9 @@ public final class TreeMount {
                 name = "Readers",
                 min = "0",
                 max = "16",
-                description = "Threads that take requests from the kernel; 0 is one. Several readers do not poll.")
-        int readers() default 0;
+                description =
+                        "Threads that take requests from the kernel; 0 is one per processor, at most 4. Several readers do not poll.")
+        int readers() default 1;
 
         @AttributeDefinition(
                 name = "Poll",

@@ -35,7 +35,7 @@ public final class MountBench {
         var trees = new Trees(Duration.ofSeconds(5));
         trees.arrived(tree);
         try (var session =
-                MountSession.open(folder, trees, Settings.of(0, 0, Duration.ofNanos(100_000), Duration.ofSeconds(5)))) {
+                MountSession.open(folder, trees, Settings.of(0, 1, Duration.ofNanos(100_000), Duration.ofSeconds(5)))) {
             tree.tell(session.listener());
             if (seconds == 0) {
                 System.in.transferTo(System.out);

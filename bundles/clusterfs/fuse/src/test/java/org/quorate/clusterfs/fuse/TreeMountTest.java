@@ -26,7 +26,7 @@ class TreeMountTest {
             new Class<?>[] {TreeMount.Config.class},
             (proxy, method, arguments) -> switch (method.getName()) {
                 case "group" -> "www-data";
-                case "readers" -> 0;
+                case "readers" -> 1;
                 case "poll_microseconds" -> 100;
                 case "tree_wait_seconds" -> 5;
                 default -> throw new AssertionError(method);
