@@ -29,8 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * The rules of the tree as programs in Java meet them. They run on each way to it: through the kernel on a mount, and
- * through the file system service. What differs by nature is listed in the README of {@code clusterfs.nio}.
+ * Tests the semantics of the cluster file system through {@code java.nio.file}. Subclasses run these tests on a FUSE mount
+ * and on the {@code FileSystem} service.
  */
 public abstract class TreeRules {
     private static final int LARGEST = 1 << 20;
