@@ -24,9 +24,9 @@ public interface FenceAgent {
      * Performs an action on the device and waits for the result.
      *
      * @param parameters only parameters from {@link #metadata}, under the names given there
-     * @param patience timeout; when it expires the attempt is abandoned and its effect is unknown
+     * @param timeout maximum duration; when it expires the attempt is abandoned and its effect is unknown
      */
-    AgentAnswer run(AgentAction action, Map<String, String> parameters, Duration patience) throws InterruptedException;
+    AgentAnswer run(AgentAction action, Map<String, String> parameters, Duration timeout) throws InterruptedException;
 
     /**
      * Runs the action like {@link #run}, or declines it so that the caller can use the agent of the same name with the

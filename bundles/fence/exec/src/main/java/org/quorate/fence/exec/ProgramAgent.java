@@ -16,7 +16,7 @@ import org.quorate.spi.fence.FenceAgentException;
 
 /** One program. Its exit status says whether it did what it was asked for, and of {@code status}, whether the node is off. */
 final class ProgramAgent implements FenceAgent {
-    private static final Duration METADATA_PATIENCE = Duration.ofSeconds(20);
+    private static final Duration METADATA_TIMEOUT = Duration.ofSeconds(20);
     private static final int DONE = 0;
     private static final int IS_OFF = 2;
 
@@ -51,7 +51,7 @@ final class ProgramAgent implements FenceAgent {
     }
 
     private AgentMetadata ask() throws FenceAgentException, InterruptedException {
-        var run = start("metadata", Map.of(), METADATA_PATIENCE);
+        var run = start("metadata", Map.of(), METADATA_TIMEOUT);
         if (run.silent() || run.status() != DONE) {
             throw new FenceAgentException(program + " returned no valid metadata: " + run.reason());
         }
@@ -59,16 +59,16 @@ final class ProgramAgent implements FenceAgent {
     }
 
     @Override
-    public AgentAnswer run(AgentAction action, Map<String, String> parameters, Duration patience)
+    public AgentAnswer run(AgentAction action, Map<String, String> parameters, Duration timeout)
             throws InterruptedException {
         ProgramRun run;
         try {
-            run = start(action.name().toLowerCase(Locale.ROOT), parameters, patience);
+            run = start(action.name().toLowerCase(Locale.ROOT), parameters, timeout);
         } catch (FenceAgentException e) {
             return new AgentAnswer.Failed(String.valueOf(e.getMessage()));
         }
         if (run.silent()) {
-            return new AgentAnswer.Silent(patience);
+            return new AgentAnswer.Silent(timeout);
         }
         if (action == AgentAction.STATUS && (run.status() == DONE || run.status() == IS_OFF)) {
             return new AgentAnswer.Power(run.status() == DONE);
@@ -76,10 +76,10 @@ final class ProgramAgent implements FenceAgent {
         return run.status() == DONE ? new AgentAnswer.Done() : new AgentAnswer.Failed(run.reason());
     }
 
-    private ProgramRun start(String action, Map<String, String> parameters, Duration patience)
+    private ProgramRun start(String action, Map<String, String> parameters, Duration timeout)
             throws FenceAgentException, InterruptedException {
         try {
-            return ProgramRun.of(program, input(action, parameters), patience);
+            return ProgramRun.of(program, input(action, parameters), timeout);
         } catch (IOException e) {
             throw new FenceAgentException(program + " cannot be run: " + e.getMessage());
         }

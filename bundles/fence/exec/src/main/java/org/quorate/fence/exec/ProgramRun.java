@@ -28,7 +28,7 @@ record ProgramRun(boolean silent, int status, String output, String errors) {
     private static final Pattern LOGGED = Pattern.compile("^\\d{4}-\\d\\d-\\d\\d \\S+ [A-Z]+: (Failed: )?");
     private static final String PATH = "/usr/sbin:/usr/bin:/sbin:/bin";
 
-    static ProgramRun of(Path program, String input, Duration patience) throws IOException, InterruptedException {
+    static ProgramRun of(Path program, String input, Duration timeout) throws IOException, InterruptedException {
         var builder = new ProcessBuilder(program.toString());
         builder.environment().clear(); // it is not to depend on who started the node
         builder.environment().put("PATH", PATH);
@@ -41,8 +41,8 @@ record ProgramRun(boolean silent, int status, String output, String errors) {
             } catch (IOException _) {
                 // ended before it read all: its exit status tells
             }
-            if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
-                return new ProgramRun(true, -1, "", "no response within " + patience.toSeconds() + " s");
+            if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+                return new ProgramRun(true, -1, "", "no response within " + timeout.toSeconds() + " s");
             }
             return new ProgramRun(false, process.exitValue(), whole(output), whole(errors));
         } finally {

@@ -21,7 +21,7 @@ import org.quorate.spi.fence.AgentAnswer;
 @Tag("system")
 class DebianAgentsTest {
     private static final Path PROGRAMS = Path.of("/usr/sbin");
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /**
      * The agents of fence-agents 4.12, except the interactive {@code fence_ack_manual}. Other packages install programs
@@ -80,19 +80,19 @@ class DebianAgentsTest {
     void aNodeIsSwitchedAndSaysSo() throws Exception {
         var file = Files.writeString(folder.resolve("power"), "on");
         var node = Map.of("status_file", file.toString());
-        assertThat(dummy.run(AgentAction.STATUS, node, PATIENCE)).isEqualTo(new AgentAnswer.Power(true));
-        assertThat(dummy.run(AgentAction.OFF, node, PATIENCE)).isEqualTo(new AgentAnswer.Done());
+        assertThat(dummy.run(AgentAction.STATUS, node, TIMEOUT)).isEqualTo(new AgentAnswer.Power(true));
+        assertThat(dummy.run(AgentAction.OFF, node, TIMEOUT)).isEqualTo(new AgentAnswer.Done());
         assertThat(file).hasContent("off");
-        assertThat(dummy.run(AgentAction.STATUS, node, PATIENCE)).isEqualTo(new AgentAnswer.Power(false));
-        assertThat(dummy.run(AgentAction.OFF, node, PATIENCE)).as("it is off").isEqualTo(new AgentAnswer.Done());
-        assertThat(dummy.run(AgentAction.ON, node, PATIENCE)).isEqualTo(new AgentAnswer.Done());
+        assertThat(dummy.run(AgentAction.STATUS, node, TIMEOUT)).isEqualTo(new AgentAnswer.Power(false));
+        assertThat(dummy.run(AgentAction.OFF, node, TIMEOUT)).as("it is off").isEqualTo(new AgentAnswer.Done());
+        assertThat(dummy.run(AgentAction.ON, node, TIMEOUT)).isEqualTo(new AgentAnswer.Done());
         assertThat(file).hasContent("on");
     }
 
     @Test
     void aDeviceThatDoesNotDoItIsNoSuccess() throws Exception {
         var stuck = Map.of("type", "fail", "power_timeout", "1");
-        assertThat(dummy.run(AgentAction.OFF, stuck, PATIENCE))
+        assertThat(dummy.run(AgentAction.OFF, stuck, TIMEOUT))
                 .isEqualTo(new AgentAnswer.Failed("Timed out waiting to power OFF"));
     }
 }

@@ -19,7 +19,7 @@ import org.quorate.spi.fence.AgentAnswer;
 import org.quorate.spi.fence.FenceAgentException;
 
 class ProgramAgentTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     Path folder;
@@ -42,7 +42,7 @@ class ProgramAgentTest {
     })
     void theExitStatusIsTheAnswer(AgentAction action, int status, String answer) throws Exception {
         var agent = agent("echo '2026-01-02 03:04:05,678 ERROR: Failed: no plug' >&2\nexit " + status);
-        assertThat(agent.run(action, Map.of(), PATIENCE)).hasToString(answer);
+        assertThat(agent.run(action, Map.of(), TIMEOUT)).hasToString(answer);
     }
 
     /** An agent that is not told what to do reboots, and what stands on a command line can be read by all. */
@@ -50,7 +50,7 @@ class ProgramAgentTest {
     void theActionComesFirstAndNothingIsOnTheCommandLine() throws Exception {
         var agent = agent("cat > " + folder + "/in; echo $# >> " + folder + "/in");
         var parameters = new TreeMap<>(Map.of("ip", "10.0.0.1", "password", " a=\"b\" ", "a", "1"));
-        assertThat(agent.run(AgentAction.OFF, parameters, PATIENCE)).isEqualTo(new AgentAnswer.Done());
+        assertThat(agent.run(AgentAction.OFF, parameters, TIMEOUT)).isEqualTo(new AgentAnswer.Done());
         assertThat(folder.resolve("in")).hasContent("action=off\na=1\nip=10.0.0.1\npassword=\" a=\"b\" \"\n0");
     }
 
@@ -66,8 +66,8 @@ class ProgramAgentTest {
     @Test
     void whoDoesNotAnswerIsEndedWithAllThatItStarted() throws Exception {
         var agent = agent("sleep 1000 & echo $! > " + folder + "/child; wait");
-        var patience = Duration.ofSeconds(1);
-        assertThat(agent.run(AgentAction.OFF, Map.of(), patience)).isEqualTo(new AgentAnswer.Silent(patience));
+        var timeout = Duration.ofSeconds(1);
+        assertThat(agent.run(AgentAction.OFF, Map.of(), timeout)).isEqualTo(new AgentAnswer.Silent(timeout));
         long child = Long.parseLong(Files.readString(folder.resolve("child")).strip());
         ProcessHandle.of(child).ifPresent(handle -> handle.onExit().join());
     }
@@ -75,7 +75,7 @@ class ProgramAgentTest {
     @Test
     void whoTellsTooMuchIsHeardToItsEnd() throws Exception {
         var agent = agent("head -c 5000000 /dev/zero; head -c 5000000 /dev/zero >&2");
-        assertThat(agent.run(AgentAction.ON, Map.of(), PATIENCE)).isEqualTo(new AgentAnswer.Done());
+        assertThat(agent.run(AgentAction.ON, Map.of(), TIMEOUT)).isEqualTo(new AgentAnswer.Done());
     }
 
     @Test

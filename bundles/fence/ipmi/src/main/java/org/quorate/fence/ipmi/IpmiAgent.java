@@ -66,10 +66,10 @@ public final class IpmiAgent implements FenceAgent {
     }
 
     @Override
-    public AgentAnswer run(AgentAction action, Map<String, String> parameters, Duration patience)
+    public AgentAnswer run(AgentAction action, Map<String, String> parameters, Duration timeout)
             throws InterruptedException {
         try {
-            return runIfSupported(action, parameters, patience);
+            return runIfSupported(action, parameters, timeout);
         } catch (FenceAgentException e) {
             return new AgentAnswer.Failed(String.valueOf(e.getMessage()));
         }

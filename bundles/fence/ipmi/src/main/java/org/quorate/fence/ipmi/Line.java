@@ -25,11 +25,11 @@ final class Line implements AutoCloseable {
     /**
      * Opens it.
      *
-     * @param patience for all that is asked
+     * @param timeout for all requests together
      */
-    Line(InetSocketAddress address, Duration patience) throws IpmiException {
+    Line(InetSocketAddress address, Duration timeout) throws IpmiException {
         this.address = address;
-        this.deadline = System.nanoTime() + patience.toNanos();
+        this.deadline = System.nanoTime() + timeout.toNanos();
         try {
             socket = new DatagramSocket();
             socket.connect(address);
@@ -49,7 +49,7 @@ final class Line implements AutoCloseable {
         return address.getHostString() + ":" + address.getPort();
     }
 
-    /** Nanoseconds until the patience is over. */
+    /** Nanoseconds until the timeout expires. */
     long left() {
         return deadline - System.nanoTime();
     }

@@ -27,7 +27,7 @@ import org.quorate.spi.fence.AgentAnswer.Power;
 /** With the service processor that the OpenIPMI project simulates. Its node is a file. */
 @Tag("system")
 class IpmiAgentTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Path SIMULATOR = Path.of("/usr/bin/ipmi_sim");
 
     /** Of this process alone, so that the port is free. */
@@ -101,8 +101,8 @@ class IpmiAgentTest {
                 .start();
         var agent = new IpmiAgent();
         var login = Map.of("ip", ADDRESS, "ipport", PORT, "username", "admin", "password", "secret");
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (agent.run(AgentAction.STATUS, login, PATIENCE) instanceof Failed(var reason)) {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        while (agent.run(AgentAction.STATUS, login, TIMEOUT) instanceof Failed(var reason)) {
             assertThat(simulator.isAlive() && System.nanoTime() < deadline)
                     .as("ipmi_sim starts: %s", reason)
                     .isTrue();
@@ -123,7 +123,7 @@ class IpmiAgentTest {
         for (int i = 0; i < more.length; i += 2) {
             parameters.put(more[i], more[i + 1]);
         }
-        return agent.run(action, parameters, PATIENCE);
+        return agent.run(action, parameters, TIMEOUT);
     }
 
     @Test

@@ -15,7 +15,7 @@ import org.quorate.fence.sequence.Escalation;
 /** Carries out an {@link Escalation} with real agents; the devices of a level are called at the same time. */
 final class Attempt {
     private final List<List<Call>> levels;
-    private final Duration patience;
+    private final Duration timeout;
     private final Runnable beforeLevel;
     private final Permission permission;
 
@@ -40,12 +40,12 @@ final class Attempt {
      * One that has not begun.
      *
      * @param levels at least one, each with at least one call
-     * @param patience with each level
+     * @param timeout for each level
      * @param beforeLevel called before the devices of a level are
      */
-    Attempt(List<List<Call>> levels, Duration patience, Runnable beforeLevel, Permission permission) {
+    Attempt(List<List<Call>> levels, Duration timeout, Runnable beforeLevel, Permission permission) {
         this.levels = levels;
-        this.patience = patience;
+        this.timeout = timeout;
         this.beforeLevel = beforeLevel;
         this.permission = permission;
     }
@@ -79,7 +79,7 @@ final class Attempt {
                     permission.check();
                 }
                 boolean on = escalation.switchesOn();
-                escalation.switched(all(levels.get(escalation.level()), call -> call.switchTo(on, patience)));
+                escalation.switched(all(levels.get(escalation.level()), call -> call.switchTo(on, timeout)));
             } catch (FenceRefusedException e) {
                 escalation.refused(String.valueOf(e.getMessage()));
             }

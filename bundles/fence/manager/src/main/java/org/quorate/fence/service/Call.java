@@ -17,14 +17,14 @@ import org.quorate.spi.fence.FenceAgent;
  */
 record Call(String device, FenceAgent agent, boolean fabric, Map<String, String> parameters) {
     /** Whether the node is on; {@link AgentAnswer.Power}, or why it is not known. */
-    AgentAnswer power(Duration patience) throws InterruptedException {
-        return run(AgentAction.STATUS, patience);
+    AgentAnswer power(Duration timeout) throws InterruptedException {
+        return run(AgentAction.STATUS, timeout);
     }
 
     /** An agent with a mistake is one that does not do it. */
-    private AgentAnswer run(AgentAction action, Duration patience) throws InterruptedException {
+    private AgentAnswer run(AgentAction action, Duration timeout) throws InterruptedException {
         try {
-            return agent.run(action, parameters, patience);
+            return agent.run(action, parameters, timeout);
         } catch (RuntimeException e) {
             return new AgentAnswer.Failed("its agent crashed (" + e + "); report this to the agent's author");
         }
@@ -33,11 +33,11 @@ record Call(String device, FenceAgent agent, boolean fabric, Map<String, String>
     /**
      * Switches the node, and asks whether it is so.
      *
-     * @param patience for all of it
+     * @param timeout for the whole call
      * @return what went wrong; empty if it is so
      */
-    Optional<String> switchTo(boolean on, Duration patience) throws InterruptedException {
-        long deadline = System.nanoTime() + patience.toNanos();
+    Optional<String> switchTo(boolean on, Duration timeout) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
         var sequence = new PowerSequence(on);
         while (true) {
             var left = Duration.ofNanos(deadline - System.nanoTime());

@@ -48,7 +48,7 @@ public final class FenceService implements Fencing {
     private static final String TAG = "fence";
 
     /** As long as another node may keep a lock without a word. */
-    private static final Duration LOCK_PATIENCE = Duration.ofSeconds(130);
+    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(130);
 
     /** How soon a changed file is looked at. */
     private static final long PAUSE_SECONDS = 5;
@@ -76,7 +76,7 @@ public final class FenceService implements Fencing {
     private final Quorum quorum;
     private final FenceFile file;
     private final ProofFiles proofs;
-    private final Duration patience;
+    private final Duration timeout;
     private final Paths paths;
     private final Agents agents = new Agents();
     private final ScheduledExecutorService timer = Supervised.executor(
@@ -97,8 +97,8 @@ public final class FenceService implements Fencing {
         this.quorum = quorum;
         this.file = new FenceFile(tree);
         this.proofs = new ProofFiles(tree);
-        this.patience = Duration.ofSeconds(config.timeout_seconds());
-        this.paths = new Paths(file, agents, names, patience, this::tell);
+        this.timeout = Duration.ofSeconds(config.timeout_seconds());
+        this.paths = new Paths(file, agents, names, timeout, this::tell);
         long interval = TimeUnit.MINUTES.toNanos(config.check_minutes());
         if (interval > 0) {
             timer.scheduleWithFixedDelay(
@@ -157,7 +157,7 @@ public final class FenceService implements Fencing {
     public FenceOutcome fence(FenceRequest request) throws FenceRefusedException, InterruptedException {
         permit(request);
         var before = last(request.node());
-        try (var lock = tree.lock("fence-" + request.node(), LOCK_PATIENCE)) {
+        try (var lock = tree.lock("fence-" + request.node(), LOCK_TIMEOUT)) {
             var other = last(request.node()).filter(proof -> does(proof, request));
             if (other.isPresent() && !other.equals(before)) { // it switched the node while this one waited
                 return new FenceOutcome.Confirmed(
@@ -166,7 +166,7 @@ public final class FenceService implements Fencing {
             permit(request); // meanwhile the node may have come back
             long version = version();
             long began = System.nanoTime();
-            var attempt = new Attempt(levels(request.node()), patience, lock::refresh, () -> permit(request));
+            var attempt = new Attempt(levels(request.node()), timeout, lock::refresh, () -> permit(request));
             // The only trace if this process is killed before the devices answer.
             LOG.log(
                     Level.INFO,

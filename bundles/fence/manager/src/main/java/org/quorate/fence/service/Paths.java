@@ -16,18 +16,18 @@ final class Paths {
     private final FenceFile file;
     private final Agents agents;
     private final KnownNames names;
-    private final Duration patience;
+    private final Duration timeout;
     private final ProbeResults probes;
     private final BiConsumer<Level, String> listener;
 
     private long checkedVersion = FenceFile.MISSING;
     private long checkedNanos;
 
-    Paths(FenceFile file, Agents agents, KnownNames names, Duration patience, BiConsumer<Level, String> listener) {
+    Paths(FenceFile file, Agents agents, KnownNames names, Duration timeout, BiConsumer<Level, String> listener) {
         this.file = file;
         this.agents = agents;
         this.names = names;
-        this.patience = patience;
+        this.timeout = timeout;
         this.probes = new ProbeResults(listener);
         this.listener = listener;
     }
@@ -67,7 +67,7 @@ final class Paths {
     private void look(String node, Step step) throws InterruptedException {
         try {
             names.id(node);
-            probes.ask(node, agents.call(step, file.secrets(step.device())), patience);
+            probes.ask(node, agents.call(step, file.secrets(step.device())), timeout);
         } catch (FenceRefusedException e) {
             probes.put(node, step.device(), Power.UNKNOWN, String.valueOf(e.getMessage()));
         }

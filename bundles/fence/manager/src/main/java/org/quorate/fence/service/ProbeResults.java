@@ -29,8 +29,8 @@ final class ProbeResults {
         return Optional.ofNullable(probes.get(new Place(node, device)));
     }
 
-    void ask(String node, Call call, Duration patience) throws InterruptedException {
-        var answer = call.power(patience);
+    void ask(String node, Call call, Duration timeout) throws InterruptedException {
+        var answer = call.power(timeout);
         if (answer instanceof AgentAnswer.Power(boolean on)) {
             put(node, call.device(), on ? Power.ON : Power.OFF, "");
         } else {

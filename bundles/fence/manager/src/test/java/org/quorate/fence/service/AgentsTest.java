@@ -37,7 +37,7 @@ class AgentsTest {
         }
 
         @Override
-        public AgentAnswer run(AgentAction action, Map<String, String> parameters, Duration patience) {
+        public AgentAnswer run(AgentAction action, Map<String, String> parameters, Duration timeout) {
             return new AgentAnswer.Failed(name + " " + parameters);
         }
     }
@@ -50,7 +50,7 @@ class AgentsTest {
         }
 
         @Override
-        public AgentAnswer run(AgentAction action, Map<String, String> parameters, Duration patience) {
+        public AgentAnswer run(AgentAction action, Map<String, String> parameters, Duration timeout) {
             throw new IllegalStateException("never asked");
         }
     }

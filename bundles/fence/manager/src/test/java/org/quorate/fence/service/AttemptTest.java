@@ -21,7 +21,7 @@ import org.quorate.spi.fence.AgentMetadata;
 import org.quorate.spi.fence.FenceAgent;
 
 class AttemptTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private final List<String> aborted = new CopyOnWriteArrayList<>();
@@ -41,7 +41,7 @@ class AttemptTest {
         }
 
         @Override
-        public AgentAnswer run(AgentAction action, Map<String, String> parameters, Duration patience) {
+        public AgentAnswer run(AgentAction action, Map<String, String> parameters, Duration timeout) {
             asked.add(name + " " + action);
             return switch (action) {
                 case STATUS -> new Power(on);
@@ -61,7 +61,7 @@ class AttemptTest {
     }
 
     private Attempt.Result run(FenceAction action, List<List<Call>> levels) throws InterruptedException {
-        return new Attempt(levels, PATIENCE, () -> asked.add("-"), () -> {}).run(action, aborted::add);
+        return new Attempt(levels, TIMEOUT, () -> asked.add("-"), () -> {}).run(action, aborted::add);
     }
 
     @Test
@@ -102,7 +102,7 @@ class AttemptTest {
             }
         };
         var levels = List.of(List.of(call(bad)), List.of(call(new Plug("c"))));
-        var result = new Attempt(levels, PATIENCE, () -> {}, () -> {
+        var result = new Attempt(levels, TIMEOUT, () -> {}, () -> {
                     if (!asked.isEmpty()) {
                         throw new FenceRefusedException("it works");
                     }

@@ -32,7 +32,7 @@ final class Participation implements Runnable {
     private static final Logger LOG = System.getLogger(Participation.class.getName());
 
     /** Until the others listen, and until one is heard. */
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final Assembly assembly;
     private final Round round;
@@ -73,7 +73,7 @@ final class Participation implements Runnable {
                 new SecureRandom().nextLong(),
                 new PacketAuthenticator(begin.key()),
                 begin.plan(),
-                PATIENCE,
+                TIMEOUT,
                 false);
         try (var exchange = new Exchange(check, places(members))) {
             running = exchange;
@@ -106,7 +106,7 @@ final class Participation implements Runnable {
 
     private Map<Integer, Message.Ready> ready() throws InterruptedException {
         try {
-            return round.allReady().get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            return round.allReady().get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException _) {
             return Map.of(); // the others have waited as long
         } catch (ExecutionException e) {

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Which machines answer at all: ping as root, else a connection to the port {@code echo} that is accepted or refused. */
 public final class Reachability {
-    private static final int PATIENCE_MILLIS = 2000;
+    private static final int TIMEOUT_MILLIS = 2000;
 
     private Reachability() {}
 
@@ -20,7 +20,7 @@ public final class Reachability {
                 .stream()
                         .map(address -> Thread.ofVirtual().name("netcheck-ping").start(() -> {
                             try {
-                                if (address.isReachable(PATIENCE_MILLIS)) {
+                                if (address.isReachable(TIMEOUT_MILLIS)) {
                                     answering.add(address);
                                 }
                             } catch (IOException _) {

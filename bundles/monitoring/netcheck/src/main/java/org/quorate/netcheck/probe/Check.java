@@ -28,7 +28,7 @@ public final class Check {
     private final long instance;
     private final ProbeCodec codec;
     private final CheckPlan plan;
-    private final long patienceNanos;
+    private final long timeoutNanos;
     private final boolean listening;
     private final List<Session> sessions = new ArrayList<>();
     private int dropped;
@@ -38,7 +38,7 @@ public final class Check {
      *
      * @param name of this node
      * @param instance a random number
-     * @param patience how long another node is waited for
+     * @param timeout how long to wait for another node
      * @param listening whether a session begins for each node that asks for one
      */
     public Check(
@@ -46,13 +46,13 @@ public final class Check {
             long instance,
             PacketAuthenticator authenticator,
             CheckPlan plan,
-            Duration patience,
+            Duration timeout,
             boolean listening) {
         this.name = ProbeCodec.shortened(name);
         this.instance = instance;
         this.codec = new ProbeCodec(authenticator);
         this.plan = plan;
-        this.patienceNanos = patience.toNanos();
+        this.timeoutNanos = timeout.toNanos();
         this.listening = listening;
     }
 
@@ -190,8 +190,8 @@ public final class Check {
         return instance;
     }
 
-    long patienceNanos() {
-        return patienceNanos;
+    long timeoutNanos() {
+        return timeoutNanos;
     }
 
     byte[] encode(Probe probe, int bytes) {

@@ -11,7 +11,7 @@ final class PathSize {
     private static final int TRIES = 3;
 
     /** Turns to wait after the last try, for the report. */
-    private static final int PATIENCE = 5;
+    private static final int TIMEOUT_TURNS = 5;
 
     private int known;
     private int low;
@@ -39,7 +39,7 @@ final class PathSize {
 
     /** What is to be sent now; 0: nothing. */
     int next() {
-        if (turn >= TRIES + PATIENCE) {
+        if (turn >= TRIES + TIMEOUT_TURNS) {
             high = trying - 1;
             halve();
         }

@@ -102,7 +102,7 @@ public final class Session {
         this.obliging = obliging;
         this.path = new PathSize(interfaceBytes);
         this.dueNanos = nowNanos;
-        this.deadlineNanos = nowNanos + check.patienceNanos();
+        this.deadlineNanos = nowNanos + check.timeoutNanos();
     }
 
     /** Of IP and UDP. */

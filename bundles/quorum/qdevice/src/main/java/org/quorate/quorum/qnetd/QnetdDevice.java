@@ -147,7 +147,8 @@ public final class QnetdDevice {
                 return converse(server, connection);
             } finally {
                 votes.say(
-                        Opinion.SILENT, RingId.NONE); // before the arbiter sees that this node is gone, and asks others
+                        Opinion.SILENT,
+                        RingId.NONE); // before the QNetd server sees that this node is gone, and asks others
             }
         } catch (IOException e) {
             tell(server, String.valueOf(e.getMessage()));

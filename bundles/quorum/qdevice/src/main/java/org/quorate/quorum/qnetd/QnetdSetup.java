@@ -30,7 +30,7 @@ import org.quorate.tree.TreeException;
 
 /** Adds and removes the QDevice. Key and certificates are in the cluster file system, so offline and future nodes get them. */
 @Component
-public final class ArbiterSetup implements QuorumDeviceSetup {
+public final class QnetdSetup implements QuorumDeviceSetup {
     private static final String DEVICE = "quorum.device";
     private static final String TWO_NODE = "two_node";
     private static final String MODEL = "model";
@@ -46,7 +46,7 @@ public final class ArbiterSetup implements QuorumDeviceSetup {
 
     /** Creates the service without changing the configuration. */
     @Activate
-    public ArbiterSetup(
+    public QnetdSetup(
             @Reference ClusterTree tree,
             @Reference NodeCertificates certificates,
             @Reference SharedConfiguration shared,
@@ -159,7 +159,7 @@ public final class ArbiterSetup implements QuorumDeviceSetup {
             if (file().sections(DEVICE).isEmpty() && !tree.has(Certificates.SHARED)) {
                 throw new QuorumRefusedException("the cluster has no quorum device");
             }
-            shared.change(ArbiterSetup::without);
+            shared.change(QnetdSetup::without);
             remove(path(Certificates.AUTHORITY));
             remove(path(Certificates.CLUSTER));
             remove(Certificates.SHARED);

@@ -36,7 +36,7 @@ import org.quorate.quorum.QuorumStatus;
 import org.quorate.ring.RingId;
 import org.quorate.spi.quorum.DeviceVotes;
 
-/** With the arbiter of the corosync project. */
+/** With the QNetd server of the corosync project. */
 @Tag("system")
 class QnetdDeviceTest {
     private static final Path PROGRAM = Path.of("/usr/bin/corosync-qnetd");
@@ -46,7 +46,7 @@ class QnetdDeviceTest {
     private final String address = address(ProcessHandle.current().pid(), NUMBER.incrementAndGet());
 
     private final List<Node> nodes = new ArrayList<>();
-    private @Nullable Process arbiter;
+    private @Nullable Process server;
     private int port;
 
     @TempDir
@@ -60,7 +60,7 @@ class QnetdDeviceTest {
     void isInstalled() {
         boolean installed = Files.isExecutable(PROGRAM);
         if (!installed) {
-            System.err.println("SKIPPED: the tests with an arbiter need the package corosync-qnetd");
+            System.err.println("SKIPPED: the tests with a QNetd server need the package corosync-qnetd");
         }
         assumeTrue(installed, "the package corosync-qnetd is not installed");
     }
@@ -75,7 +75,7 @@ class QnetdDeviceTest {
 
     private void arbitrate(String tls) throws IOException {
         Files.createDirectories(folder.resolve("nssdb"));
-        arbiter = new ProcessBuilder(
+        server = new ProcessBuilder(
                         PROGRAM.toString(),
                         "-f",
                         "-s",
@@ -90,7 +90,7 @@ class QnetdDeviceTest {
                 .redirectOutput(folder.resolve("log").toFile())
                 .start();
         while (!isHeard()) {
-            assertThat(arbiter.isAlive())
+            assertThat(server.isAlive())
                     .as(Files.readString(folder.resolve("log")))
                     .isTrue();
             Thread.onSpinWait();
@@ -111,13 +111,13 @@ class QnetdDeviceTest {
         for (var node : nodes) {
             node.device.close();
         }
-        endArbiter();
+        stopServer();
     }
 
-    private void endArbiter() throws InterruptedException {
-        if (arbiter != null) {
-            arbiter.destroy();
-            arbiter.waitFor();
+    private void stopServer() throws InterruptedException {
+        if (server != null) {
+            server.destroy();
+            server.waitFor();
         }
     }
 
@@ -235,13 +235,13 @@ class QnetdDeviceTest {
     }
 
     @Test
-    void anArbiterThatComesBackIsAskedAgain() throws Exception {
+    void aRestartedServerIsAskedAgain() throws Exception {
         var node = new Node(1, "off");
         node.isIn(4, 1);
         node.hears("SILENT 0");
         arbitrate("off");
         node.hears("FOR 4");
-        endArbiter();
+        stopServer();
         node.hears("SILENT 0");
         arbitrate("off");
         node.hears("FOR 4");

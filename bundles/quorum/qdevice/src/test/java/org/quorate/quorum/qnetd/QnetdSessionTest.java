@@ -20,14 +20,14 @@ import org.quorate.quorum.qnetd.Effect.Send;
 import org.quorate.ring.RingId;
 import org.quorate.spi.quorum.DeviceVotes.Opinion;
 
-/** With what a real arbiter said, as bytes. */
+/** Uses bytes recorded from a real QNetd server. */
 class QnetdSessionTest {
     private static final RingId RING = new RingId(1, 4);
     private static final String RING_OPTION = "000d000c000000010000000000000004";
 
-    private final QnetdSession session = new QnetdSession(arbiter(List.of(1, 2), 1));
+    private final QnetdSession session = new QnetdSession(settings(List.of(1, 2), 1));
 
-    private static QnetdSettings arbiter(List<Integer> nodes, long version) {
+    private static QnetdSettings settings(List<Integer> nodes, long version) {
         var net = new QuorumOptions.Net("host", 5403, "off", "ffsplit", "lowest");
         return new QnetdSettings(net, "testclu", 1, nodes, version, 8000);
     }
@@ -85,7 +85,7 @@ class QnetdSessionTest {
                 .containsExactly(new Say(Opinion.AGAINST, RING));
     }
 
-    /** The arbiter gives its vote to others 12 s after it last heard of this node. */
+    /** The QNetd server gives its vote to others 12 s after it last heard of this node. */
     @Test
     void aVoteIsGoodUntilSoLongAfterTheLastQuestionThatWasAnswered() throws IOException {
         long second = 1_000_000_000;
@@ -99,7 +99,7 @@ class QnetdSessionTest {
 
     @Test
     void otherNodesAreToldOverTheSameConnection() {
-        var effects = session.configured(arbiter(List.of(1), 2));
+        var effects = session.configured(settings(List.of(1), 2));
         assertThat(hex(effects.getFirst()))
                 .isEqualTo("000a00000025" + "0000000400000006" + "0012000101" + "000e00080000000000000002"
                         + "001100080009000400000001");
