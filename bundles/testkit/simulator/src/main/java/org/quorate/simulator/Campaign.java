@@ -60,7 +60,7 @@ public final class Campaign {
                 : List.of(again.failing(
                         Invariant.DEFECT,
                         String.format(
-                                "two runs of this seed differ: %016x and %016x",
+                                "the seed is not deterministic: trace hashes %016x and %016x differ",
                                 outcome.traceHash(), again.traceHash())));
     }
 }

@@ -3,41 +3,41 @@ package org.quorate.simulator;
 /** What must always hold, or hold again once faults have ended. The numbers are those of the product's requirements. */
 public enum Invariant {
     /** No defect: no exception or assertion of a core. */
-    DEFECT("a core stops on a defect"),
+    DEFECT("no core throws an unexpected exception"),
     /** Safety of quorum. */
-    I1("at most one partition is quorate, and the members of a ring count alike"),
+    I1("at most one partition is quorate, and the members of a ring agree on quorum"),
     /** Extended virtual synchrony. */
-    I2("members of a ring deliver the same in the same order, each message in the ring it was sent in"),
+    I2("ring members deliver the same messages in the same order, in the ring in which they were sent"),
     /** Stability. */
-    I3("what the token says all have received, all members have"),
+    I3("every member has each packet that the token marks as stable"),
     /** Durability. */
-    I4("an acknowledged write is not lost as long as a majority lives, and keeps its disks"),
+    I4("an acknowledged write is not lost while a majority survives with its disks"),
     /** Linearizability. */
-    I5("a change comes after those that were acknowledged before it was asked for, and no reader loses sight of one"),
+    I5("a write is ordered after all previously acknowledged writes, and a visible acknowledged write stays visible"),
     /** Agreement of replicas. */
-    I6("replicas that are synced together make the same change as the same version"),
+    I6("synchronized replicas apply the same change at each version"),
     /** Writes need quorum. */
-    I7("a node makes no write while it is not quorate"),
+    I7("a node applies no write while it is not quorate"),
     /** Guests. */
-    I8("no tree has two configurations of one guest"),
+    I8("no replica has two configuration files for one guest"),
     /** Mutual exclusion. */
-    I9("a lock has one holder as long as a majority of those who know of it lives, and versions of holders grow"),
+    I9("a lock has at most one holder while a majority of its replicas survives, and lock versions increase"),
     /** Versions. */
-    I12("the versions of tree and configuration never decrease"),
+    I12("file system and configuration versions never decrease"),
     /** Authenticity. */
     I13("malformed, forged and replayed frames change nothing"),
     /** Storage. */
-    I14("a damaged store is refused"),
+    I14("a corrupt database is rejected"),
     /** Liveness of membership. */
     I16("connected nodes with quorum form one ring within 5 token timeouts + 2 s"),
     /** Liveness of phases. */
-    I18("synchronisation and replication end once faults have"),
+    I18("synchronization and replication complete once the faults have ended"),
     /** Stability of membership. */
-    I19("rings do not follow each other at network speed, whatever the faults"),
+    I19("no fault causes a storm of membership changes"),
     /** Old copies. */
-    I21("a node with an old copy does not vote before it has caught up"),
+    I21("a node with an outdated replica does not vote before it has caught up"),
     /** Merging. */
-    I23("a write that was acknowledged without a majority is merged when the partitions meet");
+    I23("a write that was acknowledged without a majority is merged when the partitions rejoin");
 
     private final String text;
 

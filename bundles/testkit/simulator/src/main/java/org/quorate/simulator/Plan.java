@@ -18,7 +18,7 @@ public record Plan(long seed, int seconds, int nodes, Set<FaultClass> faults, bo
     /** Takes a copy. */
     public Plan {
         if (nodes < 0 || nodes > MAX_NODES || seconds < 1) {
-            throw new IllegalArgumentException("nodes " + nodes + " for " + seconds + " s");
+            throw new IllegalArgumentException("invalid plan: " + nodes + " nodes for " + seconds + " s");
         }
         faults = faults.isEmpty() ? EnumSet.noneOf(FaultClass.class) : EnumSet.copyOf(faults);
     }

@@ -57,7 +57,7 @@ final class DiskFaults {
             }
             case TORN_WRITE -> tear(node, chance);
             case OLD_COPY -> copyOrRestore(node, chance, nanos);
-            default -> throw new AssertionError("no fault of disks: " + fault);
+            default -> throw new AssertionError("not a disk fault: " + fault);
         }
     }
 
@@ -95,7 +95,7 @@ final class DiskFaults {
             return;
         }
         nemesis.count(FaultClass.OLD_COPY);
-        world.note(() -> node + " gets an old copy of its disk");
+        world.note(() -> node + " is restored from an outdated disk image");
         node.crash();
         node.disk().restore(copy);
         world.judge().diskChanged(node);

@@ -119,7 +119,7 @@ public final class Nemesis {
                 }
             }
             case CLOCK_JUMP -> jump(chance);
-            case CLOCK_DRIFT -> throw new AssertionError("clocks drift all the time");
+            case CLOCK_DRIFT -> throw new AssertionError("clock drift is continuous and cannot be scheduled");
         }
     }
 
@@ -183,16 +183,15 @@ public final class Nemesis {
 
     private void cut(FaultClass fault, boolean[][] cuts, long nanos) {
         count(fault);
-        world.note(() -> fault.label() + " for " + nanos / 1_000_000 + " ms: " + text(cuts));
+        world.note(() -> fault.label() + " for " + nanos / 1_000_000 + " ms; blocked links:" + text(cuts));
         undoAfter(nanos, onLinks(cuts, link -> link.cuts++, link -> link.cuts--));
     }
 
     private static String text(boolean[][] cuts) {
         var text = new StringBuilder();
         for (int a = 0; a < cuts.length; a++) {
-            text.append(" n").append(a + 1).append("-|");
             for (int b = 0; b < cuts.length; b++) {
-                text.append(cuts[a][b] && a != b ? " n" + (b + 1) : "");
+                text.append(cuts[a][b] && a != b ? " n" + (a + 1) + "->n" + (b + 1) : "");
             }
         }
         return text.toString();

@@ -40,7 +40,7 @@ final class PacketFaults {
                     link.jitterNanos += more * 500L;
                 });
             }
-            default -> throw new AssertionError("no fault of frames: " + fault);
+            default -> throw new AssertionError("not a packet fault: " + fault);
         }
     }
 

@@ -58,7 +58,7 @@ final class ProcessFaults {
                 }
             }
             case CRASH_IN_PHASE -> setTrap(node, chance, away);
-            default -> throw new AssertionError("no fault of processes: " + fault);
+            default -> throw new AssertionError("not a process fault: " + fault);
         }
     }
 

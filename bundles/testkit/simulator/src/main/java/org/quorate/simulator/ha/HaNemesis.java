@@ -164,7 +164,7 @@ final class HaNemesis {
         }
         world.machines.get(chance.below(world.machines.size())).segment =
                 chance.oneIn(2) ? segments : chance.below(segments);
-        world.note("segments "
+        world.note("network segment of each node: "
                 + world.machines.stream().map(machine -> machine.segment).toList());
         world.membership.favour(chance.below(world.machines.size()));
         world.membership.changed();
@@ -179,7 +179,7 @@ final class HaNemesis {
     }
 
     private void heal() {
-        world.note("all links work");
+        world.note("all links are restored");
         world.machines.forEach(machine -> machine.segment = 0);
         world.membership.changed();
     }
@@ -214,7 +214,7 @@ final class HaNemesis {
     /** A separated node joins again with a fresh boot and the cluster's files. */
     private void rejoin(Machine machine) {
         if (machine.separated) {
-            machine.powerOff("to join again");
+            machine.powerOff("shut down to rejoin");
             machine.separated = false;
             machine.files = world.machines.stream()
                     .filter(other -> other != machine && !other.separated)

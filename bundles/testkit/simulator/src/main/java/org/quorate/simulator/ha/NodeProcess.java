@@ -73,7 +73,7 @@ final class NodeProcess implements Ports.Host {
         } catch (TreeException _) {
             return false;
         } catch (InterruptedException e) {
-            throw new AssertionError("nothing waits in a simulation", e);
+            throw new AssertionError("a simulated call must not block", e);
         }
     }
 

@@ -46,7 +46,7 @@ record SimulatedDevices(HaWorld world, NodeProcess process) implements Ports.Dev
     /** Does what {@code fence:ack} does. */
     void acknowledge(Machine victim) {
         if (refusal(victim).isEmpty()) {
-            NodeProcess.attempt(() -> prove(victim, process.store.catchUp(), "as the operator says"));
+            NodeProcess.attempt(() -> prove(victim, process.store.catchUp(), "as confirmed by the operator"));
         }
     }
 

@@ -173,21 +173,23 @@ final class AcknowledgedSurvives {
                 if (forgotten) {
                     judge.gap(
                             Invariant.I4,
-                            "write " + number + " was lost: a majority had an older store, or an empty one, at once");
+                            "write " + number
+                                    + " was lost: a majority had outdated or empty databases at the same time");
                 } else if (wasOvertaken(number)) {
                     judge.gap(
                             Invariant.I4,
-                            "write " + number + " was lost: a node of its ring lacked it and was made writable alone");
+                            "write " + number
+                                    + " was lost: a ring member without the write was forced to be writable on its own");
                 } else if (write.copies.isKept()) {
                     throw judge.violated(
                             Invariant.I4,
-                            node + " lacks write " + number
-                                    + ", which was acknowledged, and a majority of its ring still had it");
+                            node + " is missing write " + number
+                                    + ", which was acknowledged and still held by a majority of its ring");
                 } else {
                     judge.gap(
                             Invariant.I4,
                             "write " + number
-                                    + " was lost: of those who had received it, too many died, or had no disk, before they had stored it");
+                                    + " was lost: too many nodes that received it crashed or lost their disks before storing it");
                 }
                 break;
             }

@@ -72,26 +72,27 @@ final class AgreedOrder {
         var place = places[node.index()];
         var log = place.log;
         if (log == null || !multicast.isOf(log.id)) {
-            throw violated(node + " delivers a packet of ring " + multicast.ring() + " in ring "
+            throw violated(node + " delivered a packet of ring " + multicast.ring() + " in ring "
                     + (log == null ? "none" : log.id));
         }
         int seq = multicast.seq();
         if (place.begun) {
             int step = seq - place.position;
             if (step <= 0 || step > 1 && !place.inTransition) {
-                throw violated(node + " delivers packet " + seq + " after " + place.position + " in ring " + log.id);
+                throw violated(node + " delivered packet " + seq + " after " + place.position + " in ring " + log.id);
             }
         } else if (!log.begun) {
             log.begun = true;
             log.first = seq;
         } else if (seq != log.first && !place.inTransition) {
-            throw violated(
-                    node + " begins ring " + log.id + " with packet " + seq + ", others with packet " + log.first);
+            throw violated(node + " started ring " + log.id + " with packet " + seq
+                    + ", but other nodes started with packet " + log.first);
         }
         int content = Arrays.hashCode(multicast.bytes());
         var known = log.content.putIfAbsent(seq, content);
         if (known != null && known != content) {
-            throw violated(node + " delivers another packet " + seq + " in ring " + log.id + " than others");
+            throw violated(
+                    node + " and other nodes delivered different content as packet " + seq + " in ring " + log.id);
         }
         place.begun = true;
         place.position = seq;
@@ -108,20 +109,21 @@ final class AgreedOrder {
     void installed(SimulatedNode node, RingId ring, List<Integer> members) {
         var place = places[node.index()];
         if (ring.sequence() <= place.highest) {
-            throw violated(node + " comes to ring " + ring + " after a ring " + Long.toHexString(place.highest));
+            throw violated(
+                    node + " installed ring " + ring + " after ring sequence " + Long.toHexString(place.highest));
         }
         place.highest = ring.sequence();
         var old = place.log;
         if (old != null) {
             var end = old.ends.putIfAbsent(ring, new End(place.chain, place.together, node.toString()));
             if (end != null && (end.chain != place.chain || !end.together.equals(place.together))) {
-                throw violated(node + " and " + end.node + " went from ring " + old.id + " to " + ring
-                        + ", but did not deliver the same");
+                throw violated(node + " and " + end.node + " moved from ring " + old.id + " to " + ring
+                        + ", but delivered different messages or transitional memberships");
             }
         }
         var log = logs.computeIfAbsent(ring, _ -> new Log(ring, members));
         if (!log.members.equals(members)) {
-            throw violated("ring " + ring + " has members " + log.members + ", and for " + node + " " + members);
+            throw violated("ring " + ring + " has members " + log.members + ", but " + node + " sees " + members);
         }
         place.log = log;
         place.begun = false;

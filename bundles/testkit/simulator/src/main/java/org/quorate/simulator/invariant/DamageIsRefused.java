@@ -24,13 +24,13 @@ final class DamageIsRefused {
 
     void loaded(SimulatedNode node) {
         if (damaged[node.index()]) {
-            throw judge.violated(Invariant.I14, node + " serves a store that is damaged");
+            throw judge.violated(Invariant.I14, node + " accepted a corrupt database");
         }
     }
 
     void refused(SimulatedNode node) {
         if (!damaged[node.index()]) {
-            throw judge.violated(Invariant.I14, node + " refuses a store that is whole");
+            throw judge.violated(Invariant.I14, node + " rejected an intact database");
         }
         judge.checked(Invariant.I14);
     }

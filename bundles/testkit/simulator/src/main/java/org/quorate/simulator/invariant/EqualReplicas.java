@@ -28,7 +28,7 @@ final class EqualReplicas {
         if (replica != null) {
             long digest = HexFormat.fromHexDigitsToLong(
                     replica.tree().index().summary().digest(), 0, 16);
-            compare(node, replica.tree().version(), 1, digest, "is synced with another tree");
+            compare(node, replica.tree().version(), 1, digest, "synchronized to different content");
         }
     }
 
@@ -41,7 +41,7 @@ final class EqualReplicas {
             change = Chance.mix(change ^ hash(entry) ^ 1);
         }
         node.world().trace().add(change, node.id());
-        compare(node, applied.after().version(), 2, change, "makes another change");
+        compare(node, applied.after().version(), 2, change, "applied a different change");
     }
 
     private static long hash(Entry entry) {
@@ -67,7 +67,7 @@ final class EqualReplicas {
         }
         var before = known.putIfAbsent(key, value);
         if (before != null && before != value) {
-            throw judge.violated(Invariant.I6, node + " " + how + " at version " + version + " than others");
+            throw judge.violated(Invariant.I6, node + " " + how + " than other nodes at version " + version);
         }
         judge.checked(Invariant.I6);
     }
@@ -84,7 +84,8 @@ final class EqualReplicas {
             }
             var other = first.tree().replica();
             if (other != null && !replica.tree().index().equals(other.tree().index())) {
-                throw judge.violated(Invariant.I6, node + " and " + first + " have other trees at rest");
+                throw judge.violated(
+                        Invariant.I6, node + " and " + first + " have different replicas after the cluster settled");
             }
             judge.checked(Invariant.I6);
         }

@@ -22,7 +22,7 @@ final class FewRings {
 
     void installed(SimulatedNode node) {
         if (node.rings() > AT_ONCE + A_SECOND * (world.now() / World.SECOND)) {
-            throw judge.violated(Invariant.I19, node + " has come into " + node.rings() + " rings");
+            throw judge.violated(Invariant.I19, node + " installed too many rings: " + node.rings());
         }
         judge.checked(Invariant.I19);
     }

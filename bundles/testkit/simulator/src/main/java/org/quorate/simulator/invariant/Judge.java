@@ -286,7 +286,8 @@ public final class Judge {
     /** Checks that a change which the node counts as stored would survive a loss of power. */
     public void stored(SimulatedNode node, Request request) {
         if (!node.disk().isForced()) {
-            throw violated(Invariant.I4, node + " counts version " + request.version() + " as stored before an fsync");
+            throw violated(
+                    Invariant.I4, node + " reported version " + request.version() + " as durable before an fsync");
         }
     }
 
@@ -376,7 +377,7 @@ public final class Judge {
             if (!node.messenger().members().equals(there)) {
                 throw violated(
                         Invariant.I2,
-                        node + " sees processes of nodes " + node.messenger().members() + " in the group, there are "
+                        node + " sees nodes " + node.messenger().members() + " in the process group; expected "
                                 + there);
             }
             checked(Invariant.I2);

@@ -39,11 +39,12 @@ final class MinorityWritesAreMerged {
                 judge.checked(Invariant.I23);
             } else if (alone) {
                 throw judge.violated(
-                        Invariant.I23, node + " acknowledged write " + number + " without a majority, and lost it");
+                        Invariant.I23, node + " acknowledged write " + number + " without a majority and then lost it");
             } else {
                 judge.gap(
                         Invariant.I4,
-                        "write " + number + " was not merged: a node of the winning side had received it and lost it");
+                        "write " + number
+                                + " was not merged: a node of the winning partition received it and then lost it");
             }
         });
     }

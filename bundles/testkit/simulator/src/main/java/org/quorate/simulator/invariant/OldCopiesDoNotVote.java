@@ -38,7 +38,7 @@ final class OldCopiesDoNotVote {
         var replica = node.tree().replica();
         boolean hasTree = replica != null && (replica.mode() == Mode.SYNCED || replica.mode() == Mode.BEHIND);
         if (!hasTree || !hasCaughtUp(node)) {
-            throw judge.violated(Invariant.I21, node + " votes, and has not caught up");
+            throw judge.violated(Invariant.I21, node + " voted before catching up");
         }
         old[node.index()] = false;
     }
@@ -68,7 +68,8 @@ final class OldCopiesDoNotVote {
                     && other.isAlive()
                     && other.ring().equals(node.ring())
                     && count.members().getOrDefault(other.id(), 0) > 0) {
-                throw judge.violated(Invariant.I21, node + " counts a vote of " + other + ", which has an old copy");
+                throw judge.violated(
+                        Invariant.I21, node + " counted the vote of " + other + ", which has an outdated replica");
             }
         }
         judge.checked(Invariant.I21);

@@ -78,17 +78,17 @@ final class OneHolder {
                 continue;
             }
             var theirs = held.getOrDefault(other, Made.NONE);
-            var text = node + " has the lock with version " + version + " while " + other + " holds it with version "
-                    + theirs.version();
+            var text = node + " acquired the lock with version " + version + " while " + other
+                    + " holds it with version " + theirs.version();
             if (isKept(theirs)) {
                 throw judge.violated(Invariant.I9, text);
             }
-            judge.gap(Invariant.I9, text + ", of which too many died who had received it and not stored it yet");
+            judge.gap(Invariant.I9, text + "; too many nodes crashed before storing the earlier lock");
         }
         if (version <= latest.version() && isKept(latest)) {
             throw judge.violated(
                     Invariant.I9,
-                    node + " has the lock with version " + version + " after one with " + latest.version());
+                    node + " acquired the lock with version " + version + " after version " + latest.version());
         }
         var made = new Made(version, node.id());
         copies(made).acknowledged(node, world);

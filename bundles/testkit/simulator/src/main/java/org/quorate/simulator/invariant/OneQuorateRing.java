@@ -54,8 +54,8 @@ final class OneQuorateRing {
                         && !isOver(lastQuorate.getOrDefault(other.id(), RingId.NONE), theirs)) {
                     throw judge.violated(
                             Invariant.I1,
-                            node + " is quorate with " + count.members().keySet() + ", and so is " + other + " with "
-                                    + theirs);
+                            node + " is quorate with " + count.members().keySet() + " while " + other
+                                    + " is quorate with " + theirs);
                 }
             }
         }
@@ -71,7 +71,7 @@ final class OneQuorateRing {
     /** I7: a change takes effect on a node. */
     void made(SimulatedNode node) {
         if (!node.count().quorate()) {
-            throw judge.violated(Invariant.I7, node + " makes a change without quorum");
+            throw judge.violated(Invariant.I7, node + " applied a change without quorum");
         }
         judge.checked(Invariant.I7);
     }
@@ -81,8 +81,8 @@ final class OneQuorateRing {
             if (node.isQuorate() != core.getFirst().isQuorate()) {
                 throw judge.violated(
                         Invariant.I1,
-                        "of one ring, " + node + " is quorate: " + node.isQuorate() + ", but " + core.getFirst()
-                                + " is not so");
+                        node + " and " + core.getFirst() + " are in one ring, but only "
+                                + (node.isQuorate() ? node : core.getFirst()) + " is quorate");
             }
             judge.checked(Invariant.I1);
         }

@@ -27,8 +27,8 @@ final class RealTimeOrder {
         if (!request.isInOrder()) {
             throw judge.violated(
                     Invariant.I5,
-                    node + " acknowledges version " + request.version() + " of a tree without write " + request.after()
-                            + ", which was acknowledged before that change was asked for");
+                    node + " acknowledged version " + request.version() + " without write " + request.after()
+                            + ", which was acknowledged before this change was requested");
         }
         judge.checked(Invariant.I5);
     }
@@ -39,8 +39,8 @@ final class RealTimeOrder {
             if (number >= 0 && writes.isPromised(number) && replaced.after().find(entry.path()) == null) {
                 throw judge.violated(
                         Invariant.I5,
-                        node + " has shown write " + number
-                                + ", which was acknowledged, and takes over a tree without it");
+                        node + " exposed write " + number
+                                + ", which was acknowledged, and then synchronized to a state without it");
             }
         }
         judge.checked(Invariant.I5);

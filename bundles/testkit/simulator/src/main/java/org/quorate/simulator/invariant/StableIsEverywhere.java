@@ -64,8 +64,8 @@ final class StableIsEverywhere {
             if (other.isAlive() && !order.hasDelivered(other, token.ring(), stable)) {
                 throw judge.violated(
                         Invariant.I3,
-                        "token " + token.tokenSeq() + " of ring " + token.ring() + " says at " + node
-                                + " that all have packet " + stable + ", but " + other + " has not");
+                        "token " + token.tokenSeq() + " of ring " + token.ring() + " at " + node + " marks packet "
+                                + stable + " as stable, but " + other + " has not delivered it");
             }
         }
         judge.checked(Invariant.I3);

@@ -40,7 +40,8 @@ final class StrangersChangeNothing {
         boolean stays = node.executive().ring().phase() == Ring.Phase.OPERATIONAL;
         if (!stays || node.effects() != effects && !isJoin(frame)) {
             throw judge.violated(
-                    Invariant.I13, node + " in ring " + node.ring() + " acts on an old " + Network.text(frame));
+                    Invariant.I13,
+                    node + " in ring " + node.ring() + " acted on a replayed frame: " + Network.text(frame));
         }
         judge.checked(Invariant.I13);
     }

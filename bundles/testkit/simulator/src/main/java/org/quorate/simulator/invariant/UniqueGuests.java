@@ -26,7 +26,7 @@ final class UniqueGuests {
                     .filter(place -> tree.find(place + "/" + guest) != null)
                     .toList();
             if (places.size() > 1) {
-                throw judge.violated(Invariant.I8, node + " has " + guest + " in " + places);
+                throw judge.violated(Invariant.I8, node + " has " + guest + " in several directories: " + places);
             }
             if (!places.isEmpty()) {
                 judge.checked(Invariant.I8);

@@ -27,7 +27,8 @@ final class VersionsGrow {
     void configured(SimulatedNode node, long version) {
         if (version < configured[node.index()]) {
             throw judge.violated(
-                    Invariant.I12, node + " goes from config_version " + configured[node.index()] + " to " + version);
+                    Invariant.I12,
+                    node + " went back from config_version " + configured[node.index()] + " to " + version);
         }
         configured[node.index()] = version;
         judge.checked(Invariant.I12);
@@ -66,7 +67,8 @@ final class VersionsGrow {
         if (tree.version() < stored[node.index()]) {
             throw judge.violated(
                     Invariant.I12,
-                    node + " starts with version " + tree.version() + ", and had stored " + stored[node.index()]);
+                    node + " started with version " + tree.version() + ", but had stored version "
+                            + stored[node.index()]);
         }
         judge.checked(Invariant.I12);
     }
@@ -77,6 +79,6 @@ final class VersionsGrow {
 
     private Violation violated(SimulatedNode node, Tree before, Tree after) {
         return judge.violated(
-                Invariant.I12, node + " goes from version " + before.version() + " to " + after.version());
+                Invariant.I12, node + " went from version " + before.version() + " to " + after.version());
     }
 }

@@ -13,7 +13,7 @@ final class Administrator implements Cfg.Requests, Changeover.Steps {
 
     @Override
     public void kill(int byNode, String reason) {
-        assert node.world().judge().hasLiars() : "nobody kills";
+        assert node.world().judge().hasLiars() : "unexpected kill request";
         node.die();
     }
 
@@ -24,7 +24,7 @@ final class Administrator implements Cfg.Requests, Changeover.Steps {
 
     @Override
     public void reload(int byNode) {
-        assert node.world().judge().hasLiars() : "nobody reloads";
+        assert node.world().judge().hasLiars() : "unexpected reload request";
     }
 
     @Override
@@ -34,16 +34,16 @@ final class Administrator implements Cfg.Requests, Changeover.Steps {
 
     @Override
     public void activate() {
-        throw new AssertionError("nobody has loaded anything");
+        throw new AssertionError("no configuration reload is in progress");
     }
 
     @Override
     public void cleanUp() {
-        throw new AssertionError("nobody has loaded anything");
+        throw new AssertionError("no configuration reload is in progress");
     }
 
     @Override
     public void takenBack() {
-        throw new AssertionError("nobody has loaded anything");
+        throw new AssertionError("no configuration reload is in progress");
     }
 }

@@ -41,7 +41,7 @@ final class ConfigurationFollower {
         try {
             use(ClusterConfig.parse(node.disk().configuration(), FILE));
         } catch (ConfigurationException e) {
-            throw new AssertionError("only good files are written", e);
+            throw new AssertionError("the simulator wrote an invalid corosync.conf", e);
         }
     }
 

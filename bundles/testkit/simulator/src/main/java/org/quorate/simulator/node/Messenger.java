@@ -88,7 +88,7 @@ public final class Messenger implements CpgListener {
             return;
         }
         if (message.remaining() < HEADER_BYTES || message.getInt(message.position() + 12) != message.remaining()) {
-            throw judge.violated(Invariant.I2, node + " got a message of " + sender + " that is not whole");
+            throw judge.violated(Invariant.I2, node + " received an incomplete message from " + sender);
         }
         long number = message.getLong(message.position());
         if (message.remaining() > HEADER_BYTES) {
@@ -96,14 +96,14 @@ public final class Messenger implements CpgListener {
             whole.putLong(number).putInt(message.getInt(message.position() + 8)).putInt(message.remaining());
             fill(whole, number);
             if (!whole.flip().equals(message)) {
-                throw judge.violated(Invariant.I2, node + " got another message than " + sender + " has sent");
+                throw judge.violated(Invariant.I2, node + " received an altered message from " + sender);
             }
         }
         long next = expected.getOrDefault(sender, UNKNOWN);
         if (next != UNKNOWN && next != number) {
             throw judge.violated(
                     Invariant.I2,
-                    node + " got message " + number + " of " + sender + ", and message " + next + " was to come");
+                    node + " received message " + number + " from " + sender + "; expected message " + next);
         }
         judge.checked(Invariant.I2);
         expected.put(sender, number + 1);

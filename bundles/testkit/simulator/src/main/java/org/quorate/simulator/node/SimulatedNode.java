@@ -113,7 +113,7 @@ public final class SimulatedNode implements Executive.Host {
         ring = RingId.NONE;
         members = List.of();
         operational = false;
-        world.note(() -> this + " starts, its last ring was " + disk.ringSequence());
+        world.note(() -> this + " starts; last ring sequence " + disk.ringSequence());
         executive = new Executive(world.setting().ring(id), this);
         cpg = new Cpg(id, executive::send);
         world.judge().started(this);
@@ -138,13 +138,13 @@ public final class SimulatedNode implements Executive.Host {
             dead = true;
             return;
         }
-        throw world.judge().violated(Invariant.I12, this + " believes that its configuration is too old");
+        throw world.judge().violated(Invariant.I12, this + " rejected its configuration as outdated");
     }
 
     /** Its process ends without a word, now. What is on disk stays. */
     public void crash() {
         if (alive) {
-            world.note(() -> this + " dies");
+            world.note(() -> this + " goes down");
             alive = false;
             life++;
             paused = false;
@@ -185,7 +185,7 @@ public final class SimulatedNode implements Executive.Host {
     /** It does nothing for a while. What arrives waits in its socket. */
     public void pause(long nanos) {
         if (alive) {
-            world.note(() -> this + " stands still for " + nanos / 1_000_000 + " ms");
+            world.note(() -> this + " stalls for " + nanos / 1_000_000 + " ms");
             paused = true;
             pausedUntil = Math.max(pausedUntil, world.now() + nanos);
             world.at(pausedUntil, Happening.Kind.WAKE, index, life, 0, this);
@@ -323,7 +323,7 @@ public final class SimulatedNode implements Executive.Host {
             return violation;
         }
         var where = e.getStackTrace().length == 0 ? "" : " in " + e.getStackTrace()[0];
-        return world.judge().violated(Invariant.DEFECT, this + " stops: " + e + where);
+        return world.judge().violated(Invariant.DEFECT, this + " threw " + e + where);
     }
 
     private void afterwards() {
@@ -416,11 +416,11 @@ public final class SimulatedNode implements Executive.Host {
                 world.nemesis().phaseChanged(this, to);
             }
             case RingEffect.WaysChanged(var ways) ->
-                world.note(() -> this + (ways.isEmpty() ? " reaches all" : " reaches others by way: " + ways));
+                world.note(() -> this + (ways.isEmpty() ? " reaches all nodes directly" : " uses relays: " + ways));
             case RingEffect.Deliver _,
                     RingEffect.DeliverAhead _,
                     RingEffect.InstallTransitional _,
-                    RingEffect.InstallRegular _ -> throw new AssertionError("the executive keeps " + effect);
+                    RingEffect.InstallRegular _ -> throw new AssertionError("the executive must handle " + effect);
         }
     }
 
@@ -454,14 +454,14 @@ public final class SimulatedNode implements Executive.Host {
         ring = next;
         members = newMembers;
         world.trace().add(next.sequence(), (long) id << 32 | next.representative());
-        world.note(() -> this + " is in ring " + next + " " + newMembers);
+        world.note(() -> this + " installs ring " + next + " " + newMembers);
         world.judge().installed(this, next, newMembers);
     }
 
     @Override
     public void synchronised() {
         receipts.synchronised();
-        world.note(() -> this + " has synchronised");
+        world.note(() -> this + " is synchronized");
         world.judge().synchronised(this);
     }
 

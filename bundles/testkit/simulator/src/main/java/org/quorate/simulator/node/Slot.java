@@ -28,7 +28,7 @@ final class Slot {
     static final int COUNT = 18;
 
     static {
-        assert RingTimer.values().length == VOTE_WINDOW : "the ring has other timers";
+        assert RingTimer.values().length == VOTE_WINDOW : "the timer slots do not match RingTimer";
     }
 
     private Slot() {}

@@ -93,7 +93,7 @@ public final class TreeProcess implements CpgListener {
             node.world().judge().loaded(node, tree);
             configuration.look(tree);
         } catch (DamagedTreeException e) {
-            node.world().note(() -> node + " refuses its store: " + e.getMessage());
+            node.world().note(() -> node + " rejects its database: " + e.getMessage());
             node.world().judge().refusedStore(node);
         }
         completeness = new Completeness(node.disk().reached(), tree.version());
@@ -253,7 +253,7 @@ public final class TreeProcess implements CpgListener {
             node.beginToVote();
         }
         if (core != null && completeness.follow(core, node.ringVotes())) {
-            node.world().note(() -> node + " has the tree of the others, and votes");
+            node.world().note(() -> node + " has caught up and votes");
             node.world().judge().votes(node);
             node.beginToVote();
         }
@@ -311,10 +311,10 @@ public final class TreeProcess implements CpgListener {
             }
             case ReplicaEffect.Save(var lineage) -> save(lineage);
             case ReplicaEffect.Resubmit(long batch, var steps) -> resubmit(batch, steps);
-            case ReplicaEffect.Merged merged -> node.world().note(() -> node + " has merged: " + merged);
+            case ReplicaEffect.Merged merged -> node.world().note(() -> node + " completes a merge: " + merged);
             case ReplicaEffect.Moved moved -> moved(moved);
             case ReplicaEffect.Leave(var why, boolean forGood) -> left(why, forGood);
-            case ReplicaEffect.Report(var text) -> node.world().note(() -> node + " reports: " + text);
+            case ReplicaEffect.Report(var text) -> node.world().note(() -> node + " logs: " + text);
         }
     }
 
@@ -351,7 +351,7 @@ public final class TreeProcess implements CpgListener {
 
     private void send(ByteBuffer[] parts) {
         if (!node.submit(Cpg.encode(node.id(), GROUP, node.pid(), parts), Sequel.ANY)) {
-            later(() -> on(new ReplicaEvent.Expelled("no room to send")));
+            later(() -> on(new ReplicaEvent.Expelled("the send queue is full")));
         }
     }
 
@@ -403,7 +403,7 @@ public final class TreeProcess implements CpgListener {
     }
 
     private void moved(ReplicaEffect.Moved moved) {
-        node.world().note(() -> node + " tree " + moved.from() + " -> " + moved.to() + ": " + moved.why());
+        node.world().note(() -> node + " replica " + moved.from() + " -> " + moved.to() + ": " + moved.why());
         node.world().nemesis().moved(node, moved.to());
         if (WriteGate.closes(moved.to(), lacksCopies())) {
             open = false;
@@ -469,7 +469,7 @@ public final class TreeProcess implements CpgListener {
         pending.values().forEach(request -> request.answer(Errno.EBUSY, node.now()));
         pending.clear();
         node.cpg().leave(GROUP, node.pid());
-        node.world().note(() -> node + " leaves the group of the tree: " + why);
+        node.world().note(() -> node + " leaves the file system's process group: " + why);
         if (!forGood) {
             node.armIn(Slot.REJOIN, Math.min(REJOIN_NANOS << Math.min(failures++, 10), MAX_REJOIN_NANOS));
         }
@@ -611,7 +611,7 @@ public final class TreeProcess implements CpgListener {
         node.world().judge().storeFailed(node);
         held.clear();
         node.world().note(() -> node + " cannot write to its disk");
-        on(new ReplicaEvent.Expelled("the store failed"));
+        on(new ReplicaEvent.Expelled("the database failed"));
         node.disarm(Slot.REJOIN);
     }
 }

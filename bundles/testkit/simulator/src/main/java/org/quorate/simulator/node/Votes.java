@@ -95,7 +95,9 @@ final class Votes implements Service {
             if (node.world().judge().hasLiars()) {
                 return; // it is dropped
             }
-            throw node.world().judge().violated(Invariant.DEFECT, node + " cannot read a vote: " + e.getMessage());
+            throw node.world()
+                    .judge()
+                    .violated(Invariant.DEFECT, node + " cannot decode a quorum message: " + e.getMessage());
         }
     }
 
@@ -111,8 +113,8 @@ final class Votes implements Service {
                 }
                 case VoteEffect.Publish(var count) -> {
                     node.world()
-                            .note(() -> node + " counts " + count.totalVotes() + " of " + count.quorum() + ", "
-                                    + count.verdict());
+                            .note(() -> node + " counts " + count.totalVotes() + " votes, quorum " + count.quorum()
+                                    + ": " + count.verdict());
                     node.tree().votesMayHaveChanged();
                 }
                 case VoteEffect.ArmWindow(int millis) -> node.armIn(Slot.VOTE_WINDOW, millis * 1_000_000L);

@@ -98,14 +98,14 @@ public record ConstantFault(
     @Override
     public String toString() {
         return String.format(
-                "%s, %d nodes, %d min: %d changes of membership; %s; in the end %s",
+                "%s, %d nodes, %d min: %d membership changes; %s; final rings %s",
                 name,
                 nodes,
                 nanos / World.SECOND / 60,
                 changes,
                 stableAfterNanos < 0
-                        ? "no quorate ring in the end"
-                        : String.format("the quorate ring of the end was there after %.1f s", stableAfterNanos / 1e9),
+                        ? "no quorate ring at the end"
+                        : String.format("the final quorate ring formed after %.1f s", stableAfterNanos / 1e9),
                 rings);
     }
 

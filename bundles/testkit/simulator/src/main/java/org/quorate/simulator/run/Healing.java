@@ -34,7 +34,7 @@ public final class Healing {
     /** Heals, waits and checks. */
     public void heal() {
         var core = chooseCore(world.chance(5));
-        world.note(() -> "healthy from now on: " + core);
+        world.note(() -> "nodes without further faults: " + core);
         long begun = world.now();
         long bound = begun + TOKENS * world.setting().tokenMillis() * World.MILLISECOND + ON_TOP;
         world.run(bound);
@@ -44,7 +44,7 @@ public final class Healing {
         world.judge().checked(Invariant.I16);
         for (long at = bound; !areSynced(core); at += STEP) {
             if (at - begun > REPLICAS) {
-                throw world.judge().violated(Invariant.I18, "not synced: " + unsynced(core));
+                throw world.judge().violated(Invariant.I18, "not synchronized: " + unsynced(core));
             }
             world.run(at + STEP);
         }
@@ -98,7 +98,7 @@ public final class Healing {
                         Invariant.I16,
                         node + " is in ring " + node.ring() + " of "
                                 + node.members().size() + " nodes, phase "
-                                + node.executive().ring().phase() + ", and not in one ring with all of " + core);
+                                + node.executive().ring().phase() + "; expected one ring with " + core);
     }
 
     private static boolean isInOneRing(SimulatedNode node, List<SimulatedNode> core) {

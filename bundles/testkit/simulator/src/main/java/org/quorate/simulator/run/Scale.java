@@ -75,7 +75,7 @@ public record Scale(
     @Override
     public String toString() {
         return String.format(
-                "%3d nodes, token %5d ms: one ring after %6.2f s, rotation %6.2f ms, death noticed after %6.2f s, new ring"
+                "%3d nodes, token %5d ms: one ring after %6.2f s, rotation %6.2f ms, failure detected after %6.2f s, new ring"
                         + " %6.2f s later",
                 nodes, tokenMillis, formedNanos / 1e9, rotationNanos / 1e6, noticedNanos / 1e9, newRingNanos / 1e9);
     }

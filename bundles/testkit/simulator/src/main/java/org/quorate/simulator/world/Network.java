@@ -222,7 +222,8 @@ public final class Network {
         try {
             return new FrameReceived(FrameCodec.decode(bytes));
         } catch (MalformedFrameException e) {
-            throw world.judge().violated(Invariant.DEFECT, "own frame cannot be read: " + e.getMessage());
+            throw world.judge()
+                    .violated(Invariant.DEFECT, "cannot decode a frame that a node encoded: " + e.getMessage());
         }
     }
 
@@ -232,7 +233,7 @@ public final class Network {
             encode(frame);
             int bit = chance.below(24);
             bytes.put(bit >> 3, (byte) (bytes.get(bit >> 3) ^ 1 << (bit & 7)));
-            mustBeRefused("damaged", frame);
+            mustBeRefused("corrupt", frame);
         }
     }
 
@@ -240,7 +241,7 @@ public final class Network {
         encode(frame);
         int whole = bytes.limit() - payloadBytes(frame);
         bytes.limit(chance.below(whole));
-        mustBeRefused("cut short", frame);
+        mustBeRefused("truncated", frame);
     }
 
     /** What may be cut off a packet without anybody seeing it. */
@@ -259,7 +260,7 @@ public final class Network {
             world.judge().checked(Invariant.I13);
             return;
         }
-        throw world.judge().violated(Invariant.I13, "a frame is taken though it is " + how + ": " + frame);
+        throw world.judge().violated(Invariant.I13, "a " + how + " frame was accepted: " + frame);
     }
 
     private void encode(Frame frame) {
@@ -284,7 +285,7 @@ public final class Network {
                         + token.aru()
                         + (token.retransmits().isEmpty()
                                 ? ""
-                                : ", wanted "
+                                : ", retransmit "
                                         + token.retransmits().stream()
                                                 .map(Token.Retransmit::seq)
                                                 .toList());
@@ -292,16 +293,16 @@ public final class Network {
                 "packet " + packet.seq() + " of ring " + packet.ring()
                         + (packet.isRecovered() ? ", recovered" : ", " + packet.bytes().length + " bytes");
             case Join join ->
-                (join.isLeave() ? "leave, knows " : "join, knows ") + join.candidates() + ", failed " + join.failed()
-                        + ", ring " + join.ringSequence();
+                (join.isLeave() ? "leave, candidates " : "join, candidates ") + join.candidates() + ", failed "
+                        + join.failed() + ", ring " + join.ringSequence();
             case CommitToken commit ->
                 "commit token " + commit.tokenSeq() + " of ring " + commit.ring() + " " + commit.members() + ", "
-                        + commit.filled() + " filled";
+                        + commit.filled() + " entries filled";
             case MergeDetect detect -> "merge detect of ring " + detect.ring();
             case HoldCancel cancel -> "hold cancel of ring " + cancel.ring();
-            case Report report -> "report, hears " + report.hears() + ", heard by " + report.heardBy();
+            case Report report -> "link report, receives from " + report.hears() + ", received by " + report.heardBy();
             case Relayed relayed ->
-                "for " + Integer.toUnsignedString(relayed.target()) + " from "
+                "relayed to " + Integer.toUnsignedString(relayed.target()) + " from "
                         + Integer.toUnsignedString(relayed.origin()) + ": " + text(relayed.frame());
         };
     }

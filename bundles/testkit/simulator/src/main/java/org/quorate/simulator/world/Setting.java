@@ -167,7 +167,7 @@ public record Setting(
         try {
             return VoteRules.of(self, votes.getOrDefault(self, 1), votes, options);
         } catch (UnusableRulesException e) {
-            throw new AssertionError("rules of the simulator can be used", e);
+            throw new AssertionError("the simulator's quorum rules are invalid", e);
         }
     }
 

@@ -101,7 +101,7 @@ public final class World {
             inSecond = 0;
         }
         if (++inSecond > MOST_IN_A_SECOND) {
-            throw judge.violated(Invariant.I19, "a storm: more than " + MOST_IN_A_SECOND + " events in a second");
+            throw judge.violated(Invariant.I19, "event storm: more than " + MOST_IN_A_SECOND + " events in one second");
         }
     }
 
