@@ -73,7 +73,12 @@ record Interfaces(SortedMap<Integer, Keys> byLink) {
                 List.of("knet_ping_interval", "knet_ping_timeout", "knet_ping_precision", "knet_pong_count")) {
             keys.number(key, 0, Integer.MAX_VALUE);
         }
-        keys.choice("knet_transport", "udp", "udp", "sctp");
+        if (keys.choice("knet_transport", "udp", "udp", "sctp").equals("sctp")) {
+            keys.warning(
+                    "knet_transport",
+                    "is not supported: the link uses UDP and cannot reach corosync nodes that use SCTP",
+                    "remove it on all nodes");
+        }
         keys.choice("broadcast", "no", "yes", "no");
         keys.check("mcastaddr", Interfaces::isAddress, "must be a multicast address");
         if (!nodelist) {

@@ -365,4 +365,15 @@ class ClusterConfigTest {
                         ":28: logging.logger_subsys.subsys: is missing; name the subsystem, as in \"subsys: QUORUM\"",
                         ":29: logging.logger_subsys.to_stderr: found \"1\", must be yes, no, on or off");
     }
+
+    @Test
+    void sctpIsReportedAsUnsupported() throws Exception {
+        var text = TestFiles.cluster("interface {\nknet_transport: sctp\n}", "", "");
+        assertThat(ClusterConfig.parse(text, "c").warnings())
+                .singleElement()
+                .asString()
+                .contains("c:4", "totem.interface.knet_transport", "is not supported: the link uses UDP");
+        assertThat(ClusterConfig.parse(text.replace("sctp", "udp"), "c").warnings())
+                .isEmpty();
+    }
 }

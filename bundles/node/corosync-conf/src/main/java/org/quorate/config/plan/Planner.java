@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.quorate.config.ClusterMembers.ResolvedNode;
 import org.quorate.config.ConfigurationException;
+import org.quorate.config.QuorumOptions;
 
 /**
  * Finds the steps from one configuration to another. New links, nodes and keys are added before old ones are let go; a
@@ -190,7 +192,13 @@ public final class Planner {
         keys.addAll(to.keySet());
         for (var key : keys) {
             if (!TOLD.contains(key) && !key.endsWith(".mcastport") && !key.endsWith(".linknumber")) {
-                set(AT_ONCE, key, from.getOrDefault(key, "default"), to.getOrDefault(key, "default"));
+                var old = from.getOrDefault(key, "default");
+                var next = to.getOrDefault(key, "default");
+                if (key.endsWith(".knet_transport") && !old.equals(next)) {
+                    step(AT_ONCE, "ignore " + key + " (links always use UDP)", old, next);
+                } else {
+                    set(AT_ONCE, key, old, next);
+                }
             }
         }
     }
@@ -202,7 +210,10 @@ public final class Planner {
         }
         var from = before.cluster().quorum();
         var to = after.cluster().quorum();
-        if (!from.equals(to) && from.provider().equals(to.provider())) {
+        boolean recount = !from.expectedVotes().equals(to.expectedVotes())
+                || from.twoNode() != to.twoNode()
+                || !from.device().equals(to.device());
+        if (recount && from.provider().equals(to.provider())) {
             step(AT_ONCE, "count votes by the new quorum section", "", "");
         }
     }
@@ -213,11 +224,27 @@ public final class Planner {
                 "cluster_name",
                 before.cluster().clusterName(),
                 after.cluster().clusterName());
+        quorumAtStart("provider", quorum -> quorum.provider().orElse("none"));
+        quorumAtStart(
+                "wait_for_all", quorum -> quorum.waitForAll().map(Planner::flag).orElse("default"));
+        quorumAtStart("last_man_standing", quorum -> flag(quorum.lastManStanding()));
+        quorumAtStart("last_man_standing_window", QuorumOptions::lastManStandingWindowMillis);
+        quorumAtStart("auto_tie_breaker", quorum -> quorum.autoTieBreakerNode().orElse("off"));
+        quorumAtStart("allow_downscale", quorum -> flag(quorum.allowDownscale()));
+        quorumAtStart("expected_votes_tracking", quorum -> flag(quorum.expectedVotesTracking()));
+    }
+
+    /** Plans a quorum option that a node reads only when it starts. */
+    private void quorumAtStart(String key, Function<QuorumOptions, Object> value) {
         set(
                 RESTART,
-                "quorum.provider",
-                before.cluster().quorum().provider().orElse("none"),
-                after.cluster().quorum().provider().orElse("none"));
+                "quorum." + key,
+                value.apply(before.cluster().quorum()),
+                value.apply(after.cluster().quorum()));
+    }
+
+    private static String flag(boolean on) {
+        return on ? "1" : "0";
     }
 
     private static String name(ResolvedNode node) {

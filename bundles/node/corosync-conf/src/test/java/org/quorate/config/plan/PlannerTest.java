@@ -225,4 +225,36 @@ class PlannerTest {
         assertThat(plan(ONE_LINK, text -> text.replace("nodeid: 2", "nodeid: 2\n    quorum_votes: 3")))
                 .containsExactly("at once: set votes of node n2 (2): 1 -> 3");
     }
+
+    private static String withQuorum(String options) {
+        return ONE_LINK + "quorum {\nprovider: corosync_votequorum\n" + options + "\n}\n";
+    }
+
+    @Test
+    void quorumOptionsThatAreReadAtStartNeedARestart() throws Exception {
+        assertThat(plan(
+                        withQuorum(""),
+                        withQuorum("wait_for_all: 1\nlast_man_standing: 1\nlast_man_standing_window: 5000")))
+                .containsExactly(
+                        "at the next start: set quorum.wait_for_all: default -> 1",
+                        "at the next start: set quorum.last_man_standing: 0 -> 1",
+                        "at the next start: set quorum.last_man_standing_window: 10000 -> 5000");
+        assertThat(plan(withQuorum(""), withQuorum("auto_tie_breaker: 1")))
+                .containsExactly("at the next start: set quorum.auto_tie_breaker: off -> lowest");
+        assertThat(plan(withQuorum("allow_downscale: 1"), withQuorum("")))
+                .contains("at the next start: set quorum.allow_downscale: 1 -> 0")
+                .noneMatch(step -> step.startsWith("at once"));
+        assertThat(plan(withQuorum(""), withQuorum("two_node: 1\nexpected_votes_tracking: 1")))
+                .containsExactly(
+                        "at once: count votes by the new quorum section",
+                        "at the next start: set quorum.expected_votes_tracking: 0 -> 1");
+    }
+
+    @Test
+    void sctpIsPlannedAsHavingNoEffect() throws Exception {
+        assertThat(plan(
+                        ONE_LINK,
+                        text -> text.replace("token: 3000", "token: 3000\ninterface {\nknet_transport: sctp\n}")))
+                .containsExactly("at once: ignore interface.0.knet_transport (links always use UDP): default -> sctp");
+    }
 }
