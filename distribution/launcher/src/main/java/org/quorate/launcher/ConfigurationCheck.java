@@ -13,6 +13,7 @@ import org.quorate.config.AuthKey;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterMembers;
 import org.quorate.config.ConfigurationException;
+import org.quorate.config.DeclaredTransports;
 import org.quorate.config.LocalAddresses;
 import org.quorate.config.NameResolver;
 import org.quorate.config.Problem;
@@ -27,9 +28,10 @@ public final class ConfigurationCheck {
      * @param ownRing whether the node needs the key of the cluster itself
      * @throws StartException with all problems at once
      */
-    static ClusterMembers members(Path file, Optional<String> name, boolean ownRing) throws StartException {
+    static ClusterMembers members(Path file, Optional<String> name, boolean ownRing, HomeDirectories home)
+            throws StartException {
         try {
-            ClusterConfig config = ClusterConfig.load(file);
+            ClusterConfig config = ClusterConfig.load(file, ownRing ? transports(home) : DeclaredTransports.NONE);
             if (ownRing) {
                 AuthKey.read(config, file).ifPresent(AuthKey::clear);
             }
@@ -62,16 +64,23 @@ public final class ConfigurationCheck {
      *
      * @throws StartException with all that keeps it from that
      */
-    public static void usable(String text, String name) throws StartException {
+    public static void usable(String text, String name, HomeDirectories home) throws StartException {
         try {
             bindable(ClusterMembers.resolve(
-                    ClusterConfig.parse(text, "the new corosync.conf"),
+                    ClusterConfig.parse(text, "the new corosync.conf", transports(home)),
                     Optional.of(name),
                     NameResolver.system(),
                     LocalAddresses.system()));
         } catch (ConfigurationException e) {
             throw configuration(e);
         }
+    }
+
+    /** Returns the declarations of the bundles that a node with this home would install. */
+    private static DeclaredTransports transports(HomeDirectories home) {
+        var deployed = DeclaredTransports.NONE.withDirectory(home.deploy());
+        String distribution = System.getProperty("quorate.distribution");
+        return distribution == null ? deployed : deployed.withDirectory(Path.of(distribution, "system"));
     }
 
     private static StartException configuration(ConfigurationException e) {

@@ -88,7 +88,8 @@ public final class NodeProgram {
         ProvisioningBridge.recover(request.home());
         NodeOptions options = NodeOptions.of(request); // recovery may have completed a join
         var members = options.isInCluster()
-                ? Optional.of(ConfigurationCheck.members(options.config(), options.name(), options.hasOwnRing()))
+                ? Optional.of(ConfigurationCheck.members(
+                        options.config(), options.name(), options.hasOwnRing(), options.home()))
                 : Optional.<ClusterMembers>empty();
         if (options.alone()) {
             ConfigurationCheck.neverHadOne(options.home());

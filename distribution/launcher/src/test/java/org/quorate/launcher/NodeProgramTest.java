@@ -44,11 +44,14 @@ class NodeProgramTest {
                         .replace("udpu", "knet")
                         .replace("crypto_cipher: none", "crypto_cipher: aes256")
                         .replace("crypto_hash: none", "crypto_hash: sha256"));
-        assertThatThrownBy(() -> ConfigurationCheck.members(config, Optional.empty(), true))
+        assertThatThrownBy(() -> ConfigurationCheck.members(
+                        config, Optional.empty(), true, new HomeDirectories(config.resolveSibling("home"))))
                 .isInstanceOfSatisfying(
                         StartException.class, e -> assertThat(e.exitCode()).isEqualTo(StartException.CONFIGURATION))
                 .hasMessageContaining(config.resolveSibling("authkey") + " is missing");
-        assertThat(ConfigurationCheck.members(config, Optional.empty(), false).localNodeId())
+        assertThat(ConfigurationCheck.members(
+                                config, Optional.empty(), false, new HomeDirectories(config.resolveSibling("home")))
+                        .localNodeId())
                 .isOne();
     }
 
@@ -80,7 +83,8 @@ class NodeProgramTest {
     void aPortInUseIsNamedWithTheNextStep() throws Exception {
         try (var taken = new DatagramSocket(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0))) {
             Path config = config("127.0.0.1", taken.getLocalPort(), "");
-            var members = ConfigurationCheck.members(config, Optional.empty(), true);
+            var members = ConfigurationCheck.members(
+                    config, Optional.empty(), true, new HomeDirectories(config.resolveSibling("home")));
             assertThatThrownBy(() -> ConfigurationCheck.bindable(members))
                     .isInstanceOfSatisfying(
                             StartException.class, e -> assertThat(e.exitCode()).isEqualTo(1))

@@ -42,7 +42,7 @@ public record ClusterConfig(
      * @throws ConfigurationException with all errors of the file
      */
     public static ClusterConfig of(CorosyncConf document) throws ConfigurationException {
-        return check(document, new Findings(document.fileName()));
+        return check(document, new Findings(document.fileName()), DeclaredTransports.NONE);
     }
 
     /**
@@ -51,7 +51,16 @@ public record ClusterConfig(
      * @throws ConfigurationException with all errors of the file
      */
     public static ClusterConfig load(Path file) throws ConfigurationException {
-        return of(ConfReading.of(file));
+        return load(file, DeclaredTransports.NONE);
+    }
+
+    /**
+     * Reads and checks a file, including whether the selected transport supports it.
+     *
+     * @throws ConfigurationException with all errors of the file
+     */
+    public static ClusterConfig load(Path file, DeclaredTransports transports) throws ConfigurationException {
+        return of(ConfReading.of(file), transports);
     }
 
     /**
@@ -61,17 +70,29 @@ public record ClusterConfig(
      * @throws ConfigurationException with all errors of the text
      */
     public static ClusterConfig parse(String text, String fileName) throws ConfigurationException {
-        return of(ConfReading.of(text, fileName, StandardCharsets.UTF_8));
+        return parse(text, fileName, DeclaredTransports.NONE);
     }
 
-    private static ClusterConfig of(ConfReading reading) throws ConfigurationException {
+    /**
+     * Parses and checks a text, including whether the selected transport supports it.
+     *
+     * @param fileName for messages
+     * @throws ConfigurationException with all errors of the text
+     */
+    public static ClusterConfig parse(String text, String fileName, DeclaredTransports transports)
+            throws ConfigurationException {
+        return of(ConfReading.of(text, fileName, StandardCharsets.UTF_8), transports);
+    }
+
+    private static ClusterConfig of(ConfReading reading, DeclaredTransports transports) throws ConfigurationException {
         if (!reading.nested()) {
             reading.findings().throwIfAny();
         }
-        return check(reading.document(), reading.findings());
+        return check(reading.document(), reading.findings(), transports);
     }
 
-    private static ClusterConfig check(CorosyncConf document, Findings findings) throws ConfigurationException {
+    private static ClusterConfig check(CorosyncConf document, Findings findings, DeclaredTransports transports)
+            throws ConfigurationException {
         Placement.check(document.root(), findings);
         var totemKeys = new Keys("totem", document.sections("totem"), findings);
         totemKeys.warnOfRepeated();
@@ -79,7 +100,7 @@ public record ClusterConfig(
         var nodelist = Nodelist.read(document, findings);
         var interfaces = Interfaces.read(
                 document.sections("totem.interface"), nodelist, hasRings(totemKeys, nodelist), findings);
-        var totem = new TotemReader(totemKeys, nodelist).read(interfaces);
+        var totem = new TotemReader(totemKeys, nodelist, transports).read(interfaces);
         boolean linked = totem.isLinked(nodelist.links().size());
         nodelist.checkFor(linked, document, findings);
         interfaces.checkFor(TransportProfile.of(totem.transport()), linked, clusterName, nodelist, findings);

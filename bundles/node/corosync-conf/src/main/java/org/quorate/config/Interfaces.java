@@ -122,16 +122,18 @@ record Interfaces(SortedMap<Integer, Keys> byLink) {
         if (transport.usesMulticast()) {
             boolean named = !clusterName.isEmpty();
             for (int link : links.isEmpty() ? Set.of(0) : links) {
-                named = checkMulticast(link, named, findings);
+                named = checkMulticast(transport.name(), link, named, findings);
             }
         }
     }
 
     /** Answers whether the cluster has a name, or that it has none was said. */
-    private boolean checkMulticast(int link, boolean named, Findings findings) {
+    private boolean checkMulticast(String transport, int link, boolean named, Findings findings) {
         var keys = byLink.getOrDefault(link, new Keys("totem.interface", List.of(), findings));
         keys.check(
-                "mcastport", port -> !port.equals("1"), "must be from 2 to 65535, since udp uses the port before, too");
+                "mcastport",
+                port -> !port.equals("1"),
+                "must be from 2 to 65535, since " + transport + " uses the port before, too");
         boolean broadcast = keys.text("broadcast").equals(Optional.of("yes"));
         if (keys.has("mcastaddr")) {
             keys.check(
@@ -139,7 +141,7 @@ record Interfaces(SortedMap<Integer, Keys> byLink) {
                     text -> !isAddress(text) || InetAddress.ofLiteral(text).isMulticastAddress(),
                     "must be a multicast address");
         } else if (!broadcast && !named) {
-            String message = "is missing, and transport udp takes its multicast address from it";
+            String message = "is missing, and transport " + transport + " takes its multicast address from it";
             findings.problem(
                     keys.line(), "totem.cluster_name", "", message, "add it, or mcastaddr in an interface section");
             return true;

@@ -112,11 +112,13 @@ record Nodelist(boolean given, List<NodeEntry> nodes) {
         long id = Integer.toUnsignedLong(node.nodeId());
         if (!keys.has("nodeid")) {
             if (linked) {
-                String message = "is missing, and is needed with knet, encryption or several links";
+                String message = "is missing, and is needed with " + TransportProfile.DEFAULT.name()
+                        + ", encryption or several links";
                 keys.problem("nodeid", message, "give each node a number of its own");
             }
         } else if (linked && id > MAX_LINK_NODE_ID) {
-            String message = "must be at most " + MAX_LINK_NODE_ID + " with knet, encryption or several links";
+            String message = "must be at most " + MAX_LINK_NODE_ID + " with " + TransportProfile.DEFAULT.name()
+                    + ", encryption or several links";
             keys.problem("nodeid", message, "");
         } else if (id != 0) {
             NodeEntry other = ids.putIfAbsent(id, node);

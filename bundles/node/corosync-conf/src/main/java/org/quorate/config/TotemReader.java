@@ -1,7 +1,10 @@
 package org.quorate.config;
 
 import java.math.BigInteger;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
@@ -50,11 +53,13 @@ final class TotemReader {
 
     private final Keys totem;
     private final Nodelist nodelist;
+    private final DeclaredTransports declared;
     private final int links;
 
     /** The nodelist matters for the transport, and the number of nodes for the token. */
-    TotemReader(Keys totem, Nodelist nodelist) {
+    TotemReader(Keys totem, Nodelist nodelist, DeclaredTransports declared) {
         this.totem = totem;
+        this.declared = declared;
         this.nodelist = nodelist;
         this.links = nodelist.links().size();
     }
@@ -68,6 +73,7 @@ final class TotemReader {
         boolean encrypted = !cipher.equals("none") || !hash.equals("none");
         var transport = transport(encrypted);
         checkCrypto(transport, cipher, hash);
+        checkSupport(transport.name(), cipher, encrypted);
         warnOfLinks(transport, encrypted);
         boolean linked = transport.usesLinks(encrypted, links);
         int retransmits = count("token_retransmits_before_loss_const", 4);
@@ -188,10 +194,11 @@ final class TotemReader {
                 .filter(name -> NAME.matcher(name).matches())
                 .map(TransportProfile::of)
                 .orElse(given || encrypted ? TransportProfile.DEFAULT : TransportProfile.MULTICAST_DEFAULT);
-        if (!transport.existsInCorosync()) {
+        if (!transport.existsInCorosync() && declared.named(transport.name()).isEmpty()) {
             totem.warning(
                     "transport",
-                    "is none of knet, udpu and udp, which come with this version and which corosync has",
+                    "is none of " + TransportProfile.builtInNames().replaceFirst(", (?=[^,]*$)", " and ")
+                            + ", which come with this version and which corosync has",
                     "check the spelling, or put a bundle that provides it into deploy");
         }
         if (given) {
@@ -220,6 +227,18 @@ final class TotemReader {
             String message = "needs a nodelist, and there is none";
             totem.problem(cryptoKey(cipherOn), message, "add a nodelist with a node section for each machine");
         }
+    }
+
+    /** Reports the problems of the closest declaration, so one bundle that supports the configuration is enough. */
+    private void checkSupport(String transport, String cipher, boolean encrypted) {
+        var encryptionKey = Optional.of(cryptoKey(!cipher.equals("none"))).filter(_ -> encrypted);
+        boolean compressed =
+                !totem.text("knet_compression_model").orElse("none").equals("none");
+        declared.named(transport).stream()
+                .map(declaration -> declaration.violations(nodelist.links(), encryptionKey, compressed))
+                .min(Comparator.comparingInt(List::size))
+                .orElse(List.of())
+                .forEach(violation -> totem.problem(violation.key(), violation.message(), violation.nextStep()));
     }
 
     private String cryptoKey(boolean cipherOn) {

@@ -3,6 +3,7 @@ package org.quorate.cli.client;
 import java.io.Closeable;
 import java.nio.file.Path;
 import org.quorate.launcher.ConfigurationCheck;
+import org.quorate.launcher.HomeDirectories;
 import org.quorate.launcher.ProvisioningBridge;
 import org.quorate.launcher.StartException;
 import org.quorate.provisioning.ProvisioningException;
@@ -28,7 +29,7 @@ record SocketNode(Path home) implements LocalNode {
     @Override
     public void checkConfiguration(String text, String name) throws ProvisioningException {
         try {
-            ConfigurationCheck.usable(text, name);
+            ConfigurationCheck.usable(text, name, new HomeDirectories(home));
         } catch (StartException e) {
             throw ProvisioningBridge.translate(e);
         }

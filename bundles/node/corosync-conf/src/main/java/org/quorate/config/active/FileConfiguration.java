@@ -49,7 +49,7 @@ public final class FileConfiguration {
     public FileConfiguration(BundleContext context, @Reference NodeHome home) {
         this.home = home;
         var engine = context.getProperty("quorate.engine");
-        this.loading = new Loaded(home, !"corosync".equals(engine));
+        this.loading = new Loaded(home, !"corosync".equals(engine), context);
         if (!NodeHome.LOCAL.equals(engine)) {
             load().ifPresent(loaded -> register(context, loaded));
         }
@@ -163,7 +163,7 @@ public final class FileConfiguration {
 
         private synchronized boolean write(String text, String name, boolean useNow) throws ConfigurationException {
             try {
-                var cluster = ClusterConfig.parse(text, name);
+                var cluster = ClusterConfig.parse(text, name, loading.transports());
                 if (!cluster.isNewerThan(staged == null ? cluster() : staged)) {
                     return false;
                 }

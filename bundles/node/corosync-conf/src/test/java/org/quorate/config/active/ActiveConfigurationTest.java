@@ -12,6 +12,8 @@ import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -273,5 +275,27 @@ class ActiveConfigurationTest {
     void withoutTheRootThereIsNoHome() {
         new FrameworkHome(framework.context(Map.of("quorate.config", "/c.conf"))).close();
         assertThat(framework.services).isEmpty();
+    }
+
+    @Test
+    void aChangeThatTheDeployedTransportDoesNotSupportIsRejected() throws Exception {
+        var manifest = new Manifest();
+        manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
+        manifest.getMainAttributes()
+                .putValue("Provide-Capability", "org.quorate.transport;name=plain;encryption=false");
+        var jar = Files.createDirectory(folder.resolve("deploy")).resolve("plain.jar");
+        new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+        var home = home(ONE_NODE, "n1");
+        var component = new FileConfiguration(framework.context(Map.of()), home);
+        var active = (ActiveConfiguration) framework.services.getFirst();
+        var next = ONE_NODE.replace("version: 2", "version: 2\nconfig_version: 2\ntransport: plain");
+        var reason = "needs encryption, which transport plain of plain.jar does not support";
+
+        assertThatThrownBy(() -> active.plan(Files.writeString(folder.resolve("next.conf"), next)))
+                .hasMessageContaining(reason);
+        assertThatThrownBy(() -> active.replace(next, "next")).hasMessageContaining(reason);
+        assertThat(home.configFile()).hasContent(ONE_NODE);
+        assertThat(active.replace(next.replace("secauth: on", ""), "next")).isTrue();
+        component.close();
     }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceRegistration;
 
@@ -18,6 +19,7 @@ final class FakeFramework {
                 FakeFramework.class.getClassLoader(), new Class<?>[] {BundleContext.class}, (_, method, arguments) -> {
                     return switch (method.getName()) {
                         case "getProperty" -> properties.get((String) arguments[0]);
+                        case "getBundles" -> new Bundle[0];
                         case "registerService" -> registered(arguments[1], arguments[2]);
                         default -> throw new UnsupportedOperationException(method.getName());
                     };

@@ -11,6 +11,7 @@ import org.quorate.link.compress.Compression;
 import org.quorate.link.packet.Packets;
 import org.quorate.spi.transport.FrameReceiver;
 import org.quorate.spi.transport.Transport;
+import org.quorate.spi.transport.TransportCapability;
 import org.quorate.spi.transport.TransportSession;
 import org.quorate.spi.transport.TransportSettings;
 import org.quorate.transport.session.LinkSession;
@@ -18,6 +19,7 @@ import org.quorate.transport.session.UnicastWire;
 
 /** The transport {@code knet}. */
 @Component(property = Transport.NAME + "=knet")
+@TransportCapability(name = "knet", maxLinks = 8, encryption = true, compression = true)
 public final class KnetTransport implements Transport {
     private final List<Compression> compressions = new CopyOnWriteArrayList<>();
     private final LinkSession.Kind kind =

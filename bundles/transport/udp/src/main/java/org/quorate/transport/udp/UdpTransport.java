@@ -10,6 +10,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.quorate.link.compress.Compression;
 import org.quorate.spi.transport.FrameReceiver;
 import org.quorate.spi.transport.Transport;
+import org.quorate.spi.transport.TransportCapability;
 import org.quorate.spi.transport.TransportSession;
 import org.quorate.spi.transport.TransportSettings;
 import org.quorate.transport.session.LinkSession;
@@ -17,6 +18,7 @@ import org.quorate.transport.session.PlainSession;
 
 /** The transport {@code udp}: plain, or over links if there is more than one, or encryption. */
 @Component(property = Transport.NAME + "=udp")
+@TransportCapability(name = "udp", maxLinks = 8, encryption = true, compression = true)
 public final class UdpTransport implements Transport {
     private final List<Compression> compressions = new CopyOnWriteArrayList<>();
 

@@ -50,6 +50,11 @@ final class ExampleSession implements TransportSession {
         }
     }
 
+    static boolean supports(TransportSettings settings) {
+        return settings.encryption().isEmpty()
+                && settings.local().addresses().keySet().equals(Set.of(0));
+    }
+
     private void list(TransportSettings settings) {
         var next = new TreeMap<Integer, InetSocketAddress>();
         listed.clear();
@@ -65,7 +70,7 @@ final class ExampleSession implements TransportSession {
 
     @Override
     public boolean canUpdate(TransportSettings next) {
-        return Objects.equals(next.local().addresses().get(0), nodes.get(local));
+        return supports(next) && Objects.equals(next.local().addresses().get(0), nodes.get(local));
     }
 
     @Override
