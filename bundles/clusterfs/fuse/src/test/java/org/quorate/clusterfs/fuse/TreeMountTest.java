@@ -1,6 +1,8 @@
 package org.quorate.clusterfs.fuse;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,6 +10,7 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.clusterfs.fuse.kernel.MountGuard;
 import org.quorate.node.Handovers;
 import org.quorate.node.NodeHome;
 
@@ -131,7 +135,7 @@ class TreeMountTest {
             var file = Files.writeString(path.resolve("f"), "x");
             try (var _ = inUse ? Files.newInputStream(file) : InputStream.nullInputStream()) {
                 new ProcessBuilder("umount", option, path.toString()).start().waitFor();
-                Mounted.until(() -> Files.isReadable(file) && path.toFile().list() != null);
+                Mounted.until(() -> isServed(file));
             }
             Files.writeString(file, "again");
             assertThat(tree.text("f")).isEqualTo("again");
@@ -140,6 +144,47 @@ class TreeMountTest {
             component.close();
         }
         assertThat(Mounted.mounts(path)).isZero();
+    }
+
+    /** Takes the steps of a remount one by one, with the guard that the launcher holds in a node. */
+    @Test
+    @Tag("system")
+    void aWriteFailsAtEveryStepUntilTheMountHasReturned() throws Exception {
+        Mounted.assumeMountable();
+        var path = folder.resolve("mount");
+        var component = component(Optional.of(path));
+        try (var _ = MountGuard.protect(path).orElseThrow()) {
+            assumeFalse(Files.isWritable(path), "chattr +i");
+            component.bindTree(tree);
+            var file = Files.writeString(path.resolve("f"), "x");
+            synchronized (component) { // delays the remount
+                try (var _ = Files.newInputStream(file)) {
+                    for (var option : List.of("-f", "-l")) { // aborted, then detached
+                        new ProcessBuilder("umount", option, path.toString())
+                                .start()
+                                .waitFor();
+                        assertThat(isServed(file)).as(option).isFalse();
+                        assertThatIOException().as(option).isThrownBy(() -> Files.writeString(file, "lost"));
+                    }
+                }
+                assertThat(Mounted.mounts(path)).isZero();
+            }
+            Mounted.until(() -> isServed(file));
+            Files.writeString(file, "again");
+            assertThat(tree.text("f")).isEqualTo("again");
+        } finally {
+            component.close();
+        }
+        assertThat(path).isEmptyDirectory();
+    }
+
+    /**
+     * Returns whether a live mount lists the file. This must be one observation: an aborted mount still reports cached attributes,
+     * and the directory beneath a detached mount can be listed.
+     */
+    private static boolean isServed(Path file) {
+        var names = file.toFile().getParentFile().list();
+        return names != null && List.of(names).contains(file.toFile().getName());
     }
 
     @Test
