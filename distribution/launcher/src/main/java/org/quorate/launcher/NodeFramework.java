@@ -39,6 +39,9 @@ final class NodeFramework {
 
     private static final int HIGHEST_LEVEL = 3;
 
+    /** System property that is true while bundles are being started. The framework itself is already active then. */
+    private static final String STARTING = "quorate.starting";
+
     private final NodeOptions options;
     private final Felix felix;
 
@@ -57,6 +60,7 @@ final class NodeFramework {
 
     /** Returns when all bundles are started, or as many as can be; what failed is in the log. */
     void start() throws StartException {
+        System.setProperty(STARTING, "true");
         try {
             felix.init();
             var bundles = install(distribution.resolve("system"));
@@ -72,6 +76,8 @@ final class NodeFramework {
             }
             throw StartException.environment("the OSGi framework failed to start (" + e.getMessage() + "); remove "
                     + options.home().cache() + " and try again");
+        } finally {
+            System.clearProperty(STARTING);
         }
     }
 

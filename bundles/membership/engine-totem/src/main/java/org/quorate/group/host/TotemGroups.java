@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceReference;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -45,12 +46,12 @@ public final class TotemGroups implements ProcessGroups, ClusterRing, RingContro
 
     private static final String CHOSEN = "(" + NodeHome.ENGINE + "=totem)";
 
-    /** Bundles that start together are there after this. */
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration SLOW_START = Duration.ofSeconds(3);
 
     private final NodeHome home;
     private final RingIdJournal journal;
     private final RingHost host;
+    private final Startup startup;
     private final int pid = (int) ProcessHandle.current().pid();
     private final Set<String> joined = ConcurrentHashMap.newKeySet();
     private final List<LocalProcess> processes = new ArrayList<>();
@@ -66,6 +67,7 @@ public final class TotemGroups implements ProcessGroups, ClusterRing, RingContro
     /** Starts the ring thread. */
     @Activate
     public TotemGroups(
+            BundleContext context,
             @Reference ActiveConfiguration configuration,
             @Reference(target = CHOSEN) NodeHome home,
             @Reference FatalErrors errors,
@@ -92,7 +94,9 @@ public final class TotemGroups implements ProcessGroups, ClusterRing, RingContro
                 new Present(),
                 removed);
         host.start();
-        host.execute(() -> host.schedule(PATIENCE, this::sayWhatIsMissing));
+        startup = Startup.of(context, (delay, task) -> host.execute(() -> host.schedule(delay, task)));
+        startup.afterwards(this::sayWhatIsMissing);
+        host.execute(() -> host.schedule(SLOW_START, this::reportSlowStart));
     }
 
     private static NodeSettings settings(ActiveConfiguration configuration, NodeHome home, FatalErrors errors) {
@@ -115,17 +119,35 @@ public final class TotemGroups implements ProcessGroups, ClusterRing, RingContro
                 host.use(next);
             } else {
                 awaiting = next;
-                LOG.log(
-                        Level.ERROR,
-                        "ring: no bundle provides transport {0}, so {1} stays in use; set totem.transport to one"
-                                + " of {2}, or copy a bundle that provides it to the deploy directory, which activates it",
-                        next.transport(),
-                        transport,
-                        names());
+                if (startup.isComplete()) {
+                    reportAwaitedTransport();
+                } else {
+                    startup.afterwards(this::reportAwaitedTransport);
+                }
             }
         } catch (ConfigurationException e) {
             e.problems().forEach(problem -> LOG.log(Level.ERROR, problem.toString()));
             LOG.log(Level.ERROR, "ring: the configuration cannot be applied; the ring is unchanged");
+        }
+    }
+
+    private synchronized void reportAwaitedTransport() {
+        if (awaiting != null) {
+            LOG.log(
+                    Level.ERROR,
+                    "ring: no bundle provides transport {0}, so {1} stays in use; set totem.transport to one"
+                            + " of {2}, or copy a bundle that provides it to the deploy directory, which activates it",
+                    awaiting.transport(),
+                    transport,
+                    names());
+        }
+    }
+
+    private synchronized void reportSlowStart() {
+        if (inUse == null && !startup.isComplete()) {
+            LOG.log(
+                    Level.INFO,
+                    "ring: waiting for other bundles to start; a large cluster file system is loaded first");
         }
     }
 
