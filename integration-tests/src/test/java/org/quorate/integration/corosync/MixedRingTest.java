@@ -31,7 +31,7 @@ import org.quorate.integration.nodes.Await;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("system")
 abstract class MixedRingTest {
-    /** {@code -Pextended}: a minute becomes ten, thousands become a million. */
+    /** {@code -Pextended}: the idle ring runs for ten minutes, and the flood has a million messages. */
     private static final boolean LONG = Boolean.getBoolean("quorate.long");
 
     /** Of one rotation on an idle ring of three nodes: (token + 650 ms) / 4.2 * 0.8 - 10. */
@@ -108,7 +108,7 @@ abstract class MixedRingTest {
         long gathers = gathers();
         long tokens = real.statistic("stats.srp.orf_token_rx");
         long detects = cluster.ours().counter("memb_merge_detect_rx");
-        long seconds = LONG ? 600 : 60;
+        long seconds = LONG ? 600 : 20;
         long rotations = TimeUnit.SECONDS.toMillis(seconds) / HOLD_MILLIS;
         Await.within(
                 Duration.ofSeconds(2 * seconds),

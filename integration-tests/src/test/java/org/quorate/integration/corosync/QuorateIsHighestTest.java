@@ -3,6 +3,7 @@ package org.quorate.integration.corosync;
 import org.junit.jupiter.api.Tag;
 
 /** The Quorate node has id 3 of three. */
+@Tag("extended")
 @Tag("system")
 class QuorateIsHighestTest extends MixedRingTest {
     QuorateIsHighestTest() {

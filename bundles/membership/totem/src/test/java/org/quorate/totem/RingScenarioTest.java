@@ -14,7 +14,7 @@ import org.quorate.totem.frame.RingId;
 
 class RingScenarioTest {
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, 300);
+        return LongStream.rangeClosed(1, Boolean.getBoolean("quorate.long") ? 300 : 40);
     }
 
     /** The longest that a dead node is noticed after: token + consensus, 8.03 s for three nodes with defaults. */

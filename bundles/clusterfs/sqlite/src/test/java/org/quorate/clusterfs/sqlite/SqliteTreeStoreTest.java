@@ -72,10 +72,10 @@ class SqliteTreeStoreTest {
                 new StoredEntry(4, 2, 4, 1, 1, 8, "latin\uDCE9", bytes("")),
                 new StoredEntry(5, 2, 5, 1, 1, 8, "zeros", new byte[1 << 20]));
         store.commit(rows.stream().<StoreChange>map(Put::new).toList(), POWER);
-        assertThat(sorted(store.load())).usingRecursiveComparison().isEqualTo(rows);
+        assertSameRows(store.load(), rows);
         store.close();
         open.clear();
-        assertThat(sorted(open().load())).usingRecursiveComparison().isEqualTo(rows);
+        assertSameRows(open().load(), rows);
         assertThat(text("select hex(name) from tree where inode = 4")).isEqualTo("6C6174696EE9");
         assertThat(text("select typeof(name) || typeof(data) from tree where inode = 4"))
                 .isEqualTo("textblob");
@@ -349,6 +349,14 @@ class SqliteTreeStoreTest {
                 var result = sql.executeQuery(query)) {
             return result.getString(1);
         }
+    }
+
+    /** Compares contents as whole arrays: a recursive comparison takes many seconds for each MiB. */
+    private static void assertSameRows(List<StoredEntry> actual, List<StoredEntry> expected) {
+        assertThat(sorted(actual))
+                .usingRecursiveComparison()
+                .withEqualsForType(Arrays::equals, byte[].class)
+                .isEqualTo(expected);
     }
 
     private static List<StoredEntry> sorted(List<StoredEntry> rows) {

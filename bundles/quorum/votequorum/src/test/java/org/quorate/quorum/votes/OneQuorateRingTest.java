@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Splits, deaths and restarts from a seed, thousands of them, under each set of rules that must never let two act. */
 class OneQuorateRingTest {
-    private static final int SEEDS = 500;
+    private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 500 : 100;
     private static final int STEPS = 40;
 
     /** Rules under which two rings must never be quorate at once, whatever the network does. */
@@ -182,10 +182,12 @@ class OneQuorateRingTest {
             for (var ring : votes.rings()) {
                 var verdicts = new TreeSet<Boolean>();
                 ring.forEach(id -> verdicts.add(votes.count(id).quorate()));
-                assertThat(verdicts).as("members agree: %s %s", name, log).hasSize(1);
+                assertThat(verdicts)
+                        .as(() -> "members agree: " + name + " " + log)
+                        .hasSize(1);
                 quorate += verdicts.contains(true) ? 1 : 0;
             }
-            assertThat(quorate).as("quorate rings: %s %s", name, log).isLessThanOrEqualTo(1);
+            assertThat(quorate).as(() -> "quorate rings: " + name + " " + log).isLessThanOrEqualTo(1);
         }
 
         private void calm() {

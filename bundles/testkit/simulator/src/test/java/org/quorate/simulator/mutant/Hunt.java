@@ -17,7 +17,13 @@ final class Hunt {
 
     /** The first seed of so many that fails, and how; empty if none does. */
     static String firstFailure(int seeds) {
-        for (int seed = 1; seed <= seeds; seed++) {
+        return failureFrom(1, seeds);
+    }
+
+    /** Like {@link #firstFailure}, but starts at {@code first} and tries the lower seeds last. */
+    static String failureFrom(int first, int seeds) {
+        for (int i = 0; i < seeds; i++) {
+            int seed = (first - 1 + i) % seeds + 1;
             var outcome = Simulator.run(Plan.of(seed, SECONDS));
             if (outcome.failure().isPresent()) {
                 return "seed " + seed + ", " + outcome.nodes() + " nodes: "
