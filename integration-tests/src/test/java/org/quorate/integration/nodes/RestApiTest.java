@@ -12,6 +12,7 @@ import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -133,6 +134,11 @@ class RestApiTest {
                         .contains("\"exitstatus\":\"OK\""));
         expect(200, "Cluster rest has one node", api.call("GET", "nodes/n1/tasks/" + name + "/log", ""));
         expect(200, name, api.call("GET", "cluster/tasks", ""));
+        assertThat(shell("task:list")).contains(name, " OK");
+        assertThat(shell("json (task:list)")).contains("\"upid\":\"" + name, "\"status\":\"OK\"");
+        assertThat(shell("task:log " + name))
+                .contains("Cluster rest has one node")
+                .endsWith("TASK OK");
         return api;
     }
 
@@ -310,9 +316,23 @@ class RestApiTest {
         expect(200, "\"id\":\"node/n1\"", api.call("GET", "cluster/resources", ""));
         expect(200, "\"name\":\"web\"", api.call("GET", "cluster/resources", ""));
         expect(200, "\"id\":\"storage/n1/local\"", api.call("GET", "cluster/resources?type=storage", ""));
+        assertThat(ids(shell("json (inventory:list)")))
+                .contains("qemu/100", "storage/n1/local", "node/n1")
+                .isEqualTo(ids(api.call("GET", "cluster/resources", "").body()));
+        assertThat(shell("inventory:list vm"))
+                .containsPattern("qemu/100 +n1 +\\w+ +web")
+                .doesNotContain("node/n1");
         expect(200, "{\"data\":\"99\"}", api.call("GET", "cluster/nextid", ""));
         expect(400, "VM 100 already exists", api.call("GET", "cluster/nextid?vmid=100", ""));
         expect(400, "must be vm, storage, node or sdn", api.call("GET", "cluster/resources?type=vms", ""));
+    }
+
+    private static List<String> ids(String json) {
+        return Pattern.compile("\"id\":\"([^\"]+)\"")
+                .matcher(json)
+                .results()
+                .map(id -> id.group(1))
+                .toList();
     }
 
     /** Both print the same, but for the time of the last token. */

@@ -22,10 +22,14 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.access.NodeCertificates;
 import org.quorate.access.PinnedServer;
-import org.quorate.config.ClusterMembers.ResolvedNode;
-import org.quorate.config.KnownNodes;
+import org.quorate.inventory.ClusterNode;
+import org.quorate.inventory.NodeDirectory;
+import org.quorate.node.NodeIdentity;
 import org.quorate.rest.response.ApiException;
 import org.quorate.rest.response.ForwardedBody;
 import org.quorate.status.ClusterStatus;
@@ -51,18 +55,27 @@ public final class NodeProxy {
     /** The status that Proxmox VE returns if it cannot reach the node. */
     private static final int UNREACHABLE = 595;
 
-    private final KnownNodes nodes;
+    private static final int UNAVAILABLE = 503;
+
+    private final NodeIdentity self;
     private final ClusterStatus status;
     private final NodeCertificates certificates;
     private final Map<String, Peer> known = new ConcurrentHashMap<>();
+
+    /** Optional, because the guards of all routes depend on this component. */
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    volatile @Nullable NodeDirectory directory;
 
     private record Peer(String fingerprint, HttpClient client) {}
 
     /** Creates the proxy. */
     @Activate
     public NodeProxy(
-            @Reference KnownNodes nodes, @Reference ClusterStatus status, @Reference NodeCertificates certificates) {
-        this.nodes = nodes;
+            @Reference NodeIdentity self, @Reference ClusterStatus status, @Reference NodeCertificates certificates) {
+        this.self = self;
         this.status = status;
         this.certificates = certificates;
     }
@@ -78,22 +91,29 @@ public final class NodeProxy {
      * @param form the parameters of a request that has a body
      */
     Optional<Response> forward(ContainerRequestContext request, String name, byte[] form) {
-        var members = nodes.members();
-        if (members.local().name().equals(name)) {
-            return Optional.empty();
+        var node = remoteNode(name);
+        if (node.isPresent() && request.getHeaderString(FORWARDED) != null) {
+            throw new ApiException(UNREACHABLE, "this node is " + self.name() + ", not " + name);
         }
-        var node = members.nodes().stream()
-                .filter(member -> member.name().equals(name))
-                .findFirst()
-                .orElseThrow(() -> ApiException.invalid("node", "there is no node " + name));
-        if (request.getHeaderString(FORWARDED) != null) {
-            throw new ApiException(
-                    UNREACHABLE, "this node is " + members.local().name() + ", not " + name);
-        }
-        return Optional.of(send(request, node, form));
+        return node.map(target -> send(request, target, form));
     }
 
-    private Response send(ContainerRequestContext request, ResolvedNode node, byte[] form) {
+    /** Looks up the named node; empty if that is this node. */
+    Optional<ClusterNode> remoteNode(String name) {
+        var nodes = directory;
+        if (nodes != null) {
+            var node = nodes.find(name).orElseThrow(() -> ApiException.invalid("node", "there is no node " + name));
+            return node.local() ? Optional.empty() : Optional.of(node);
+        }
+        if (self.name().equals(name)) {
+            return Optional.empty();
+        }
+        throw new ApiException(
+                UNAVAILABLE,
+                "cannot look up node " + name + "; start the bundle org.quorate.inventory on " + self.name());
+    }
+
+    private Response send(ContainerRequestContext request, ClusterNode node, byte[] form) {
         var address = status.value(node.nodeId(), ADDRESS_KEY)
                 .map(value -> new String(value, UTF_8))
                 .orElseThrow(() -> new ApiException(UNREACHABLE, node.name() + " is offline or has no REST API"));

@@ -19,8 +19,9 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.AuthKey;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.ClusterMembers;
 import org.quorate.config.plan.Plan;
+import org.quorate.inventory.ClusterNode;
+import org.quorate.inventory.NodeDirectory;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumExplainer;
 import org.quorate.quorum.QuorumExplanation;
@@ -64,6 +65,12 @@ public final class PvecmCommands {
             policy = ReferencePolicy.DYNAMIC,
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable ClusterTree tree;
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable NodeDirectory directory;
 
     /** The whole report. */
     @Descriptor("Shows cluster, votes and members, as Proxmox VE does")
@@ -112,14 +119,14 @@ public final class PvecmCommands {
     }
 
     private int nodeId(String node) throws CommandFailedException {
-        var nodes = Required.service(configuration, "configuration").members().nodes();
+        var nodes = Required.service(directory, "inventory").nodes();
         return nodes.stream()
                 .filter(known -> known.name().equals(node)
                         || Integer.toUnsignedString(known.nodeId()).equals(node))
                 .findFirst()
-                .map(ClusterMembers.ResolvedNode::nodeId)
+                .map(ClusterNode::nodeId)
                 .orElseThrow(() -> new CommandFailedException("explain: unknown node " + node + "; the nodes are "
-                        + nodes.stream().map(ClusterMembers.ResolvedNode::name).collect(Collectors.joining(", "))));
+                        + nodes.stream().map(ClusterNode::name).collect(Collectors.joining(", "))));
     }
 
     /** {@code config plan FILE}. */
