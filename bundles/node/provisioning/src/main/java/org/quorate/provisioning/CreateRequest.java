@@ -11,6 +11,9 @@ public record CreateRequest(String cluster, NodeSpec node, int tokenCoefficient,
     /** The value that Proxmox VE writes; it is lower than corosync's default. */
     public static final int DEFAULT_TOKEN_COEFFICIENT = 125;
 
+    /** The highest token coefficient, in milliseconds. */
+    public static final int MAX_TOKEN_COEFFICIENT = 100_000;
+
     /** Uses one link at a time. */
     public static final String DEFAULT_LINK_MODE = "passive";
 }

@@ -14,6 +14,15 @@ import java.util.TreeMap;
  * @param links by link number; if empty, link 0 uses the address of the host name
  */
 public record NodeSpec(Optional<String> name, OptionalInt id, int votes, SortedMap<Integer, Link> links) {
+    /** The highest node ID. */
+    public static final int MAX_ID = 0xFFFF;
+
+    /** The maximum number of votes. */
+    public static final int MAX_VOTES = 0xFFFF;
+
+    /** The votes of a node that asks for no other number. */
+    public static final int DEFAULT_VOTES = 1;
+
     /** Copies the links. */
     public NodeSpec {
         links = Collections.unmodifiableSortedMap(new TreeMap<>(links));

@@ -30,7 +30,7 @@ final class CreateCommand implements Callable<Integer> {
             names = "--token-coefficient",
             paramLabel = "MS",
             description = "Milliseconds that each node beyond the second adds to the token timeout. Default: 125.")
-    @Range(min = 0, max = 100_000)
+    @Range(min = 0, max = CreateRequest.MAX_TOKEN_COEFFICIENT)
     private int tokenCoefficient = CreateRequest.DEFAULT_TOKEN_COEFFICIENT;
 
     @Option(

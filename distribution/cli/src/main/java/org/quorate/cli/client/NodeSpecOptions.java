@@ -18,11 +18,11 @@ final class NodeSpecOptions {
     private @Nullable String name;
 
     @Option(names = "--nodeid", paramLabel = "N", description = "Node ID. Default: the lowest free ID.")
-    @Range(min = 1, max = 0xFFFF)
+    @Range(min = 1, max = NodeSpec.MAX_ID)
     private @Nullable Integer id;
 
     @Option(names = "--votes", paramLabel = "N", description = "Votes of this node. Default: 1.")
-    private int votes = 1;
+    private int votes = NodeSpec.DEFAULT_VOTES;
 
     @Mixin
     private final LinkOptions links = new LinkOptions();

@@ -64,7 +64,7 @@ public final class ConfigResource {
             @FormParam("token-coefficient")
                     @Field(
                             value = "milliseconds that each node adds to the token timeout",
-                            most = 100_000,
+                            most = CreateRequest.MAX_TOKEN_COEFFICIENT,
                             optional = true)
                     @Nullable
                     Integer tokenCoefficient,

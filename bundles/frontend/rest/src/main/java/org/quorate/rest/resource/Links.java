@@ -49,8 +49,7 @@ public final class Links {
     /** By number of the link. */
     SortedMap<Integer, String> addresses() {
         var addresses = new TreeMap<Integer, String>();
-        given().forEach((number, link) ->
-                addresses.put(number, link.replaceFirst("^address=", "").replaceFirst(",.*", "")));
+        links().forEach((number, link) -> addresses.put(number, link.address()));
         return addresses;
     }
 

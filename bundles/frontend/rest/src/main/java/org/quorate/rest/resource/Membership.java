@@ -10,11 +10,11 @@ import org.quorate.spi.rest.Field;
 /** The node ID and votes with which this node creates or joins a cluster. */
 public final class Membership {
     @FormParam("nodeid")
-    @Field(value = "node ID of this node", least = 1, most = 65535, optional = true)
+    @Field(value = "node ID of this node", least = 1, most = NodeSpec.MAX_ID, optional = true)
     private @Nullable Integer nodeId;
 
     @FormParam("votes")
-    @Field(value = "votes of this node", least = 1, most = 65535, optional = true)
+    @Field(value = "votes of this node", least = 1, most = NodeSpec.MAX_VOTES, optional = true)
     private @Nullable Integer votes;
 
     /** Returns the nodelist entry that this node asks for. It keeps its name. */
@@ -22,7 +22,7 @@ public final class Membership {
         return new NodeSpec(
                 Optional.empty(),
                 nodeId == null ? OptionalInt.empty() : OptionalInt.of(nodeId),
-                votes == null ? 1 : votes,
+                votes == null ? NodeSpec.DEFAULT_VOTES : votes,
                 links.links());
     }
 }

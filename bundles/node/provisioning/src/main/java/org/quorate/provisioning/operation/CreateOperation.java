@@ -16,8 +16,6 @@ final class CreateOperation {
     /** Cluster names follow the rule for host names. */
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9]([a-zA-Z0-9-]{0,13}[a-zA-Z0-9])?");
 
-    private static final int MAX_TOKEN_COEFFICIENT = 100_000;
-
     private CreateOperation() {}
 
     static Outcome run(LocalNode local, CreateRequest request, Progress progress) throws ProvisioningException {
@@ -50,7 +48,8 @@ final class CreateOperation {
 
     private static ClusterFiles files(CreateRequest request, String name) throws ProvisioningException {
         NodeSpecs.checkNumbers(COMMAND, request.node(), 1);
-        NodeSpecs.checkRange(COMMAND, "--token-coefficient", request.tokenCoefficient(), 0, MAX_TOKEN_COEFFICIENT);
+        NodeSpecs.checkRange(
+                COMMAND, "--token-coefficient", request.tokenCoefficient(), 0, CreateRequest.MAX_TOKEN_COEFFICIENT);
         var links = NodeSpecs.links(COMMAND, request.node());
         for (var link : links.entrySet()) {
             try {

@@ -12,14 +12,11 @@ import org.quorate.provisioning.ProvisioningException;
 
 /** Validates a {@link NodeSpec} and fills in its defaults from the local machine. */
 final class NodeSpecs {
-    private static final int MAX_ID = 0xFFFF;
-    private static final int MAX_VOTES = 0xFFFF;
-
     private NodeSpecs() {}
 
     static void checkNumbers(String command, NodeSpec spec, int minVotes) throws ProvisioningException {
-        checkRange(command, "--nodeid", spec.id().orElse(1), 1, MAX_ID);
-        checkRange(command, "--votes", spec.votes(), minVotes, MAX_VOTES);
+        checkRange(command, "--nodeid", spec.id().orElse(1), 1, NodeSpec.MAX_ID);
+        checkRange(command, "--votes", spec.votes(), minVotes, NodeSpec.MAX_VOTES);
     }
 
     static void checkRange(String command, String option, int value, int min, int max) throws ProvisioningException {
