@@ -120,7 +120,7 @@ public final class NodeProgram {
             try {
                 framework.start();
                 HeapLimit.guard();
-                Compilers.hurry();
+                JitPriority.raise();
                 framework.awaitStop();
             } finally {
                 signal.forget();

@@ -40,11 +40,10 @@ public interface ProcessGroup extends AutoCloseable {
     }
 
     /**
-     * Runs a non-blocking task that sends messages. If this node holds an idle token, the provider may order the
-     * messages on the calling thread and {@linkplain GroupListener#take offer} them to their listeners before
-     * returning. This saves two thread wake-ups.
+     * Runs a non-blocking task that sends messages, on the calling thread. A provider may use the hint to order the
+     * messages sooner; the built-in providers ignore it.
      *
-     * @deprecated A scheduling hint for the built-in bundles. Plugins use {@link #send(Duration, ByteBuffer...)} directly.
+     * @deprecated Call {@link #send(Duration, ByteBuffer...)} directly.
      */
     @Deprecated(since = "0.2.0")
     default void promptly(Runnable sending) {

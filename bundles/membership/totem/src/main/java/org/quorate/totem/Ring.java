@@ -153,11 +153,11 @@ public final class Ring {
 
     /** Whether the token is here, so that what is submitted is put in order at once. */
     public boolean atHand() {
-        return phase == Phase.OPERATIONAL && path.rest().atHand();
+        return phase == Phase.OPERATIONAL && path.hold().atHand();
     }
 
     private boolean lingers() {
-        return atHand() && path.rest().lingers();
+        return atHand() && path.hold().lingers();
     }
 
     /** All members have received the packets of this ring up to this number, so that they outlive this node. */
@@ -269,7 +269,7 @@ public final class Ring {
     private void visit(Token token) {
         boolean operational = phase == Phase.OPERATIONAL;
         watch.visited(now);
-        boolean unchanged = path.rest().countUnchanged(token);
+        boolean unchanged = path.hold().countUnchanged(token);
         if (!unchanged) {
             disarm(RingTimer.MERGE);
             mergeArmed = false;

@@ -22,7 +22,8 @@ final class TokenPath {
     private final List<RingEffect> effects;
     private final Peers peers;
     private final FlowControl flow;
-    private final TokenRest rest;
+    private final OwnPackets ownPackets = new OwnPackets();
+    private final TokenHold hold;
     private final SendQueue normal;
     private RingSettings settings;
     private SendQueue synchronising;
@@ -61,7 +62,7 @@ final class TokenPath {
         this.effects = effects;
         this.peers = peers;
         this.flow = new FlowControl(settings.windowSize(), settings.maxMessages());
-        this.rest = new TokenRest(settings, peers);
+        this.hold = new TokenHold(settings, peers, ownPackets);
         this.areaBytes = settings.areaBytes();
         this.normal = new SendQueue(areaBytes);
         this.synchronising = new SendQueue(areaBytes);
@@ -70,11 +71,11 @@ final class TokenPath {
     void use(RingSettings next) {
         settings = next;
         flow.use(next.windowSize(), next.maxMessages());
-        rest.use(next);
+        hold.use(next);
     }
 
-    TokenRest rest() {
-        return rest;
+    TokenHold hold() {
+        return hold;
     }
 
     // ---- messages in and out
@@ -82,7 +83,7 @@ final class TokenPath {
     void submit(byte[] message, Sequel sequel) {
         normal.add(message);
         patient = sequel != Sequel.ANY;
-        rest.submitted(sequel == Sequel.MESSAGE);
+        hold.submitted(sequel == Sequel.MESSAGE);
     }
 
     void submitToSynchronise(byte[] message) {
@@ -103,7 +104,7 @@ final class TokenPath {
 
     /** Somebody waits until all have what was submitted last. */
     void awaited() {
-        rest.awaited(hasSentAll());
+        ownPackets.awaited(hasSentAll());
     }
 
     /** Whether nothing that was submitted waits for the token. */
@@ -113,17 +114,17 @@ final class TokenPath {
 
     /** Somebody waits until all have the packets up to this number. Answers whether that is news. */
     boolean awaitedUpTo(int seq) {
-        return Sequences.less(heldByAll, seq) && rest.awaitedUpTo(seq);
+        return Sequences.less(heldByAll, seq) && ownPackets.awaitedUpTo(seq);
     }
 
     /** Whether somebody here still waits until all have what was said. */
     boolean awaits() {
-        return rest.awaits(heldByAll);
+        return ownPackets.awaits(heldByAll);
     }
 
     /** Whether the next visit of the token is waited for: to send, or to know that all have what was sent. */
     boolean waits() {
-        return !queue().isEmpty() || rest.hasSpokenAfter(heldByAll);
+        return !queue().isEmpty() || ownPackets.hasSentAfter(heldByAll);
     }
 
     long retransmissions() {
@@ -193,8 +194,8 @@ final class TokenPath {
     /** An idle ring wakes up. Answers the token if it is here: visited, and not sent on yet. */
     @Nullable
     Token letGo() {
-        rest.wake();
-        return rest.atHand() && lastSent instanceof Token token ? token : null;
+        hold.wake();
+        return hold.atHand() && lastSent instanceof Token token ? token : null;
     }
 
     /** The token is here still: what has come since is sent with it, as if it had waited before. */
@@ -202,7 +203,6 @@ final class TokenPath {
         queue().flush();
         int allowed = flow.allowedMore(token.sent(), shares(token));
         int seq = hasRoom(token.seq(), allowed) ? sendQueued(token.seq(), allowed) : token.seq();
-        rest.sendsMore(seq - token.seq());
         int sent = flow.sentMore(token.sent(), seq - token.seq());
         return passedOn(token, seq, token.tokenSeq(), token.backlog(), sent, token.retransmits());
     }
@@ -216,11 +216,11 @@ final class TokenPath {
     Token visit(Token token, boolean representative, @Nullable Recovery recovery) {
         if (recovery == null) {
             boolean allKnow = token.aru() == token.seq() && lastAru == token.seq();
-            rest.visits(token, current, allKnow, isSynchronising, representative);
+            hold.visits(token, allKnow, isSynchronising, representative);
             current.releaseTo(Sequences.lowest(Sequences.lowest(token.aru(), lastAru), delivered));
             queue().flush();
         } else {
-            rest.visitsRecovery();
+            hold.visitsRecovery();
         }
         int aruBefore = lastAru;
         lastAru = token.aru();
@@ -234,7 +234,7 @@ final class TokenPath {
             seq = recovery != null ? sendRecovered(recovery, seq, allowed - resent) : sendQueued(seq, allowed - resent);
         }
         int sentNew = seq - token.seq();
-        rest.sends(sentNew);
+        hold.sends(sentNew);
         lastTokenSeq = token.tokenSeq();
         int backlog = flow.backlogAfter(token.backlog(), queued);
         var next = passedOn(
@@ -255,7 +255,7 @@ final class TokenPath {
     /** With the mark of what all have received, lowered to what is here, or raised by who had lowered it. */
     private Token passedOn(Token token, int seq, int tokenSeq, int backlog, int sent, List<Token.Retransmit> requests) {
         boolean own = token.aruNode() == self || token.aruNode() == 0 || Sequences.less(aru, token.aru());
-        rest.passesOn(seq, requests.isEmpty() && own && aru == seq && queue().size() == 0);
+        hold.passesOn(seq, requests.isEmpty() && own && aru == seq && queue().size() == 0);
         sentAru = own ? aru : token.aru();
         return new Token(
                 self,
@@ -300,11 +300,11 @@ final class TokenPath {
         lastSent = token;
         lastSentTo = successor;
         arrivalProven = false;
-        rest.forwards(token, fast, early, gathers, waits());
-        if (!rest.lingers() || !patient) {
+        hold.forwards(token, fast, early, gathers, waits());
+        if (!hold.lingers() || !patient) {
             closePacket();
         }
-        if (!rest.atHand()) {
+        if (!hold.atHand()) {
             effects.add(new Send(successor, token));
         }
     }
@@ -314,13 +314,13 @@ final class TokenPath {
         lastSent = token;
         lastSentTo = successor;
         arrivalProven = false;
-        rest.leave();
+        hold.leave();
         effects.add(new Send(successor, token));
     }
 
     void sendAgain() {
         closePacket();
-        rest.leave();
+        hold.leave();
         if (lastSent != null) {
             effects.add(new Send(lastSentTo, lastSent));
         }
@@ -408,7 +408,7 @@ final class TokenPath {
     private void sequence(Multicast multicast, boolean staysOpen) {
         current.put(multicast.seq(), multicast);
         highSeq = multicast.seq();
-        rest.spoke(highSeq);
+        ownPackets.sent(highSeq);
         if (staysOpen) {
             open = new OpenPacket(multicast);
         } else {
@@ -474,7 +474,7 @@ final class TokenPath {
         heldByAll = 0;
         lastTokenSeq = -1;
         aruStandstill = 0;
-        rest.begin();
+        hold.begin();
     }
 
     /** The recovery was broken off: back to where the old ring stood. */

@@ -27,11 +27,11 @@ final class TokenWatch {
 
     private final int self;
     private final TokenPath path;
-    private final TokenRest rest;
+    private final TokenHold hold;
     private final List<RingEffect> effects;
     private final Rotation rotation;
-    private final Turnaround turnaround = new Turnaround();
-    private final Company company = new Company();
+    private final SendPredictor predictor = new SendPredictor();
+    private final WriterBatching batching = new WriterBatching();
     private RingSettings settings;
     private boolean calling;
     private boolean overdue;
@@ -47,7 +47,7 @@ final class TokenWatch {
         this.self = settings.self();
         this.settings = settings;
         this.path = path;
-        this.rest = path.rest();
+        this.hold = path.hold();
         this.effects = effects;
         this.rotation = new Rotation(settings.tokenRetransmitNanos());
     }
@@ -59,7 +59,7 @@ final class TokenWatch {
 
     /** Whether the token may rest, so that what is submitted must call for it. */
     boolean held() {
-        return rest.held() || overdue;
+        return hold.held() || overdue;
     }
 
     /** Whether nobody had it for a whole token timeout. */
@@ -93,7 +93,7 @@ final class TokenWatch {
 
     void visited(long now) {
         if (!path.awaits()) {
-            company.answered(now);
+            batching.acknowledged(now);
         }
         isFound();
     }
@@ -105,22 +105,22 @@ final class TokenWatch {
 
     /** It goes on, unless it stays here for a while. */
     void forward(Token token, int successor, long now) {
-        turnaround.passes(rest.says(), path.awaits(), now);
-        long until = rest.says() ? lingerUntilNanos : expectedNanos(now);
+        predictor.tokenPasses(hold.carriesMessages(), path.awaits(), now);
+        long until = hold.carriesMessages() ? lingerUntilNanos : expectedNanos(now);
         boolean fast = rotation.tookNanos() < settings.holdNanos() / 2;
-        path.forward(token, successor, fast, now < until, company.isIncomplete(now));
+        path.forward(token, successor, fast, now < until, batching.isIncomplete(now));
         await(now);
-        boolean rests = rest.mayRest();
+        boolean rests = hold.mayBeHeld();
         rotation.left(now, rests);
         if (rests) {
             repeatIn(settings.tokenRetransmitNanos(), now);
         } else {
             expect(now);
         }
-        if (rest.atHand()) {
-            arm(RingTimer.HOLD, rest.lingers() ? until - now : settings.holdNanos(), now);
+        if (hold.atHand()) {
+            arm(RingTimer.HOLD, hold.lingers() ? until - now : settings.holdNanos(), now);
         } else {
-            company.leaves();
+            batching.tokenLeaves();
             effects.add(new Disarm(RingTimer.HOLD));
         }
     }
@@ -131,7 +131,7 @@ final class TokenWatch {
      */
     private long expectedNanos(long now) {
         long wait = rotation.meanNanos() + rotation.meanNanos() / 2;
-        return turnaround.isDue(now + wait) ? now + wait : now;
+        return predictor.isDue(now + wait) ? now + wait : now;
     }
 
     /** The first one of a ring, or one that forms it, was sent. */
@@ -154,7 +154,7 @@ final class TokenWatch {
 
     /** The ring is over. */
     void stop() {
-        company.forget();
+        batching.reset();
         isFound();
         effects.add(new Disarm(RingTimer.TOKEN));
         effects.add(new Disarm(RingTimer.TOKEN_RETRANSMIT));
@@ -164,7 +164,7 @@ final class TokenWatch {
     private void await(long now) {
         dueNanos = now + settings.tokenNanos();
         goesRound = hurries;
-        long pause = rest.mayRest() ? settings.holdNanos() : 0;
+        long pause = hold.mayBeHeld() ? settings.holdNanos() : 0;
         arm(
                 RingTimer.TOKEN,
                 hurries ? Math.min(momentNanos() + pause, settings.tokenNanos()) : settings.tokenNanos(),
@@ -218,20 +218,20 @@ final class TokenWatch {
     void submit(byte[] message, Sequel sequel) {
         path.submit(message, sequel);
         if (sequel == Sequel.MESSAGE) {
-            company.begins();
+            batching.writeBegins();
         }
     }
 
     /** So many wait until all have what was submitted last. */
     void awaited(int programs) {
-        if (path.hasSentAll() && !rest.atHand()) {
-            company.spoke(programs);
+        if (path.hasSentAll() && !hold.atHand()) {
+            batching.alreadySent(programs);
         } else {
-            company.speaks(programs);
+            batching.submitted(programs);
         }
         path.awaited();
         if (path.awaits()) {
-            turnaround.awaited();
+            predictor.awaited();
         }
     }
 
@@ -239,21 +239,21 @@ final class TokenWatch {
     boolean awaitedUpTo(int seq) {
         boolean news = path.awaitedUpTo(seq);
         if (news) {
-            turnaround.awaited();
+            predictor.awaited();
         }
         return news;
     }
 
     /** Whether the token that is here waits for others who will soon have something to say, too. */
     boolean gathers(long now) {
-        return rest.mayGather() && company.isIncomplete(now);
+        return hold.mayBatch() && batching.isIncomplete(now);
     }
 
     /** Something is to be sent: an idle ring lets the token go. */
     void wake(long now) {
-        turnaround.speaks(now);
+        predictor.submitted(now);
         if (held() && !calling) {
-            calling = !rest.atHand();
+            calling = !hold.atHand();
             call();
             letGo(now);
         }
@@ -262,26 +262,26 @@ final class TokenWatch {
     /** Until the token is here: the call may be lost, and so may the token of a ring at rest. */
     private void call() {
         if (calling) {
-            rest.called();
+            hold.cancelled();
             effects.add(new Broadcast(new HoldCancel(self, path.ring())));
         }
     }
 
     /** Another node has something to send. */
     void called(long now) {
-        rest.called();
+        hold.cancelled();
         if (overdue && now - missedAtNanos >= settings.joinNanos() / 2) {
             missedAtNanos = now; // the caller waits now, however patient this node has become
             path.sendAgain();
         }
-        if (!rest.waitsForRest()) {
+        if (!hold.waitsForFollowUp()) {
             letGo(now);
         }
     }
 
     /** If the token is at hand, what waits here goes with it; else it is expected now, and calls do not put that off. */
     private void letGo(long now) {
-        boolean first = !rest.lingers() || !rest.says(); // to have waited for a message shortens nothing
+        boolean first = !hold.lingers() || !hold.carriesMessages(); // to have waited for a message shortens nothing
         var token = path.letGo();
         if (token != null) {
             lingerUntilNanos = first ? now + LINGER_NANOS : lingerUntilNanos;
@@ -310,18 +310,18 @@ final class TokenWatch {
 
     /** Nothing was said here meanwhile. */
     void heldLongEnough(long now) {
-        if (rest.lingers()) {
-            turnaround.missed();
-            rest.missed();
+        if (hold.lingers()) {
+            predictor.waitExpired();
+            hold.lingerExpired();
         }
         release(now);
     }
 
     /** It goes on as it is. */
     void release(long now) {
-        boolean rested = !rest.lingers();
+        boolean rested = !hold.lingers();
         path.sendAgain();
-        company.leaves();
+        batching.tokenLeaves();
         rotation.left(now, rested);
         expect(now);
     }

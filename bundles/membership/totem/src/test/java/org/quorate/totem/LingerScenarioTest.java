@@ -93,9 +93,9 @@ class LingerScenarioTest {
         assertThat(rounds).isGreaterThan(95);
     }
 
-    /** All that is to be known of a message is known then: that everybody has it. */
+    /** The rotation that carries the message is followed by four idle ones. */
     @Test
-    void aMessageOfWhoSpeaksAloneCostsOneRotation() {
+    void theTokenIsHeldAgainFiveRotationsAfterAnIsolatedMessage() {
         for (int speaker = 1; speaker <= NODES; speaker++) {
             var cluster = idle();
             for (int i = -1; i <= 0; i++) {
@@ -107,7 +107,7 @@ class LingerScenarioTest {
                 say(cluster, speaker, i);
                 cluster.advanceMillis(2);
             }
-            assertThat(tokens).hasValue(10 * NODES);
+            assertThat(tokens).hasValue(10 * 5 * NODES);
         }
     }
 

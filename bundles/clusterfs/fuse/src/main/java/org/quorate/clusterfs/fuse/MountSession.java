@@ -43,7 +43,7 @@ final class MountSession implements AutoCloseable {
         var poll = settings.readers() == 1 ? settings.poll() : Duration.ZERO;
         for (int i = 1; i <= settings.readers(); i++) {
             var reader =
-                    new Reader(state.device(), requests, replies, new Polling(poll, System::nanoTime), this::ended);
+                    new Reader(state.device(), requests, replies, new BusyPoll(poll, System::nanoTime), this::ended);
             readers.put(reader, thread("quorate-mount-" + i, reader));
         }
     }

@@ -21,7 +21,7 @@ final class Reader implements Runnable {
     private final FuseDevice device;
     private final Requests requests;
     private final Replies replies;
-    private final Polling polling;
+    private final BusyPoll polling;
     private final IntConsumer ended;
     private final Interruption interruption = new Interruption();
     private volatile boolean stopped;
@@ -31,7 +31,7 @@ final class Reader implements Runnable {
      *
      * @param ended is told the errno
      */
-    Reader(FuseDevice device, Requests requests, Replies replies, Polling polling, IntConsumer ended) {
+    Reader(FuseDevice device, Requests requests, Replies replies, BusyPoll polling, IntConsumer ended) {
 
         this.device = device;
         this.requests = requests;

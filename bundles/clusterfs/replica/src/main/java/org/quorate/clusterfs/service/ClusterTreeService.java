@@ -111,8 +111,8 @@ public final class ClusterTreeService implements ClusterTree {
     private final ScheduledThreadPoolExecutor timer;
     private final Deadlines deadlines;
     private final ObservedFiles observed = new ObservedFiles();
-    private final Promises promises = new Promises(System::nanoTime);
-    private final Listeners listeners = new Listeners(observed, promises);
+    private final BlockingDetector blockingDetector = new BlockingDetector(System::nanoTime);
+    private final Listeners listeners = new Listeners(observed, blockingDetector);
     private final TemporaryNames temporaryNames = new TemporaryNames(System.currentTimeMillis());
     private final Truncations truncations = new Truncations();
     private final Health health = new Health();
@@ -175,7 +175,7 @@ public final class ClusterTreeService implements ClusterTree {
                 () -> votes,
                 this::hasAllNodes,
                 this::isForeign,
-                promises,
+                blockingDetector,
                 listeners,
                 temporaryNames,
                 timer);

@@ -14,11 +14,11 @@ final class Listeners {
 
     private final List<TreeListener> list = new CopyOnWriteArrayList<>();
     private final ObservedFiles observed;
-    private final Promises promises;
+    private final BlockingDetector blockingDetector;
 
-    Listeners(ObservedFiles observed, Promises promises) {
+    Listeners(ObservedFiles observed, BlockingDetector blockingDetector) {
         this.observed = observed;
-        this.promises = promises;
+        this.blockingDetector = blockingDetector;
     }
 
     void add(TreeListener listener) {
@@ -80,7 +80,7 @@ final class Listeners {
     private void tell(Consumer<TreeListener> what) {
         for (var listener : list) {
             try {
-                promises.call(listener, () -> what.accept(listener));
+                blockingDetector.call(listener, () -> what.accept(listener));
             } catch (RuntimeException | LinkageError e) { // the latter of a bundle that goes
                 LOG.log(
                         Level.WARNING,

@@ -68,18 +68,9 @@ final class Outbox {
      * prompt serves others, and does not wait: another thread does.
      */
     void submit(Request request) {
-        var group = open;
         if (!request.isPrompt()) {
             submit(request, true);
-        } else if (group == null) {
-            submitAtOnce(request);
-        } else {
-            group.promptly(() -> submitAtOnce(request));
-        }
-    }
-
-    private void submitAtOnce(Request request) {
-        if (!submit(request, false)) {
+        } else if (!submit(request, false)) {
             waitAside(() -> submit(request, true));
         }
     }

@@ -31,13 +31,13 @@ final class Recorders {
     /** Of a node that does not know its tree yet. */
     private final List<TreeRecorder> waiting = new CopyOnWriteArrayList<>();
 
-    private final Promises promises;
+    private final BlockingDetector blockingDetector;
 
     /** Whether the tree has changes that were made here alone, before anybody was there to be told. */
     private boolean untold;
 
-    Recorders(Promises promises) {
-        this.promises = promises;
+    Recorders(BlockingDetector blockingDetector) {
+        this.blockingDetector = blockingDetector;
     }
 
     private static TreeVersion version(Tree tree) {
@@ -158,7 +158,7 @@ final class Recorders {
 
     private void tell(TreeRecorder recorder, TreeStep step) {
         try {
-            promises.call(recorder, () -> recorder.recorded(step));
+            blockingDetector.call(recorder, () -> recorder.recorded(step));
         } catch (RuntimeException | LinkageError e) { // the latter of a bundle that goes
             LOG.log(
                     Level.WARNING,

@@ -68,7 +68,7 @@ final class ReplicaHost {
     private final Supplier<RingVotes> votes;
     private final Predicate<List<Member>> complete;
     private final Listeners listeners;
-    private final Promises promises;
+    private final BlockingDetector blockingDetector;
     private final Recorders recorders;
     private final TemporaryNames temporaryNames;
     private final StoreWriter writer;
@@ -121,7 +121,7 @@ final class ReplicaHost {
             Supplier<RingVotes> votes,
             Predicate<List<Member>> complete,
             Predicate<Tree> foreign,
-            Promises promises,
+            BlockingDetector blockingDetector,
             Listeners listeners,
             TemporaryNames temporaryNames,
             ScheduledExecutorService timer) {
@@ -132,9 +132,9 @@ final class ReplicaHost {
         this.errors = errors;
         this.votes = votes;
         this.complete = complete;
-        this.promises = promises;
+        this.blockingDetector = blockingDetector;
         this.listeners = listeners;
-        this.recorders = new Recorders(promises);
+        this.recorders = new Recorders(blockingDetector);
         this.temporaryNames = temporaryNames;
         this.timer = timer;
         this.tree = tree;
@@ -224,14 +224,14 @@ final class ReplicaHost {
     /** @param prompt whether it promises to be */
     void tell(TreeListener listener, boolean prompt) {
         try (var _ = guard.enter()) {
-            promises.add(listener, prompt);
+            blockingDetector.add(listener, prompt);
             listeners.add(listener);
         }
     }
 
     void forget(TreeListener listener) {
         listeners.remove(listener);
-        promises.forget(listener);
+        blockingDetector.remove(listener);
     }
 
     void record(TreeRecorder recorder, boolean prompt) {
@@ -241,7 +241,7 @@ final class ReplicaHost {
             }
         }));
         try (var _ = guard.enter()) {
-            promises.add(recorder, prompt);
+            blockingDetector.add(recorder, prompt);
             if (!damage.isThere()) {
                 recorders.add(recorder, tree);
             } else {
@@ -252,7 +252,7 @@ final class ReplicaHost {
 
     void forget(TreeRecorder recorder) {
         recorders.remove(recorder);
-        promises.forget(recorder);
+        blockingDetector.remove(recorder);
     }
 
     /** By which the group is joined and left. */
@@ -364,11 +364,11 @@ final class ReplicaHost {
                 if (from != membership.session() || !isSettled() || !replica.makesNow(event) || !isPrompt(event)) {
                     return false;
                 }
-                promises.begin();
+                blockingDetector.begin();
                 try {
                     handle(from, event);
                 } finally {
-                    promises.end();
+                    blockingDetector.end();
                 }
             }
             answer(true);
@@ -384,7 +384,7 @@ final class ReplicaHost {
     }
 
     private boolean isPrompt(ReplicaEvent.Delivered change) {
-        return promises.areKept()
+        return blockingDetector.allNonBlocking()
                 && (!change.sender().equals(replica.self()) || outbox.isPrompt(FrameCodec.count(change.message())));
     }
 

@@ -5,7 +5,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/** Totals since the start: written by the ring thread or its stand-in, read by anybody. */
+/** Totals since the start: written by the ring thread, read by any thread. */
 final class Counters {
     /** What is counted; the keys are those of corosync's {@code stats.srp} where it has one. */
     enum Counter {

@@ -14,7 +14,7 @@ final class Departures {
         runDue();
     }
 
-    /** By who has driven the core, before listeners hear of what it delivered. */
+    /** Called by the ring thread before it notifies listeners of deliveries. */
     void keptBack(boolean any) {
         keptBack = any;
     }

@@ -5,7 +5,7 @@ import org.quorate.totem.RingEvent;
 import org.quorate.totem.Sequel;
 import org.quorate.totem.service.Executive;
 
-/** Hands the messages that wait to the core. For who has the core. */
+/** Passes queued messages to the core. Used only by the ring thread. */
 final class Intake {
     /** Packets ready for the token; more wait outside, where they can still be counted in messages. */
     private static final int MAX_QUEUED_PACKETS = 256;

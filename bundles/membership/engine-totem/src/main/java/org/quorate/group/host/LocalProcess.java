@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -27,8 +26,8 @@ import org.quorate.totem.cpg.CpgProcess;
 import org.quorate.totem.cpg.CpgReason;
 
 /**
- * A local process in a group: sends by way of the ring host, and hears on a thread of its own. What its listener takes at once, it
- * hears on the ring thread, or on that of a sender who stands in for it, unless something waits before it.
+ * A local process in a group. It sends through the ring host and calls its listener on a delivery thread of its own. While that thread
+ * is idle, the ring thread offers messages to the listener directly.
  */
 @SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
 final class LocalProcess implements ProcessGroup, CpgListener {
@@ -195,11 +194,6 @@ final class LocalProcess implements ProcessGroup, CpgListener {
     }
 
     @Override
-    public void promptly(Runnable sending) {
-        host.promptly(sending);
-    }
-
-    @Override
     public void whenHeldByAll(Runnable task) {
         assert calling.isHeldByCurrentThread() : "only a callback of this group can query what was delivered";
         boolean taken = Thread.currentThread() != thread;
@@ -228,9 +222,6 @@ final class LocalProcess implements ProcessGroup, CpgListener {
     private void join() {
         try {
             thread.join(LAST_CALL);
-            if (calling.tryLock(LAST_CALL.toNanos(), TimeUnit.NANOSECONDS)) { // a stand-in may be calling the listener
-                calling.unlock();
-            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -273,25 +264,21 @@ final class LocalProcess implements ProcessGroup, CpgListener {
         host.signalLater(this);
     }
 
-    /**
-     * Offers what a batch has brought to the listener, and wakes the delivery thread for what is left; once for all. On any thread.
-     *
-     * @param most events to be offered
-     */
-    void signal(int most) {
-        if (!offer(most) && parked) {
+    /** Offers the queued events to the listener, and wakes the delivery thread for those that remain. */
+    void signal() {
+        if (!offerQueued() && parked) {
             LockSupport.unpark(thread);
         }
     }
 
-    /** Answers whether nothing is left. */
-    private boolean offer(int most) {
+    /** Returns whether the queue is now empty. */
+    private boolean offerQueued() {
         if (calling.isHeldByCurrentThread() || !calling.tryLock()) {
             return false; // who is at it looks once more, or the delivery thread does
         }
         try {
             var event = events.peek();
-            for (int offered = 0; offered < most && event != null && !out.get() && offer(event); offered++) {
+            while (event != null && !out.get() && offer(event)) {
                 behindBytes.addAndGet(-event.bytes());
                 events.remove();
                 event = events.peek();

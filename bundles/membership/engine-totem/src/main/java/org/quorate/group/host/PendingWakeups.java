@@ -4,8 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Collects the processes with pending deliveries, so that each is woken once per batch. Used only by the thread that
- * owns the core.
+ * Collects the processes with pending deliveries, so that each is woken once per batch. Used only by the ring thread.
  */
 final class PendingWakeups {
     private final List<LocalProcess> pending = new ArrayList<>();
@@ -18,14 +17,7 @@ final class PendingWakeups {
 
     void signal() {
         while (!pending.isEmpty()) { // a callback may add more processes
-            pending.removeFirst().signal(Integer.MAX_VALUE);
+            pending.removeFirst().signal();
         }
-    }
-
-    /** Removes and returns the pending processes, for a caller that wakes them itself. */
-    List<LocalProcess> take() {
-        var all = List.copyOf(pending);
-        pending.clear();
-        return all;
     }
 }

@@ -52,7 +52,6 @@ final class Reception implements FrameReceiver {
 
     @Override
     public void received(ByteBuffer bytes) {
-        host.resume();
         if (discarding) {
             counters.count(Counter.DROPPED_STALE);
             discardedAny = true;
@@ -74,7 +73,6 @@ final class Reception implements FrameReceiver {
 
     @Override
     public void refused(int nodeId) {
-        host.resume();
         if (host.isStarted()) {
             host.event(new RingEvent.Refused(nodeId));
         }

@@ -46,8 +46,7 @@ import org.quorate.totem.service.QuorumBarrier;
 import org.quorate.totem.service.Receipts;
 
 /**
- * The ring thread. It drives the core, and turns its effects into I/O; everything else reaches it as a task. Only a sender that finds it asleep
- * beside the token may {@linkplain StandIn stand in} for it.
+ * The ring thread. It alone drives the core and turns its effects into I/O; other threads submit tasks to it.
  *
  * <p>A message that is sent wakes the thread only if the token is held: else the token is under way, and what waits is
  * taken when it comes.
@@ -76,7 +75,6 @@ final class RingHost implements Executive.Host {
     private final PendingWakeups wakeups = new PendingWakeups();
     private final Departures departures = new Departures();
     private final Intake intake;
-    private final StandIn standIn;
     private final Reception reception;
     private final Wire wire;
     private final Engines engines;
@@ -126,7 +124,6 @@ final class RingHost implements Executive.Host {
                 .priority(Thread.MAX_PRIORITY)
                 .unstarted(Supervised.vital(this::run));
         this.intake = new Intake(outgoing, executive, counters);
-        this.standIn = new StandIn(this, thread, executive, timers, intake, wakeups, departures);
     }
 
     void start() {
@@ -145,22 +142,14 @@ final class RingHost implements Executive.Host {
 
     /** Puts a message into the queue; answers false if there was no room in time. */
     boolean submit(Outgoing.Message message, Duration deadline) throws InterruptedException {
-        boolean standsIn = standIn.isActing();
-        boolean drives = standsIn || Thread.currentThread() == thread; // nobody else would make room
+        boolean drives = Thread.currentThread() == thread; // no other thread would drain the queue
         if (!outgoing.offer(message, drives ? Duration.ZERO : deadline)) {
             return false;
         }
-        if (wakeForMessages && !standsIn) {
+        if (wakeForMessages) {
             wake();
         }
         return true;
-    }
-
-    /** As {@link org.quorate.group.ProcessGroup#promptly}. */
-    void promptly(Runnable sending) {
-        if (!wakeForMessages || !standIn.run(sending)) {
-            sending.run();
-        }
     }
 
     /** As {@link org.quorate.group.ProcessGroup#whenSent}. */
@@ -245,7 +234,7 @@ final class RingHost implements Executive.Host {
     /** Runs the task when all members have received all up to that place: at once on this thread, or later on the ring thread. */
     void awaitHolders(long place, Runnable task) {
         if (receipts.await(place, task) && wakeForMessages) {
-            standIn.executes(() -> event(new RingEvent.AwaitedUpTo((int) place)));
+            execute(() -> event(new RingEvent.AwaitedUpTo((int) place)));
         }
     }
 
@@ -342,11 +331,6 @@ final class RingHost implements Executive.Host {
 
     // ---- on the ring thread
 
-    /** Something came while it slept. */
-    void resume() {
-        standIn.resumes();
-    }
-
     boolean isSynchronised() {
         return executive.isSynchronised();
     }
@@ -396,7 +380,6 @@ final class RingHost implements Executive.Host {
 
     private void run() {
         try {
-            resume();
             while (running) {
                 turn();
             }
@@ -445,14 +428,9 @@ final class RingHost implements Executive.Host {
         wakeForMessages = tokenMayRest() || !executive.isSynchronised();
         asleep = true;
         boolean busy = !running || !tasks.isEmpty() || !toSelf.isEmpty() || (wakeForMessages && intake.isDue());
-        long now = System.nanoTime();
-        long timeout = standIn.sleeps(now, busy ? 0 : timers.untilNext(now));
-        try {
-            if (!wire.receive(timeout) && timeout > 0) {
-                LockSupport.parkNanos(this, timeout);
-            }
-        } finally {
-            resume();
+        long timeout = busy ? 0 : timers.untilNext(System.nanoTime());
+        if (!wire.receive(timeout) && timeout > 0) {
+            LockSupport.parkNanos(this, timeout);
         }
         asleep = false;
         reception.finishDiscarding(wire);
@@ -529,9 +507,6 @@ final class RingHost implements Executive.Host {
 
     @Override
     public void perform(RingEffect effect) {
-        if (standIn.defers(effect)) {
-            return;
-        }
         switch (effect) {
             case RingEffect.Broadcast(var frame) -> {
                 if (wire.isOpen()) {

@@ -22,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -105,17 +104,14 @@ class RingHostTest {
     }
 
     @Test
-    void whoSendsPromptlyWhileTheTokenRestsHereHearsItOnHisOwnThread() throws Exception {
+    void aMessageThatAnnouncesAFollowUpIsSentEvenIfNoneFollows() throws Exception {
         startCluster(3);
-        int sent = sendUntilStandingIn(Urgency.USUAL);
-        recorders.get(2).awaitMessages(sent);
-        assertThat(recorders.get(2).messages()).isEqualTo(recorders.get(0).messages());
-    }
-
-    @Test
-    void whatAStandInKeepsBackLeavesThoughNothingFollows() throws Exception {
-        startCluster(3);
-        int sent = sendUntilStandingIn(Urgency.LATER);
+        int sent = 20;
+        for (int i = 0; i < sent; i++) {
+            recorders.get(2).awaitMessages(i);
+            sendPromptly(0, Urgency.LATER, "message " + i);
+            recorders.get(0).awaitMessages(i + 1);
+        }
         var left = new CompletableFuture<Boolean>();
         processes.get(0).whenSent(() -> left.complete(true));
         recorders.get(2).awaitMessages(sent);
@@ -123,11 +119,10 @@ class RingHostTest {
     }
 
     @Test
-    void standInsKeepTheOrderOfEachSenderAndOfAll() throws Exception {
+    void schedulingHintsPreserveTheTotalOrder() throws Exception {
         startCluster(3);
         var taker = recorders.get(0);
         taker.ask(processes.get(0));
-        int before = sendUntilStandingIn(Urgency.AWAITED);
         taker.take(message -> !message.endsWith("77"));
         var senders = IntStream.range(0, 4)
                 .mapToObj(number -> Thread.ofPlatform().start(() -> {
@@ -141,41 +136,9 @@ class RingHostTest {
             sender.join();
         }
         sendPromptly(0, Urgency.AWAITED, "last"); // of what others say a node learns it only when the token comes by
-        taker.awaitHeldByAll(before + 2001);
-        recorders.get(2).awaitMessages(before + 2001);
-        assertThat(taker.messages())
-                .hasSize(before + 2001)
-                .isEqualTo(recorders.get(2).messages());
-    }
-
-    @Test
-    void aStandInLeavesToTheDeliveryThreadWhatOthersSendMeanwhile() throws Exception {
-        startCluster(3);
-        var standIn = Thread.currentThread();
-        var taker = recorders.get(0);
-        var takenHere = new AtomicInteger();
-        recorders.get(1).ask(processes.get(1));
-        taker.take(message -> {
-            if (Thread.currentThread() == standIn && takenHere.incrementAndGet() == 1) {
-                sendUntilAllHaveThem(1, 200);
-            }
-            return true;
-        });
-        int sent = sendUntilStandingIn(Urgency.USUAL, taker);
-        taker.awaitMessages(sent + 200);
-        assertThat(takenHere).hasValue(StandIn.MOST_OFFERED);
-    }
-
-    private void sendUntilAllHaveThem(int node, int count) {
-        var recorder = recorders.get(node);
-        send(processes.get(node), count - 1);
-        sendPromptly(node, Urgency.AWAITED, "last");
-        try {
-            recorder.awaitMessage("last");
-            recorder.awaitHeldByAll(recorder.messages().size());
-        } catch (InterruptedException e) {
-            throw new AssertionError(e);
-        }
+        taker.awaitHeldByAll(2001);
+        recorders.get(2).awaitMessages(2001);
+        assertThat(taker.messages()).hasSize(2001).isEqualTo(recorders.get(2).messages());
     }
 
     private static void awaitMessage(Recorder recorder, String text) {
@@ -184,23 +147,6 @@ class RingHostTest {
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }
-    }
-
-    /** It can when ring thread and delivery thread have come to rest. Answers how many messages that took. */
-    private int sendUntilStandingIn(Urgency urgency) throws InterruptedException {
-        recorders.get(0).take(message -> true);
-        return sendUntilStandingIn(urgency, recorders.get(0));
-    }
-
-    private int sendUntilStandingIn(Urgency urgency, Recorder taker) throws InterruptedException {
-        int sent = 0;
-        while (!taker.takenOn().contains(Thread.currentThread().getName())) {
-            assertThat(sent).isLessThan(10_000);
-            recorders.get(2).awaitMessages(sent);
-            sendPromptly(0, urgency, "message " + sent);
-            taker.awaitMessages(++sent);
-        }
-        return sent;
     }
 
     private void sendPromptly(int node, Urgency urgency, String text) {

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class CompanyTest {
+class WriterBatchingTest {
     private static final int PROGRAMS = 4;
 
-    private final Company company = new Company();
+    private final WriterBatching batching = new WriterBatching();
     private long now;
 
     @Test
@@ -16,8 +16,8 @@ class CompanyTest {
         learn(600, 300);
         answerAll();
         for (int spoken = 1; spoken <= PROGRAMS; spoken++) {
-            company.speaks(1);
-            assertThat(company.isIncomplete(now)).isEqualTo(spoken < PROGRAMS);
+            batching.submitted(1);
+            assertThat(batching.isIncomplete(now)).isEqualTo(spoken < PROGRAMS);
         }
     }
 
@@ -25,8 +25,8 @@ class CompanyTest {
     void itDoesNotWaitIfThatMakesAnswersLate() {
         learn(300, 600);
         answerAll();
-        company.speaks(1);
-        assertThat(company.isIncomplete(now)).isFalse();
+        batching.submitted(1);
+        assertThat(batching.isIncomplete(now)).isFalse();
     }
 
     @Test
@@ -35,9 +35,9 @@ class CompanyTest {
         int vain = 0;
         for (int i = 0; i < 100; i++) {
             answerAll();
-            company.speaks(PROGRAMS - 1);
-            vain += company.isIncomplete(now) ? 1 : 0;
-            company.leaves();
+            batching.submitted(PROGRAMS - 1);
+            vain += batching.isIncomplete(now) ? 1 : 0;
+            batching.tokenLeaves();
         }
         assertThat(vain).isBetween(1, 40);
     }
@@ -47,8 +47,8 @@ class CompanyTest {
         learn(600, 300);
         answerAll();
         now += TimeUnit.MILLISECONDS.toNanos(10);
-        company.speaks(1);
-        assertThat(company.isIncomplete(now)).isFalse();
+        batching.submitted(1);
+        assertThat(batching.isIncomplete(now)).isFalse();
     }
 
     @Test
@@ -56,40 +56,40 @@ class CompanyTest {
         answerAll();
         speakTogether(64, 600, 300);
         speakTogether(200, 1800, 900);
-        company.speaks(1);
-        assertThat(company.isIncomplete(now)).isTrue();
+        batching.submitted(1);
+        assertThat(batching.isIncomplete(now)).isTrue();
     }
 
     @Test
     void whoBeginsWhileAnotherWaitsIsWaitedForNextTime() {
         learn(600, 300);
         speakAlone(100);
-        company.speaks(1);
-        assertThat(company.isIncomplete(now)).isFalse();
-        company.leaves();
-        company.begins();
-        company.answered(now);
-        company.speaks(1);
-        assertThat(company.isIncomplete(now)).isTrue();
+        batching.submitted(1);
+        assertThat(batching.isIncomplete(now)).isFalse();
+        batching.tokenLeaves();
+        batching.writeBegins();
+        batching.acknowledged(now);
+        batching.submitted(1);
+        assertThat(batching.isIncomplete(now)).isTrue();
     }
 
     @Test
     void whoBeginsAfterHisOwnAnswerIsNoCompanyForHimself() {
         learn(600, 300);
         speakAlone(100);
-        company.begins();
-        company.speaks(1);
-        assertThat(company.isIncomplete(now)).isFalse();
+        batching.writeBegins();
+        batching.submitted(1);
+        assertThat(batching.isIncomplete(now)).isFalse();
     }
 
     @Test
     void whatWasLearntOfSeveralOutlastsOneThatSpeaksAlone() {
         learn(600, 300);
         speakAlone(100_000);
-        company.speaks(PROGRAMS);
+        batching.submitted(PROGRAMS);
         answerAll();
-        company.speaks(1);
-        assertThat(company.isIncomplete(now)).isTrue();
+        batching.submitted(1);
+        assertThat(batching.isIncomplete(now)).isTrue();
     }
 
     /** Answers take so long if the token goes at once, and so long if it waits for all. */
@@ -100,18 +100,18 @@ class CompanyTest {
 
     private void speakTogether(int times, int hurryingMicros, int gatheringMicros) {
         for (int i = 0; i < times; i++) {
-            company.speaks(1);
-            boolean gathers = company.isIncomplete(now);
-            company.speaks(PROGRAMS - 1);
+            batching.submitted(1);
+            boolean gathers = batching.isIncomplete(now);
+            batching.submitted(PROGRAMS - 1);
             now += TimeUnit.MICROSECONDS.toNanos(gathers ? gatheringMicros : hurryingMicros);
-            company.leaves();
-            company.answered(now);
+            batching.tokenLeaves();
+            batching.acknowledged(now);
         }
     }
 
     private void speakAlone(int times) {
         for (int i = 0; i < times; i++) {
-            company.speaks(1);
+            batching.submitted(1);
             now += TimeUnit.MICROSECONDS.toNanos(300);
             answerAll();
         }
@@ -119,7 +119,7 @@ class CompanyTest {
 
     private void answerAll() {
         now += 1000;
-        company.leaves();
-        company.answered(now);
+        batching.tokenLeaves();
+        batching.acknowledged(now);
     }
 }

@@ -7,9 +7,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-class PollingTest {
+class BusyPollTest {
     private final AtomicLong micros = new AtomicLong(-1_000_000);
-    private final Polling polling = polling(100);
+    private final BusyPoll polling = polling(100);
 
     @Test
     void itEndsWithARequest() {
@@ -68,8 +68,8 @@ class PollingTest {
         assertThat(looksInVain(polling, 10)).isPositive();
     }
 
-    private Polling polling(long limitMicros) {
-        return new Polling(Duration.ofNanos(1000 * limitMicros), () -> 1000 * micros.get());
+    private BusyPoll polling(long limitMicros) {
+        return new BusyPoll(Duration.ofNanos(1000 * limitMicros), () -> 1000 * micros.get());
     }
 
     private int looksDuringAChange(long tookMicros) {
@@ -80,11 +80,11 @@ class PollingTest {
         return looks;
     }
 
-    private int looksInVain(Polling by, long microsEach) {
+    private int looksInVain(BusyPoll by, long microsEach) {
         return looksInVain(by, microsEach, false);
     }
 
-    private int looksInVain(Polling by, long microsEach, boolean changing) {
+    private int looksInVain(BusyPoll by, long microsEach, boolean changing) {
         var looks = new AtomicInteger();
         by.await(
                 () -> {

@@ -10,13 +10,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("system")
-class CompilersTest {
+class JitPriorityTest {
     @ParameterizedTest
-    @ValueSource(strings = {Compilers.FIRST, Compilers.SECOND})
+    @ValueSource(strings = {JitPriority.C1, JitPriority.C2})
     void theCompilersOfThisProcessArePreferred(String compiler) throws Exception {
         assumeTrue(Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0), "needs root");
-        Compilers.hurry(compiler);
-        assertThat(Compilers.threads(compiler))
+        JitPriority.raise(compiler);
+        assertThat(JitPriority.threads(compiler))
                 .isNotEmpty()
                 .allSatisfy(thread -> assertThat(nice(thread)).isEqualTo(-3));
     }

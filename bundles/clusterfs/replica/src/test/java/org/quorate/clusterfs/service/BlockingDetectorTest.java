@@ -5,49 +5,49 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-class PromisesTest {
+class BlockingDetectorTest {
     private final Object listener = new Object();
     private long now;
-    private final Promises promises = new Promises(() -> now);
+    private final BlockingDetector blockingDetector = new BlockingDetector(() -> now);
 
-    PromisesTest() {
-        promises.add(listener, true);
+    BlockingDetectorTest() {
+        blockingDetector.add(listener, true);
     }
 
     private void call(Duration time, int times) {
         for (int call = 0; call < times; call++) {
-            promises.call(listener, () -> now += time.toNanos());
+            blockingDetector.call(listener, () -> now += time.toNanos());
         }
     }
 
     @Test
     void whoHoldsUpTheRingAgainAndAgainIsKeptFromIt() {
-        promises.begin();
+        blockingDetector.begin();
         call(Duration.ofMillis(20), 13);
-        assertThat(promises.areKept()).isTrue();
+        assertThat(blockingDetector.allNonBlocking()).isTrue();
         call(Duration.ofMillis(20), 1);
-        assertThat(promises.areKept()).isFalse();
-        promises.forget(listener);
-        assertThat(promises.areKept()).isTrue();
+        assertThat(blockingDetector.allNonBlocking()).isFalse();
+        blockingDetector.remove(listener);
+        assertThat(blockingDetector.allNonBlocking()).isTrue();
         call(Duration.ofMillis(20), 20); // the last calls of one who has gone
-        assertThat(promises.areKept()).isTrue();
+        assertThat(blockingDetector.allNonBlocking()).isTrue();
     }
 
     @Test
     void aMachineThatStandsStillNowAndThenIsNobodysFault() {
-        promises.begin();
+        blockingDetector.begin();
         for (int stall = 0; stall < 10; stall++) {
             call(Duration.ofMinutes(5), 1);
             call(Duration.ofNanos(1000), 100);
         }
-        assertThat(promises.areKept()).isTrue();
+        assertThat(blockingDetector.allNonBlocking()).isTrue();
     }
 
     @Test
     void onOtherThreadsTheyMayTakeTheirTime() {
-        promises.begin();
-        promises.end();
+        blockingDetector.begin();
+        blockingDetector.end();
         call(Duration.ofSeconds(1), 10);
-        assertThat(promises.areKept()).isTrue();
+        assertThat(blockingDetector.allNonBlocking()).isTrue();
     }
 }

@@ -5,29 +5,28 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps the first reader awake for a moment after a request. The next mostly follows within microseconds, and to wake a processor that
- * has gone to rest takes longer than to answer, on a virtual machine several times. For one thread.
+ * Polls for the next request briefly before the first reader sleeps. That request usually arrives within microseconds, and waking an idle
+ * processor takes longer than serving it, especially in a virtual machine. Not thread safe.
  *
- * <p>It gives way to whoever wants the processor. But a request does not bring back a reader that has given way, as it does one that sleeps;
- * so on a busy machine readers sleep.
+ * <p>The poll yields to other threads. A request wakes a sleeping reader but not one that has yielded, so polling pauses on a busy machine.
  */
-final class Polling {
-    /** Who keeps the processor for longer is not just passing a change on. */
+final class BusyPoll {
+    /** A reader that loses the processor for longer than this indicates a busy machine. */
     private static final long DISPLACED_NANOS = Duration.ofMillis(1).toNanos();
 
-    /** Nobody polls for so many times as long as a reader was displaced: that bounds the share of time that callers lose. */
+    /** Polling pauses for this multiple of the time that the reader was displaced, which bounds the delay for callers. */
     private static final int PAUSE_FACTOR = 20;
 
-    /** So much of a pause can be served beforehand: a collection of memory now and then is no sign of a busy machine. */
+    /** Maximum undisturbed time that is credited against a pause, so that an occasional garbage collection does not stop polling. */
     private static final long CREDIT_NANOS = Duration.ofMillis(400).toNanos();
 
-    /** Who waits for a change asks again when the token has gone round, which takes so many times as long as a thought. */
+    /** Multiplies the polling time while a change is pending, because its caller continues only after a token rotation. */
     private static final int ROTATION_FACTOR = 5;
 
     private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(10).toNanos();
 
-    /** After so many changes in a row that took longer than it polls, it sleeps through them, until one is quicker. */
-    private static final int MOST_SLOW = 4;
+    /** After this many consecutive changes outlast the poll, the reader sleeps during changes until one is faster. */
+    private static final int MAX_SLOW_CHANGES = 4;
 
     private final long limitNanos;
     private final LongSupplier nanos;
@@ -36,14 +35,14 @@ final class Polling {
     private long sinceNanos;
     private int slow;
 
-    Polling(Duration limit, LongSupplier nanos) {
+    BusyPoll(Duration limit, LongSupplier nanos) {
         this.limitNanos = limit.toNanos();
         this.nanos = nanos;
         this.pausedUntilNanos = nanos.getAsLong();
     }
 
     /**
-     * Returns when there is a request, or when the reader had better sleep until there is one.
+     * Returns when a request is available or when the reader should sleep.
      *
      * @param changing whether a caller waits for a change
      */
@@ -51,28 +50,28 @@ final class Polling {
         long began = nanos.getAsLong();
         awaitsChange = changing;
         sinceNanos = began;
-        if (began - pausedUntilNanos >= 0 && !(changing && slow == MOST_SLOW)) {
+        if (began - pausedUntilNanos >= 0 && !(changing && slow == MAX_SLOW_CHANGES)) {
             poll(request, began, changing ? ROTATION_FACTOR * limitNanos : limitNanos);
         }
     }
 
-    /** The next request is there, whether the reader has slept until then or not. */
+    /** Records the arrival of a request, whether the reader polled or slept. */
     void requested() {
         if (awaitsChange) {
             awaitsChange = false;
             boolean quick = nanos.getAsLong() - sinceNanos <= ROTATION_FACTOR * limitNanos;
-            slow = quick ? 0 : Math.min(slow + 1, MOST_SLOW);
+            slow = quick ? 0 : Math.min(slow + 1, MAX_SLOW_CHANGES);
         }
     }
 
     @SuppressWarnings("ThreadPriorityCheck") // nothing but speed depends on the scheduler
-    private void poll(BooleanSupplier request, long began, long mostNanos) {
+    private void poll(BooleanSupplier request, long began, long maxNanos) {
         long took = 0;
-        while (took < mostNanos && !request.getAsBoolean()) {
+        while (took < maxNanos && !request.getAsBoolean()) {
             Thread.yield();
             took = nanos.getAsLong() - began;
         }
-        if (took > mostNanos + DISPLACED_NANOS) {
+        if (took > maxNanos + DISPLACED_NANOS) {
             long served = Math.min(began - pausedUntilNanos, CREDIT_NANOS);
             pausedUntilNanos = began + took + Math.min(PAUSE_FACTOR * took - served, MAX_PAUSE_NANOS);
         }

@@ -14,38 +14,38 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 
 /**
- * The threads of the JVM's compilers. While a node starts they give way to it ({@code bin/quorate}), as most of what runs then runs once.
- * Afterwards they are preferred: each moment in which code of the ring waits for them is spent many times in the interpreter.
+ * Raises the priority of the JIT compiler threads after the start. {@code bin/quorate} starts them with a low priority, because most startup
+ * code runs only once. Afterwards, any delay in compilation keeps the ring code in the interpreter.
  */
-final class Compilers {
-    /** How the names of their threads begin. */
-    static final String FIRST = "C1 Compiler";
+final class JitPriority {
+    /** Prefix of the thread names of the first-tier compiler. */
+    static final String C1 = "C1 Compiler";
 
-    static final String SECOND = "C2 Compiler";
+    static final String C2 = "C2 Compiler";
 
-    private static final Logger LOG = Logger.getLogger(Compilers.class.getName());
+    private static final Logger LOG = Logger.getLogger(JitPriority.class.getName());
     private static final Path THREADS = Path.of("/proc/self/task");
 
-    /** Nice value, behind the ring thread (-5) and the collector (-4). With much less, who writes waits for them. */
-    private static final int URGENT = -3;
+    /** Nice value, after the ring thread (-5) and the garbage collector (-4). A much higher priority delays writers. */
+    private static final int NICE = -3;
 
-    /** See setpriority(2): the one thread with that id. */
+    /** Selects one thread by its ID; see setpriority(2). */
     private static final int PRIO_PROCESS = 0;
 
-    /** So long a node takes to join its ring and to fetch the tree. The second compiler would take a third of that time, and be too late for it. */
+    /** Time for a node to join the ring and receive the file system. C2 would use a third of that time and finish too late to help. */
     private static final long JOINING_SECONDS = 4;
 
-    private Compilers() {}
+    private JitPriority() {}
 
-    /** When all bundles are started, for those that there are. Needs root or {@code CAP_SYS_NICE}; without it all stays as it is. */
-    static void hurry() {
-        hurry(FIRST);
-        CompletableFuture.delayedExecutor(JOINING_SECONDS, TimeUnit.SECONDS).execute(() -> hurry(SECOND));
+    /** Raises C1 now and C2 after a delay; called once all bundles have started. Has no effect without root or {@code CAP_SYS_NICE}. */
+    static void raise() {
+        raise(C1);
+        CompletableFuture.delayedExecutor(JOINING_SECONDS, TimeUnit.SECONDS).execute(() -> raise(C2));
     }
 
-    /** The threads of one of them, from now on. */
+    /** Raises the priority of the existing threads of one compiler. */
     @SuppressWarnings("restricted")
-    static void hurry(String compiler) {
+    static void raise(String compiler) {
         var linker = Linker.nativeLinker();
         try {
             var setPriority = linker.downcallHandle(
@@ -53,7 +53,7 @@ final class Compilers {
                     FunctionDescriptor.of(
                             ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
             for (int thread : threads(compiler)) {
-                int result = (int) setPriority.invokeExact(PRIO_PROCESS, thread, URGENT);
+                int result = (int) setPriority.invokeExact(PRIO_PROCESS, thread, NICE);
                 if (result != 0) {
                     LOG.log(
                             Level.FINE,
@@ -69,7 +69,7 @@ final class Compilers {
         }
     }
 
-    /** The ids that the kernel has for those of one compiler. */
+    /** Returns the kernel thread IDs of one compiler. */
     static List<Integer> threads(String compiler) throws IOException {
         try (Stream<Path> all = Files.list(THREADS)) {
             return all.filter(thread -> isOf(compiler, thread))
@@ -82,7 +82,7 @@ final class Compilers {
         try {
             return Files.readString(thread.resolve("comm")).startsWith(compiler);
         } catch (IOException e) {
-            return false; // ended meanwhile
+            return false; // the thread has exited
         }
     }
 }

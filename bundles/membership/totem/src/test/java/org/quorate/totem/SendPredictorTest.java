@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class TurnaroundTest {
+class SendPredictorTest {
     private static final long THOUGHT = 100_000;
 
-    private final Turnaround turnaround = new Turnaround();
+    private final SendPredictor predictor = new SendPredictor();
     private long now = 7;
 
     /** Messages that each have their answer at once, and a thought after it. */
@@ -22,52 +22,52 @@ class TurnaroundTest {
     }
 
     private void say() {
-        turnaround.speaks(now);
-        turnaround.passes(true, false, now);
+        predictor.submitted(now);
+        predictor.tokenPasses(true, false, now);
     }
 
     @Test
     void whoSpeaksSoonAfterEachAnswerIsExpectedToDoItAgain() {
         now += THOUGHT / 2;
-        turnaround.passes(false, false, now);
-        assertThat(turnaround.isDue(now + THOUGHT / 2 + 1)).isTrue();
-        assertThat(turnaround.isDue(now + THOUGHT / 2)).as("not yet").isFalse();
+        predictor.tokenPasses(false, false, now);
+        assertThat(predictor.isDue(now + THOUGHT / 2 + 1)).isTrue();
+        assertThat(predictor.isDue(now + THOUGHT / 2)).as("not yet").isFalse();
     }
 
     @Test
     void nothingIsExpectedWhileSomethingGoesWithTheToken() {
-        assertThat(turnaround.isDue(now + 2 * THOUGHT)).isFalse();
+        assertThat(predictor.isDue(now + 2 * THOUGHT)).isFalse();
     }
 
     @Test
     void theAnswerIsThereWhenTheTokenSaysThatAllHaveIt() {
         now += THOUGHT;
-        turnaround.speaks(now);
-        turnaround.passes(true, true, now);
+        predictor.submitted(now);
+        predictor.tokenPasses(true, true, now);
         now += THOUGHT;
-        turnaround.passes(false, false, now);
-        assertThat(turnaround.isDue(now + THOUGHT)).isFalse();
-        assertThat(turnaround.isDue(now + THOUGHT + 1)).isTrue();
+        predictor.tokenPasses(false, false, now);
+        assertThat(predictor.isDue(now + THOUGHT)).isFalse();
+        assertThat(predictor.isDue(now + THOUGHT + 1)).isTrue();
     }
 
     @Test
     void whoeverWasWaitedForInVainHasToBeQuickThreeTimesAgain() {
-        turnaround.missed();
+        predictor.waitExpired();
         for (int i = 1; i <= 3; i++) {
-            turnaround.passes(false, false, now);
-            assertThat(turnaround.isDue(now + 2 * THOUGHT)).isFalse();
+            predictor.tokenPasses(false, false, now);
+            assertThat(predictor.isDue(now + 2 * THOUGHT)).isFalse();
             now += THOUGHT;
             say();
         }
-        turnaround.passes(false, false, now);
-        assertThat(turnaround.isDue(now + 2 * THOUGHT)).isTrue();
+        predictor.tokenPasses(false, false, now);
+        assertThat(predictor.isDue(now + 2 * THOUGHT)).isTrue();
     }
 
     @Test
     void whoTakesItsTimeIsNotExpected() {
         now += 3_000_000;
         say();
-        turnaround.passes(false, false, now);
-        assertThat(turnaround.isDue(now + 10_000_000)).isFalse();
+        predictor.tokenPasses(false, false, now);
+        assertThat(predictor.isDue(now + 10_000_000)).isFalse();
     }
 }

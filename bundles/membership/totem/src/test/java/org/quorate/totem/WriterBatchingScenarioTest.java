@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.totem.frame.Multicast;
 
 /** Four programs of one node make files in one folder, and the token waits for all of them. */
-class CompanyScenarioTest {
+class WriterBatchingScenarioTest {
     private static final int PROGRAMS = 4;
 
     /** From one step of a program to its next. */

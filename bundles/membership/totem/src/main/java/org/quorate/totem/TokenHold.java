@@ -1,0 +1,190 @@
+package org.quorate.totem;
+
+import org.quorate.totem.frame.Token;
+
+/**
+ * Decides whether this node keeps the token or forwards it. The token is <em>held</em> when the ring is idle ({@link IdleHold}). It
+ * <em>lingers</em> for about a millisecond when another local message is expected ({@link SoleSender}, {@link FollowUpWait}, {@link
+ * WriterBatching}, {@link SendPredictor}). See {@code docs/design/scheduling.md}.
+ */
+final class TokenHold {
+    private final OwnPackets own;
+    private final IdleHold idle;
+    private final SoleSender sender = new SoleSender();
+    private final FollowUpWait followUp = new FollowUpWait();
+
+    /** The ring is in recovery, or its services are synchronising. */
+    private boolean busy;
+
+    /** A hold cancel was sent or received since the last visit. */
+    private boolean cancelled;
+
+    private boolean mayLinger;
+    private boolean mayBatch;
+    private boolean mayBeHeld;
+    private Location location = Location.ELSEWHERE;
+
+    private enum Location {
+        ELSEWHERE,
+        LINGERING,
+        HELD
+    }
+
+    TokenHold(RingSettings settings, Peers peers, OwnPackets own) {
+        this.own = own;
+        this.idle = new IdleHold(settings, peers);
+    }
+
+    void use(RingSettings next) {
+        idle.use(next);
+    }
+
+    // ---- state
+
+    /** Returns whether the token may be stopped, here or elsewhere, so that a new message must release it. */
+    boolean held() {
+        return idle.needsCancel() || lingers();
+    }
+
+    /** Returns whether the token is at this node. */
+    boolean atHand() {
+        return location != Location.ELSEWHERE;
+    }
+
+    /** Returns whether the token is waiting here briefly for another message. */
+    boolean lingers() {
+        return location == Location.LINGERING;
+    }
+
+    /** Returns whether the token may be held before it returns, so that a delay does not indicate its loss. */
+    boolean mayBeHeld() {
+        return mayBeHeld;
+    }
+
+    /** Returns whether new local messages accompany the token. */
+    boolean carriesMessages() {
+        return sender.hasNewMessages();
+    }
+
+    /** Returns whether the token may wait for more local writers although one already awaits its acknowledgement. */
+    boolean mayBatch() {
+        return mayBatch;
+    }
+
+    /** Returns whether the token is waiting for an announced message. Hold cancels do not end this wait. */
+    boolean waitsForFollowUp() {
+        return lingers() && followUp.isExpected();
+    }
+
+    // ---- events
+
+    /**
+     * Records a message that was queued for the token.
+     *
+     * @param followed whether the sender announces another message
+     */
+    void submitted(boolean followed) {
+        sender.submitted();
+        followUp.submitted(followed, waitsForFollowUp());
+    }
+
+    /** Records that the token lingered and no message arrived. */
+    void lingerExpired() {
+        followUp.expired();
+    }
+
+    /** Records a hold cancel, which keeps the token from lingering idly on its next visit. */
+    void cancelled() {
+        cancelled = true;
+    }
+
+    /** Ends the idle state. */
+    void wake() {
+        idle.reset();
+    }
+
+    /** Counts consecutive visits without new packets; returns whether this visit is one of them. */
+    boolean countUnchanged(Token token) {
+        return idle.countUnchanged(token.seq());
+    }
+
+    /** Resets the state for a new ring. */
+    void begin() {
+        idle.reset();
+        own.reset();
+        sender.reset();
+        leave();
+    }
+
+    /** Records a visit of the token during recovery. */
+    void visitsRecovery() {
+        busy = true;
+        sender.interrupt();
+        idle.release();
+        cancelled = false;
+    }
+
+    /**
+     * Records a visit of the token in the operational phase.
+     *
+     * @param allKnow whether all members have received all packets, and know that
+     */
+    void visits(Token token, boolean allKnow, boolean synchronising, boolean representative) {
+        busy = synchronising;
+        if (busy) {
+            sender.interrupt();
+        } else {
+            sender.visits(token.seq());
+        }
+        idle.visits(allKnow, own.isLast(token.seq()), representative);
+        cancelled = false;
+    }
+
+    /** Records the number of new packets that were sent during this visit. */
+    void sends(int packets) {
+        if (packets > 0) {
+            idle.release();
+        }
+    }
+
+    /**
+     * Evaluates the policies when the outgoing token is prepared.
+     *
+     * @param seq the highest sequence number on the ring
+     * @param done whether no packet is missing or queued here
+     */
+    void passesOn(int seq, boolean done) {
+        boolean single = sender.passesOn(seq) == 1;
+        boolean sends = sender.hasNewMessages();
+        boolean quiet = done && !busy;
+        boolean expectsMore = followUp.isAnnounced() || single && sender.isEstablished();
+        mayLinger = quiet && !own.isQueuedAwaited() && (sends ? expectsMore : !cancelled);
+        mayBatch = quiet && sends && sender.isEstablished() && !cancelled;
+        followUp.passesOn(mayLinger);
+        own.passesOn();
+    }
+
+    /**
+     * Decides whether the prepared token stays here.
+     *
+     * @param fast whether its last rotation was not delayed by a hold
+     * @param early whether time to linger remains
+     * @param batching whether more local writers are expected
+     * @param needed whether this node needs the token again, to send or to learn that all members have its packets
+     */
+    void forwards(Token token, boolean fast, boolean early, boolean batching, boolean needed) {
+        if (idle.holdsHere() && fast) {
+            location = Location.HELD;
+        } else if (early && (mayLinger || mayBatch && batching)) {
+            location = Location.LINGERING;
+        } else {
+            location = Location.ELSEWHERE;
+        }
+        mayBeHeld = atHand() || idle.isIdle(token.aru() == token.seq()) && !needed;
+    }
+
+    /** Records that the token has left this node. */
+    void leave() {
+        location = Location.ELSEWHERE;
+    }
+}
