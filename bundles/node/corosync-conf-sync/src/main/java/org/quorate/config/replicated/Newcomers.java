@@ -94,8 +94,14 @@ final class Newcomers {
     }
 
     private boolean isForThisNode() {
-        var status = arrivals.status();
-        return status.quorate() && status.nodes().getFirst().nodeId() == status.localNodeId();
+        return isLowestQuorateMember(arrivals.status());
+    }
+
+    /** Without a quorum provider, a node is quorate before its first ring, when there are no members. */
+    static boolean isLowestQuorateMember(QuorumStatus status) {
+        return status.quorate()
+                && !status.nodes().isEmpty()
+                && status.nodes().getFirst().nodeId() == status.localNodeId();
     }
 
     // ---- who has come
