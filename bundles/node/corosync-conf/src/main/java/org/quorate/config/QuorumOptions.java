@@ -16,7 +16,7 @@ import java.util.OptionalInt;
  *     separated by blanks
  * @param allowDownscale nodes that leave in order lower the expected votes
  * @param expectedVotesTracking the highest expected votes are kept on disk
- * @param device an arbiter outside the cluster
+ * @param device the QDevice, whose server is outside the cluster
  */
 public record QuorumOptions(
         Optional<String> provider,

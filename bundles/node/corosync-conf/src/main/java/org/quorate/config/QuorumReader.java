@@ -50,7 +50,7 @@ final class QuorumReader {
         if (options.provider().isPresent()) {
             checkVotes(options);
             checkTieBreaker(options);
-            options.device().ifPresent(arbiter -> checkDevice(options, arbiter));
+            options.device().ifPresent(qdevice -> checkDevice(options, qdevice));
         }
         return options;
     }
@@ -150,21 +150,21 @@ final class QuorumReader {
         }
     }
 
-    private void checkDevice(QuorumOptions options, QuorumOptions.Device arbiter) {
+    private void checkDevice(QuorumOptions options, QuorumOptions.Device qdevice) {
         for (String key : List.of("two_node", "last_man_standing", "auto_tie_breaker", "allow_downscale")) {
             if (quorum.text(key).equals(Optional.of("1"))) {
                 quorum.problem(key, "cannot be combined with a quorum device", "remove it, or the device");
             }
         }
         OptionalInt expected = options.expectedVotes();
-        if (arbiter.votes().isEmpty() && !device.has("votes")) {
+        if (qdevice.votes().isEmpty() && !device.has("votes")) {
             if (expected.isPresent()) {
                 device.problem("votes", "is missing, and must be given when expected_votes is", "add it");
             } else if (!nodelist.nodes().stream().allMatch(node -> node.votes() == 1)) {
                 device.problem(
                         "votes", "is missing, and must be given when a node does not have exactly one vote", "add it");
             }
-        } else if (expected.isPresent() && expected.getAsInt() - arbiter.votes().orElse(0) < 2) {
+        } else if (expected.isPresent() && expected.getAsInt() - qdevice.votes().orElse(0) < 2) {
             String message = "must leave at least 2 of the expected votes, " + expected.getAsInt() + ", to the nodes";
             device.problem("votes", message, "raise expected_votes, which counts the device, too");
         }

@@ -124,12 +124,12 @@ public final class QuorumText {
                     node.nodeId() == status.localNodeId() ? " (local)" : ""));
         }
         status.device()
-                .ifPresent(arbiter -> text.append(String.format(
+                .ifPresent(qdevice -> text.append(String.format(
                         Locale.ROOT,
                         "%10s %10d            Qdevice%s%n",
                         id(0, columns.hex()),
-                        arbiter.cast() ? arbiter.votes() : 0,
-                        arbiter.cast() ? "" : " (votes " + arbiter.votes() + ")")));
+                        qdevice.cast() ? qdevice.votes() : 0,
+                        qdevice.cast() ? "" : " (votes " + qdevice.votes() + ")")));
     }
 
     private static String seen(QuorumStatus status, int nodeId) {
