@@ -8,6 +8,7 @@ import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleActivator;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
+import org.quorate.containment.PluginOrigin;
 import org.quorate.node.FatalErrors;
 import org.quorate.node.Handovers;
 import org.quorate.node.NodeProcess;
@@ -29,6 +30,9 @@ public final class NodeRuntime implements BundleActivator {
         var framework = context.getBundle(0);
         var exit = new NodeExit(framework);
         Supervised.stopNodeWith(exit);
+        var origins = new BundleOrigins(context.getProperty("quorate.distribution"));
+        PluginOrigin.resolveWith(origins::of);
+        context.addBundleListener(origins);
         context.registerService(FatalErrors.class, exit, null);
         context.registerService(NodeProcess.class, new LaunchedProcess(context), null);
         var handovers = new KeptHandovers(

@@ -1,0 +1,4 @@
+@NullUnmarked
+package org.quorate.containment;
+
+import org.jspecify.annotations.NullUnmarked;
