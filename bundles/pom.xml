@@ -14,9 +14,11 @@
   <modules>
     <module>contract/api</module>
     <module>contract/spi</module>
+    <module>node/conditions</module>
     <module>node/corosync-conf</module>
     <module>node/corosync-conf-sync</module>
     <module>node/inventory</module>
+    <module>node/plugins</module>
     <module>node/provisioning</module>
     <module>node/pve-formats</module>
     <module>node/runtime</module>
@@ -56,6 +58,7 @@
     <module>frontend/shell</module>
     <module>frontend/ssh</module>
     <module>testkit/bench</module>
+    <module>testkit/plugin-kit</module>
     <module>testkit/simulator</module>
     <module>testkit/transport-kit</module>
   </modules>

@@ -40,5 +40,10 @@
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.ha</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.conditions</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -66,12 +66,14 @@ class LayeringTest {
             "org.quorate.rest..",
             "org.quorate.console..",
             "org.quorate.tasks.service..",
+            "org.quorate.conditions..",
+            "org.quorate.plugins..",
             "org.quorate.inventory.service..",
             "org.quorate.shell..");
 
     /** The mechanism itself, and libraries that do not run in a node. */
     private static final String[] WITHOUT_SUPERVISION = {
-        "org.quorate.threads..", "org.quorate.simulator..", "org.quorate.transport.kit.."
+        "org.quorate.threads..", "org.quorate.simulator..", "org.quorate.transport.kit..", "org.quorate.plugin.kit.."
     };
 
     private static JavaClasses importAll() {
@@ -114,6 +116,7 @@ class LayeringTest {
                 "org.quorate.status.wire..",
                 "org.quorate.status.exchange..",
                 "org.quorate.pve.formats..",
+                "org.quorate.conditions.election..",
                 "org.quorate.ha.config..",
                 "org.quorate.ha.manager..",
                 "org.quorate.ha.control..",

@@ -1,0 +1,5 @@
+/** Checks, installs and replaces the plugins of this node. */
+@NullMarked
+package org.quorate.plugins.local;
+
+import org.jspecify.annotations.NullMarked;
