@@ -1,6 +1,7 @@
 package org.quorate.spi.fence;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.osgi.annotation.versioning.ConsumerType;
 
@@ -21,9 +22,20 @@ public interface FenceAgent {
     AgentMetadata metadata() throws FenceAgentException, InterruptedException;
 
     /**
+     * Returns which parameters of {@link #metadata} are required, secret or defaulted, with one rule at most for each. A
+     * parameter without a rule is optional. May block for several seconds.
+     *
+     * @throws FenceAgentException if the agent cannot run on this machine
+     */
+    default List<ParameterRule> parameterRules() throws FenceAgentException, InterruptedException {
+        return List.of();
+    }
+
+    /**
      * Performs an action on the device and waits for the result.
      *
-     * @param parameters only parameters from {@link #metadata}, under the names given there
+     * @param parameters only parameters from {@link #metadata}, under the names given there; includes the required
+     *     and defaulted parameters of {@link #parameterRules}
      * @param timeout maximum duration; when it expires the attempt is abandoned and its effect is unknown
      */
     AgentAnswer run(AgentAction action, Map<String, String> parameters, Duration timeout) throws InterruptedException;

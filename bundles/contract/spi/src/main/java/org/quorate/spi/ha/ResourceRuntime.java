@@ -1,6 +1,7 @@
 package org.quorate.spi.ha;
 
 import java.time.Duration;
+import java.util.List;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
@@ -17,6 +18,22 @@ public interface ResourceRuntime {
      * the same type, the one with the highest ranking is used.
      */
     String TYPE = "ha.type";
+
+    /** Describes the runtime and its options. Must return within five seconds. The default accepts all options. */
+    default RuntimeMetadata metadata() {
+        return RuntimeMetadata.UNDECLARED;
+    }
+
+    /**
+     * Checks the name and the option values of a resource, without changing anything. The node has already checked the
+     * options against {@link #metadata} and added the defaults. The result must not depend on the machine, because the
+     * resource may run on another node. May run concurrently with any other call, and must return within five seconds.
+     *
+     * @return one message for each problem, with the option and the remedy; empty if the resource is valid
+     */
+    default List<String> validate(Resource resource) {
+        return List.of();
+    }
 
     /** Checks whether the resource is running on this node, without changing anything. */
     ResourceAnswer monitor(Resource resource, Duration timeout) throws InterruptedException;
