@@ -11,6 +11,7 @@ import org.quorate.cli.client.PvecmProgram;
 import org.quorate.cli.client.ShellProgram;
 import org.quorate.cli.netcheck.NetcheckCommand;
 import org.quorate.cli.options.CommandGroup;
+import org.quorate.cli.plugin.PluginProgram;
 import org.quorate.cli.transfer.TransferProgram;
 import org.quorate.launcher.StartException;
 
@@ -24,6 +25,7 @@ public final class CommandCatalog {
         for (var name : List.of("node", "shell", "export", "import", "netcheck")) {
             commands.put(name, command(name));
         }
+        commands.put("plugin", PluginProgram.group());
         commands.put("pvecm", PvecmProgram.group());
         CorosyncTool.NAMES.forEach(name -> commands.put(name, CorosyncToolHelp.completionSpec(name)));
         for (var name : tools().map(Tools::names).orElse(List.of())) {

@@ -4,11 +4,11 @@ import java.nio.file.Path;
 import org.quorate.launcher.StartException;
 
 /** Locates the installation. */
-final class Distribution {
+public final class Distribution {
     private Distribution() {}
 
     /** Returns the directory that contains {@code bin}, {@code lib} and {@code system}, as set by {@code bin/quorate}. */
-    static Path directory() throws StartException {
+    public static Path directory() throws StartException {
         String directory = System.getProperty("quorate.distribution");
         if (directory == null) {
             throw StartException.environment("quorate.distribution is not set; start with bin/quorate");

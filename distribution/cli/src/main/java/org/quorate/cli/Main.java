@@ -6,6 +6,7 @@ import java.util.List;
 import org.quorate.cli.client.CorosyncTool;
 import org.quorate.cli.client.PvecmProgram;
 import org.quorate.cli.options.Commands;
+import org.quorate.cli.plugin.PluginProgram;
 import org.quorate.launcher.StartException;
 
 /** The program {@code quorate}: the first argument is the command. */
@@ -54,6 +55,7 @@ public final class Main {
         List<String> rest = arguments.isEmpty() ? arguments : arguments.subList(1, arguments.size());
         return switch (command) {
             case "pvecm" -> PvecmProgram.run(rest);
+            case "plugin" -> PluginProgram.run(rest);
             case "corosync-cfgtool", "corosync-quorumtool", "corosync-cmapctl" -> CorosyncTool.run(command, rest);
             default -> Commands.run("quorate " + command, CommandCatalog.command(command), rest);
         };

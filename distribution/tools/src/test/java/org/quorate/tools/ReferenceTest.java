@@ -35,6 +35,7 @@ class ReferenceTest {
                         "export",
                         "import",
                         "netcheck",
+                        "plugin",
                         "pvecm",
                         "corosync-cfgtool",
                         "corosync-quorumtool",
@@ -70,6 +71,7 @@ class ReferenceTest {
                 .content()
                 .startsWith(".TH QUORATE\\-NODE 1")
                 .contains("\\fB\\-\\-engine ENGINE\\fR", "quorate(1)");
+        assertThat(pages.resolve("quorate-plugin-new.1")).content().contains("\\-\\-package");
         assertThat(pages.resolve("pvecm-add.1")).content().contains("\\-\\-fingerprint");
         assertThat(pages.resolve("quorate.1")).content().contains(".SH COMMANDS", "\\fBsimulate\\fR");
     }
@@ -77,6 +79,7 @@ class ReferenceTest {
     @ParameterizedTest
     @CsvSource({
         "quorate de, demo",
+        "quorate plugin ne, new",
         "pvecm st, status",
         "quorate pvecm exp, expected explain",
         "quorate node --eng, --engine",

@@ -26,7 +26,9 @@ public record CommandGroup(String name, String summary, String description, Map<
         var line = Commands.model(name, spec);
         commands.forEach((command, definition) -> line.addSubcommand(
                 command,
-                definition instanceof CommandGroup group ? group.model() : Commands.model(command, definition)));
+                definition instanceof CommandGroup group
+                        ? group.model().setCommandName(command)
+                        : Commands.model(command, definition)));
         return line;
     }
 

@@ -32,8 +32,12 @@ public final class ReferenceGenerator {
             writePage(pages, program);
             for (var command : program.getSubcommands().values()) {
                 // pvecm has pages under its own name, and the corosync tools keep corosync's help.
-                if (command.getSubcommands().isEmpty() && !CorosyncTool.NAMES.contains(command.getCommandName())) {
+                if (!command.getCommandName().equals("pvecm")
+                        && !CorosyncTool.NAMES.contains(command.getCommandName())) {
                     writePage(pages, command);
+                    for (var nested : command.getSubcommands().values()) {
+                        writePage(pages, nested);
+                    }
                 }
             }
         }
