@@ -10,7 +10,7 @@ public interface ProcessGroups {
 
     /**
      * Requests to join a group. The membership takes effect when {@link GroupListener#membershipChanged} lists this
-     * process.
+     * process. The group is closed when the bundle that contains the listener's class stops.
      *
      * @param group the name exactly as sent on the wire. C programs often include the terminating NUL; to join their
      *     groups, include it here too.

@@ -1,13 +1,13 @@
 package org.quorate.group.corosync;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
-import java.util.concurrent.ConcurrentHashMap;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleEvent;
+import org.osgi.framework.SynchronousBundleListener;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -22,6 +22,7 @@ import org.quorate.group.corosync.daemon.CorosyncException;
 import org.quorate.group.corosync.daemon.Daemon;
 import org.quorate.group.corosync.daemon.DaemonSession;
 import org.quorate.group.corosync.daemon.LocalDaemon;
+import org.quorate.group.guard.OpenGroups;
 import org.quorate.node.FatalErrors;
 import org.quorate.node.NodeHome;
 import org.quorate.ring.ClusterReload;
@@ -40,7 +41,7 @@ import org.quorate.ring.RingStatus;
         immediate = true,
         service = {ProcessGroups.class, ClusterRing.class, ClusterReload.class, CorosyncEngine.class},
         reference = @Reference(name = "home", service = NodeHome.class, target = CorosyncEngine.CHOSEN))
-public final class CorosyncEngine implements ProcessGroups, ClusterRing, ClusterReload {
+public final class CorosyncEngine implements ProcessGroups, ClusterRing, ClusterReload, SynchronousBundleListener {
     private static final System.Logger LOG = System.getLogger(CorosyncEngine.class.getName());
 
     static final String CHOSEN = "(" + NodeHome.ENGINE + "=corosync)";
@@ -53,7 +54,7 @@ public final class CorosyncEngine implements ProcessGroups, ClusterRing, Cluster
     private final Duration statusWithin;
     private final Tally tally;
     private final int pid = (int) ProcessHandle.current().pid();
-    private final Set<String> joined = ConcurrentHashMap.newKeySet();
+    private final OpenGroups<JoinedGroup> groups = new OpenGroups<>();
     private volatile Details details = new Details(Collections.emptySortedMap(), List.of());
 
     /** What only the daemon knows of the ring. */
@@ -74,7 +75,28 @@ public final class CorosyncEngine implements ProcessGroups, ClusterRing, Cluster
         host.start();
     }
 
+    @Activate
+    void activate(BundleContext context) {
+        context.addBundleListener(this);
+    }
+
     @Deactivate
+    void deactivate(BundleContext context) {
+        context.removeBundleListener(this);
+        close();
+    }
+
+    /** Closes the groups that a stopped bundle has left open. */
+    @Override
+    public void bundleChanged(BundleEvent event) {
+        if (event.getType() == BundleEvent.STOPPED) {
+            var bundle = event.getBundle();
+            groups.release(
+                    String.valueOf(bundle.getSymbolicName()),
+                    bundle.getVersion().toString());
+        }
+    }
+
     void close() {
         host.stop("the engine is stopping");
     }
@@ -97,16 +119,8 @@ public final class CorosyncEngine implements ProcessGroups, ClusterRing, Cluster
 
     @Override
     public ProcessGroup join(String group, GroupListener listener) {
-        int bytes = group.getBytes(StandardCharsets.UTF_8).length;
-        if (bytes == 0 || bytes > MAX_NAME_BYTES) {
-            throw new IllegalArgumentException(
-                    "a group name must have 1 to " + MAX_NAME_BYTES + " bytes; found " + bytes + ": " + group);
-        }
-        if (!joined.add(group)) {
-            throw new IllegalArgumentException("group " + group + ": this process is already a member");
-        }
         var self = new GroupMember(configuration.members().localNodeId(), pid);
-        var process = new JoinedGroup(host, group, self, listener, () -> joined.remove(group));
+        var process = groups.add(group, listener, whenOut -> new JoinedGroup(host, group, self, listener, whenOut));
         host.add(process);
         return process;
     }

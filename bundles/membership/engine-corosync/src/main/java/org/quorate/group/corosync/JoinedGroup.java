@@ -1,6 +1,5 @@
 package org.quorate.group.corosync;
 
-import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -23,14 +22,13 @@ import org.quorate.group.corosync.daemon.CorosyncException;
 import org.quorate.group.corosync.daemon.DaemonSession;
 import org.quorate.group.corosync.daemon.GroupConnection;
 import org.quorate.group.corosync.daemon.GroupEvents;
+import org.quorate.group.guard.ListenerGuard;
 import org.quorate.threads.Supervised;
 
 /** This process in a group: what it sends waits here for the engine's thread, and it hears on a thread of its own. */
 final class JoinedGroup implements ProcessGroup, GroupEvents {
     /** As of the other engine; libcpg cuts what does not fit into one request. */
     static final int MAX_MESSAGE_BYTES = 64 << 20;
-
-    private static final System.Logger LOG = System.getLogger(JoinedGroup.class.getName());
 
     /** A listener that is further behind is expelled: memory is for those who keep up. */
     private static final long MAX_BEHIND_BYTES = 64L << 20;
@@ -69,6 +67,7 @@ final class JoinedGroup implements ProcessGroup, GroupEvents {
     private final byte[] wireName;
     private final GroupMember self;
     private final GroupListener listener;
+    private final ListenerGuard guard;
     private final Runnable whenOut;
     private final Queue<ByteBuffer> outgoing = new ConcurrentLinkedQueue<>();
     private final Semaphore room = new Semaphore(ROOM_BYTES, true);
@@ -92,6 +91,7 @@ final class JoinedGroup implements ProcessGroup, GroupEvents {
         this.wireName = name.getBytes(StandardCharsets.UTF_8);
         this.self = self;
         this.listener = listener;
+        this.guard = new ListenerGuard(name, listener);
         this.whenOut = whenOut;
         this.thread = Thread.ofPlatform()
                 .name("quorate-group-" + name.strip())
@@ -162,18 +162,9 @@ final class JoinedGroup implements ProcessGroup, GroupEvents {
         if (end()) {
             host.execute(_ -> leaving = true);
         }
+        events.clear();
         events.add(new Event.Closed());
-        if (Thread.currentThread() != thread) {
-            awaitThread();
-        }
-    }
-
-    private void awaitThread() {
-        try {
-            thread.join(Duration.ofSeconds(5));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        guard.awaitExit(thread);
     }
 
     /** Whoever waits for room is let go, and told. False if it was at its end. */
@@ -257,7 +248,12 @@ final class JoinedGroup implements ProcessGroup, GroupEvents {
         events.add(new Event.Delivered(sender, message));
         if (behindBytes.addAndGet(message.remaining() + OVERHEAD_BYTES) > MAX_BEHIND_BYTES) {
             outgoing.clear();
-            expel("its listener is more than " + (MAX_BEHIND_BYTES >> 20) + " MiB behind");
+            var reason = "its listener is more than " + (MAX_BEHIND_BYTES >> 20) + " MiB behind";
+            guard.fellBehind(reason);
+            if (guard.isPlugin()) {
+                events.removeIf(event -> !(event instanceof Event.Closed)); // a blocked plugin would keep them forever
+            }
+            expel(reason);
         }
     }
 
@@ -272,7 +268,7 @@ final class JoinedGroup implements ProcessGroup, GroupEvents {
     // ---- on the delivery thread
 
     private void run() {
-        try {
+        try (guard) {
             while (handle(events.take())) {
                 // until it is over
             }
@@ -286,21 +282,20 @@ final class JoinedGroup implements ProcessGroup, GroupEvents {
         if (silent) {
             return false;
         }
-        try {
-            switch (event) {
-                case Event.Delivered(var sender, var message) -> {
-                    behindBytes.addAndGet(-message.remaining() - OVERHEAD_BYTES);
-                    listener.delivered(sender, message.asReadOnlyBuffer().order(ByteOrder.LITTLE_ENDIAN));
-                }
-                case Event.Changed(var change) -> listener.membershipChanged(change);
-                case Event.Expelled(var reason) -> listener.expelled(reason);
-                case Event.Closed() -> {
-                    return false;
-                }
+        switch (event) {
+            case Event.Delivered(var sender, var message) -> {
+                behindBytes.addAndGet(-message.remaining() - OVERHEAD_BYTES);
+                guard.call(
+                        "GroupListener.delivered",
+                        () -> listener.delivered(
+                                sender, message.asReadOnlyBuffer().order(ByteOrder.LITTLE_ENDIAN)));
             }
-        } catch (RuntimeException | Error e) {
-            LOG.log(Level.ERROR, "group {0}: listener failed: {1}", name.strip(), e.toString());
-            LOG.log(Level.DEBUG, "listener failed", e);
+            case Event.Changed(var change) ->
+                guard.call("GroupListener.membershipChanged", () -> listener.membershipChanged(change));
+            case Event.Expelled(var reason) -> guard.call("GroupListener.expelled", () -> listener.expelled(reason));
+            case Event.Closed() -> {
+                return false;
+            }
         }
         return !(event instanceof Event.Expelled);
     }

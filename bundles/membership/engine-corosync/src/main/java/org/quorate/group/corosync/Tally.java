@@ -1,8 +1,10 @@
 package org.quorate.group.corosync;
 
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +12,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.quorate.config.ClusterMembers;
 import org.quorate.config.ClusterMembers.ResolvedNode;
+import org.quorate.containment.PluginCalls;
+import org.quorate.containment.PluginOrigin;
+import org.quorate.containment.PluginQueue;
 import org.quorate.group.corosync.daemon.VoteInfo;
 import org.quorate.quorum.QuorumListener;
 import org.quorate.quorum.QuorumStatus;
@@ -20,6 +25,9 @@ import org.quorate.ring.RingId;
 final class Tally {
 
     private static final System.Logger LOG = System.getLogger(Tally.class.getName());
+
+    private static final Duration LISTENER_TIMEOUT = Duration.ofSeconds(5);
+    private static final int LISTENER_BACKLOG = 1024;
 
     private static final Map<Flag, Integer> FLAGS = Map.of(
             Flag.TWO_NODE, VoteInfo.TWO_NODE,
@@ -32,6 +40,7 @@ final class Tally {
     private final Supplier<ClusterMembers> configured;
     private final String provider;
     private final List<QuorumListener> listeners = new ArrayList<>();
+    private final Map<QuorumListener, PluginQueue> plugins = new IdentityHashMap<>();
     private volatile QuorumStatus status;
 
     /**
@@ -51,11 +60,21 @@ final class Tally {
 
     void add(QuorumListener listener) {
         listeners.add(listener);
+        if (!PluginOrigin.of(listener).builtIn()) {
+            plugins.computeIfAbsent(
+                    listener,
+                    _ -> new PluginQueue(listener, "QuorumListener.quorumChanged", LISTENER_BACKLOG, LISTENER_TIMEOUT));
+        }
         tell(listener, status);
     }
 
+    @SuppressWarnings("ReferenceEquality") // equals would be plugin code
     void remove(QuorumListener listener) {
-        listeners.remove(listener);
+        listeners.removeIf(other -> other == listener);
+        var queue = plugins.remove(listener);
+        if (queue != null) {
+            queue.close();
+        }
     }
 
     /** There is no corosync, or it has no ring yet. */
@@ -167,7 +186,13 @@ final class Tally {
         List.copyOf(listeners).forEach(listener -> tell(listener, next));
     }
 
-    private static void tell(QuorumListener listener, QuorumStatus news) {
+    private void tell(QuorumListener listener, QuorumStatus news) {
+        var queue = plugins.get(listener);
+        if (queue != null) {
+            PluginCalls.Action call = () -> listener.quorumChanged(news);
+            queue.submit(call, call);
+            return;
+        }
         try {
             listener.quorumChanged(news);
         } catch (RuntimeException e) {

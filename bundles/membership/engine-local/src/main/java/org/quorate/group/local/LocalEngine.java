@@ -1,11 +1,11 @@
 package org.quorate.group.local;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleEvent;
+import org.osgi.framework.SynchronousBundleListener;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -14,6 +14,7 @@ import org.quorate.group.GroupListener;
 import org.quorate.group.GroupMember;
 import org.quorate.group.ProcessGroup;
 import org.quorate.group.ProcessGroups;
+import org.quorate.group.guard.OpenGroups;
 import org.quorate.node.NodeHome;
 import org.quorate.ring.ClusterRing;
 import org.quorate.ring.RingId;
@@ -25,7 +26,7 @@ import org.quorate.ring.RingStatus;
         immediate = true,
         service = {ProcessGroups.class, ClusterRing.class, LocalEngine.class},
         reference = @Reference(name = "home", service = NodeHome.class, target = LocalEngine.CHOSEN))
-public final class LocalEngine implements ProcessGroups, ClusterRing {
+public final class LocalEngine implements ProcessGroups, ClusterRing, SynchronousBundleListener {
     static final String CHOSEN = "(" + NodeHome.ENGINE + "=" + NodeHome.LOCAL + ")";
 
     /** pmxcfs's writer of changes that no cluster has seen. */
@@ -33,29 +34,41 @@ public final class LocalEngine implements ProcessGroups, ClusterRing {
 
     private final GroupMember self =
             new GroupMember(NODE_ID, (int) ProcessHandle.current().pid());
-    private final Set<LocalGroup> joined = ConcurrentHashMap.newKeySet();
+    private final OpenGroups<LocalGroup> groups = new OpenGroups<>();
 
     /** Made by the component runtime. */
     @Activate
     public LocalEngine() {}
 
+    @Activate
+    void activate(BundleContext context) {
+        context.addBundleListener(this);
+    }
+
     @Deactivate
+    void deactivate(BundleContext context) {
+        context.removeBundleListener(this);
+        close();
+    }
+
+    /** Closes the groups that a stopped bundle has left open. */
+    @Override
+    public void bundleChanged(BundleEvent event) {
+        if (event.getType() == BundleEvent.STOPPED) {
+            var bundle = event.getBundle();
+            groups.release(
+                    String.valueOf(bundle.getSymbolicName()),
+                    bundle.getVersion().toString());
+        }
+    }
+
     void close() {
-        joined.forEach(group -> group.expel("the engine is stopping"));
+        groups.all().forEach(group -> group.expel("the engine is stopping"));
     }
 
     @Override
-    public synchronized ProcessGroup join(String name, GroupListener listener) {
-        int bytes = name.getBytes(StandardCharsets.UTF_8).length;
-        if (bytes == 0 || bytes > MAX_NAME_BYTES) {
-            throw new IllegalArgumentException(
-                    "a group name must have 1 to " + MAX_NAME_BYTES + " bytes; found " + bytes + ": " + name);
-        }
-        if (joined.stream().anyMatch(group -> group.name().equals(name))) {
-            throw new IllegalArgumentException("group " + name.strip() + ": this process is already a member");
-        }
-        var group = new LocalGroup(name, self, listener, joined::remove);
-        joined.add(group);
+    public ProcessGroup join(String name, GroupListener listener) {
+        var group = groups.add(name, listener, whenOut -> new LocalGroup(name, self, listener, whenOut));
         group.start();
         return group;
     }

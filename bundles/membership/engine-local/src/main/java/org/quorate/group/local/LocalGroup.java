@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.quorate.group.GroupException;
 import org.quorate.group.GroupListener;
 import org.quorate.group.GroupMember;
 import org.quorate.group.MembershipChange;
 import org.quorate.group.MembershipChange.Reason;
 import org.quorate.group.ProcessGroup;
+import org.quorate.group.guard.ListenerGuard;
 import org.quorate.threads.Supervised;
 
 /** A group of one: what it sends is delivered to itself, in order. */
@@ -26,16 +26,18 @@ final class LocalGroup implements ProcessGroup {
     private final String name;
     private final GroupMember self;
     private final GroupListener listener;
-    private final Consumer<LocalGroup> whenOut;
+    private final ListenerGuard guard;
+    private final Runnable whenOut;
     private final LinkedBlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
     private final Semaphore room = new Semaphore(ROOM_KIB, true);
     private final Thread thread;
     private volatile boolean out;
 
-    LocalGroup(String name, GroupMember self, GroupListener listener, Consumer<LocalGroup> whenOut) {
+    LocalGroup(String name, GroupMember self, GroupListener listener, Runnable whenOut) {
         this.name = name;
         this.self = self;
         this.listener = listener;
+        this.guard = new ListenerGuard(name, listener);
         this.whenOut = whenOut;
         thread = Thread.ofPlatform()
                 .name("quorate-group-" + name.strip())
@@ -45,14 +47,15 @@ final class LocalGroup implements ProcessGroup {
 
     void start() {
         var joined = List.of(new MembershipChange.Change(self, Reason.JOIN));
-        events.add(() -> listener.membershipChanged(new MembershipChange(List.of(self), List.of(), joined)));
+        var change = new MembershipChange(List.of(self), List.of(), joined);
+        events.add(() -> guard.call("GroupListener.membershipChanged", () -> listener.membershipChanged(change)));
         thread.start();
     }
 
     private void run() {
-        try {
+        try (guard) {
             while (!out) {
-                Supervised.logged(events.take()).run();
+                events.take().run();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // closed
@@ -103,16 +106,19 @@ final class LocalGroup implements ProcessGroup {
             }
             events.add(() -> {
                 room.release(kib);
-                listener.delivered(self, message.asReadOnlyBuffer().order(ByteOrder.LITTLE_ENDIAN));
+                guard.call(
+                        "GroupListener.delivered",
+                        () -> listener.delivered(
+                                self, message.asReadOnlyBuffer().order(ByteOrder.LITTLE_ENDIAN)));
             });
         }
     }
 
     /** The engine is going. */
     void expel(String reason) {
-        whenOut.accept(this);
+        whenOut.run();
         events.add(() -> {
-            listener.expelled(reason);
+            guard.call("GroupListener.expelled", () -> listener.expelled(reason));
             out = true;
         });
     }
@@ -122,15 +128,9 @@ final class LocalGroup implements ProcessGroup {
         synchronized (this) {
             out = true;
         }
-        whenOut.accept(this);
-        if (Thread.currentThread() == thread) {
-            return;
-        }
-        events.add(() -> {}); // so that it looks
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        whenOut.run();
+        events.clear();
+        events.add(() -> {}); // wakes the delivery thread
+        guard.awaitExit(thread);
     }
 }

@@ -1,12 +1,19 @@
 package org.quorate.group.local;
 
+import java.time.Duration;
+import java.util.Collections;
 import java.util.EnumSet;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
+import org.quorate.containment.PluginCalls;
+import org.quorate.containment.PluginOrigin;
+import org.quorate.containment.PluginQueue;
 import org.quorate.node.NodeIdentity;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumListener;
@@ -16,7 +23,10 @@ import org.quorate.quorum.QuorumStatus;
 /** One vote of one: always quorate. */
 @Component(immediate = true)
 public final class LocalQuorum implements Quorum {
+    private static final Duration LISTENER_TIMEOUT = Duration.ofSeconds(5);
+
     private final QuorumStatus status;
+    private final Map<QuorumListener, PluginQueue> plugins = Collections.synchronizedMap(new IdentityHashMap<>());
 
     /** Of the node with that engine. */
     @Activate
@@ -37,11 +47,21 @@ public final class LocalQuorum implements Quorum {
     /** Told once: nothing ever changes. */
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     void addListener(QuorumListener listener) {
-        listener.quorumChanged(status);
+        if (PluginOrigin.of(listener).builtIn()) {
+            listener.quorumChanged(status);
+            return;
+        }
+        var queue = plugins.computeIfAbsent(
+                listener, _ -> new PluginQueue(listener, "QuorumListener.quorumChanged", 1, LISTENER_TIMEOUT));
+        PluginCalls.Action call = () -> listener.quorumChanged(status);
+        queue.submit(call, call);
     }
 
     void removeListener(QuorumListener listener) {
-        // Nobody is told anything more.
+        var queue = plugins.remove(listener);
+        if (queue != null) {
+            queue.close();
+        }
     }
 
     @Override

@@ -1,6 +1,5 @@
 package org.quorate.group.host;
 
-import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +17,7 @@ import org.quorate.group.GroupMember;
 import org.quorate.group.MembershipChange;
 import org.quorate.group.ProcessGroup;
 import org.quorate.group.Urgency;
+import org.quorate.group.guard.ListenerGuard;
 import org.quorate.threads.Supervised;
 import org.quorate.totem.Sequel;
 import org.quorate.totem.cpg.Cpg;
@@ -27,12 +27,10 @@ import org.quorate.totem.cpg.CpgReason;
 
 /**
  * A local process in a group. It sends through the ring host and calls its listener on a delivery thread of its own. While that thread
- * is idle, the ring thread offers messages to the listener directly.
+ * is idle, the ring thread offers messages to a built-in listener directly. A plugin is never called on the ring thread.
  */
 @SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
 final class LocalProcess implements ProcessGroup, CpgListener {
-    private static final System.Logger LOG = System.getLogger(LocalProcess.class.getName());
-
     /** A listener that is further behind than a quarter of the heap is expelled: memory is for those who keep up. */
     private static final long MAX_BEHIND_BYTES = Runtime.getRuntime().maxMemory() / 4;
 
@@ -41,9 +39,6 @@ final class LocalProcess implements ProcessGroup, CpgListener {
 
     /** What each process needs that a change of the membership names. */
     private static final int NAMED_BYTES = 40;
-
-    /** So long who leaves waits for a call of the listener to end. */
-    private static final Duration LAST_CALL = Duration.ofSeconds(5);
 
     /** Next to the ring thread, and before the compilers: while a service exchanges its state, the whole cluster waits for this thread. */
     private static final int PRIORITY = Thread.MAX_PRIORITY - 1;
@@ -55,6 +50,7 @@ final class LocalProcess implements ProcessGroup, CpgListener {
     private final String wireName;
     private final GroupMember self;
     private final GroupListener listener;
+    private final ListenerGuard guard;
     private final Runnable whenOut;
     private final Queue<Event> events = new ConcurrentLinkedQueue<>();
     private final AtomicLong behindBytes = new AtomicLong();
@@ -115,6 +111,7 @@ final class LocalProcess implements ProcessGroup, CpgListener {
         this.wireName = wireName(name);
         this.self = self;
         this.listener = listener;
+        this.guard = new ListenerGuard(name, listener);
         this.whenOut = whenOut;
         this.thread = Thread.ofPlatform()
                 .name("quorate-group-" + name.strip())
@@ -190,7 +187,11 @@ final class LocalProcess implements ProcessGroup, CpgListener {
 
     @Override
     public void whenSent(Runnable task) {
-        host.whenSent(task);
+        if (guard.isPlugin()) {
+            task.run();
+        } else {
+            host.whenSent(task);
+        }
     }
 
     @Override
@@ -200,7 +201,7 @@ final class LocalProcess implements ProcessGroup, CpgListener {
         host.awaitHolders(place, () -> {
             if (calling.isHeldByCurrentThread()) {
                 task.run();
-            } else {
+            } else if (!out.get()) {
                 add(new Event.Held(task, taken));
             }
         });
@@ -214,16 +215,9 @@ final class LocalProcess implements ProcessGroup, CpgListener {
         host.leave(this);
         whenOut.run();
         LockSupport.unpark(thread);
-        if (Thread.currentThread() != thread) {
-            join();
-        }
-    }
-
-    private void join() {
-        try {
-            thread.join(LAST_CALL);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        guard.awaitExit(thread);
+        if (guard.isPlugin()) {
+            events.clear(); // a blocked call would keep them forever
         }
     }
 
@@ -244,7 +238,12 @@ final class LocalProcess implements ProcessGroup, CpgListener {
             return; // it has not heard yet that it is out
         }
         if (behindBytes.get() + event.bytes() > MAX_BEHIND_BYTES) {
-            expel("its listener is more than " + (MAX_BEHIND_BYTES >> 20) + " MiB behind");
+            var reason = "its listener is more than " + (MAX_BEHIND_BYTES >> 20) + " MiB behind";
+            guard.fellBehind(reason);
+            if (guard.isPlugin()) {
+                events.clear(); // a blocked call would keep them forever
+            }
+            expel(reason);
         } else {
             add(event);
         }
@@ -266,7 +265,7 @@ final class LocalProcess implements ProcessGroup, CpgListener {
 
     /** Offers the queued events to the listener, and wakes the delivery thread for those that remain. */
     void signal() {
-        if (!offerQueued() && parked) {
+        if ((guard.isPlugin() || !offerQueued()) && parked) {
             LockSupport.unpark(thread);
         }
     }
@@ -305,7 +304,7 @@ final class LocalProcess implements ProcessGroup, CpgListener {
                 case Event.Changed _, Event.Expelled _ -> false;
             };
         } catch (RuntimeException | Error e) {
-            failed(e);
+            guard.failed(e);
             return true;
         }
     }
@@ -321,6 +320,7 @@ final class LocalProcess implements ProcessGroup, CpgListener {
             }
             parked = false;
         }
+        guard.close();
     }
 
     private void handleAll() {
@@ -336,30 +336,23 @@ final class LocalProcess implements ProcessGroup, CpgListener {
 
     private void handle(Event event) {
         behindBytes.addAndGet(-event.bytes());
-        try {
-            switch (event) {
-                case Event.Delivered(var sender, var message, long at) -> {
-                    place = at;
-                    listener.delivered(member(sender), readable(message));
-                }
-                case Event.Held(var task, boolean _) -> task.run();
-                case Event.Changed(var members, var left, var joined) ->
-                    listener.membershipChanged(new MembershipChange(
-                            members.stream().map(LocalProcess::member).toList(), changes(left), changes(joined)));
-                case Event.Expelled(var reason) -> {
-                    out.set(true);
-                    whenOut.run();
-                    listener.expelled(reason);
-                }
+        switch (event) {
+            case Event.Delivered(var sender, var message, long at) -> {
+                place = at;
+                guard.call("GroupListener.delivered", () -> listener.delivered(member(sender), readable(message)));
             }
-        } catch (RuntimeException | Error e) {
-            failed(e);
+            case Event.Held(var task, boolean _) -> guard.call("the task of ProcessGroup.whenHeldByAll", task);
+            case Event.Changed(var members, var left, var joined) -> {
+                var change = new MembershipChange(
+                        members.stream().map(LocalProcess::member).toList(), changes(left), changes(joined));
+                guard.call("GroupListener.membershipChanged", () -> listener.membershipChanged(change));
+            }
+            case Event.Expelled(var reason) -> {
+                out.set(true);
+                whenOut.run();
+                guard.call("GroupListener.expelled", () -> listener.expelled(reason));
+            }
         }
-    }
-
-    private void failed(Throwable e) {
-        LOG.log(Level.ERROR, "group {0}: listener failed: {1}", name.strip(), e.toString());
-        LOG.log(Level.DEBUG, "listener failed", e);
     }
 
     private static ByteBuffer readable(ByteBuffer message) {

@@ -2,18 +2,17 @@ package org.quorate.group.host;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleEvent;
 import org.osgi.framework.ServiceReference;
+import org.osgi.framework.SynchronousBundleListener;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -26,6 +25,7 @@ import org.quorate.group.GroupListener;
 import org.quorate.group.GroupMember;
 import org.quorate.group.ProcessGroup;
 import org.quorate.group.ProcessGroups;
+import org.quorate.group.guard.OpenGroups;
 import org.quorate.node.FatalErrors;
 import org.quorate.node.NodeHome;
 import org.quorate.ring.ClusterReload;
@@ -40,8 +40,9 @@ import org.quorate.totem.service.Cfg;
  * The ring of this node as services. It starts when its transport is there and, if {@code quorum.provider} is set, the
  * engine that counts votes, and goes on without either when they are exchanged. A node with another engine has none.
  */
-@Component
-public final class TotemGroups implements ProcessGroups, ClusterRing, RingControl, ClusterReload {
+@Component(service = {ProcessGroups.class, ClusterRing.class, RingControl.class, ClusterReload.class})
+public final class TotemGroups
+        implements ProcessGroups, ClusterRing, RingControl, ClusterReload, SynchronousBundleListener {
     private static final System.Logger LOG = System.getLogger(TotemGroups.class.getName());
 
     private static final String CHOSEN = "(" + NodeHome.ENGINE + "=totem)";
@@ -53,8 +54,7 @@ public final class TotemGroups implements ProcessGroups, ClusterRing, RingContro
     private final RingHost host;
     private final Startup startup;
     private final int pid = (int) ProcessHandle.current().pid();
-    private final Set<String> joined = ConcurrentHashMap.newKeySet();
-    private final List<LocalProcess> processes = new ArrayList<>();
+    private final OpenGroups<LocalProcess> groups = new OpenGroups<>();
     private final Map<ServiceReference<Transport>, Transport> transports = new ConcurrentHashMap<>();
     private final boolean engineExpected;
     private boolean engineSeen;
@@ -97,6 +97,7 @@ public final class TotemGroups implements ProcessGroups, ClusterRing, RingContro
         startup = Startup.of(context, (delay, task) -> host.execute(() -> host.schedule(delay, task)));
         startup.afterwards(this::sayWhatIsMissing);
         host.execute(() -> host.schedule(SLOW_START, this::reportSlowStart));
+        context.addBundleListener(this);
     }
 
     private static NodeSettings settings(ActiveConfiguration configuration, NodeHome home, FatalErrors errors) {
@@ -199,18 +200,25 @@ public final class TotemGroups implements ProcessGroups, ClusterRing, RingContro
     }
 
     @Deactivate
-    void close() throws IOException {
-        List<LocalProcess> left;
-        synchronized (this) {
-            left = List.copyOf(processes);
-            processes.clear();
-        }
-        left.forEach(process -> host.await(() -> process.expel("the ring is stopping")));
+    void close(BundleContext context) throws IOException {
+        context.removeBundleListener(this);
+        groups.all().forEach(process -> host.await(() -> process.expel("the ring is stopping")));
         host.stop();
         journal.close();
     }
 
     // ---- plugins
+
+    /** Closes the groups that a stopped bundle has left open. */
+    @Override
+    public void bundleChanged(BundleEvent event) {
+        if (event.getType() == BundleEvent.STOPPED) {
+            var bundle = event.getBundle();
+            groups.release(
+                    String.valueOf(bundle.getSymbolicName()),
+                    bundle.getVersion().toString());
+        }
+    }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     synchronized void addTransport(Transport transport, ServiceReference<Transport> reference) {
@@ -339,19 +347,8 @@ public final class TotemGroups implements ProcessGroups, ClusterRing, RingContro
 
     @Override
     public ProcessGroup join(String group, GroupListener listener) {
-        int bytes = group.getBytes(StandardCharsets.UTF_8).length;
-        if (bytes == 0 || bytes > MAX_NAME_BYTES) {
-            throw new IllegalArgumentException(
-                    "group name of " + bytes + " bytes; must be 1 to " + MAX_NAME_BYTES + ": " + group);
-        }
-        if (!joined.add(group)) {
-            throw new IllegalArgumentException("this process is already in group " + group);
-        }
-        var process = new LocalProcess(
-                host, group, new GroupMember(host.nodeId(), pid), listener, () -> joined.remove(group));
-        synchronized (this) {
-            processes.add(process);
-        }
+        var self = new GroupMember(host.nodeId(), pid);
+        var process = groups.add(group, listener, whenOut -> new LocalProcess(host, group, self, listener, whenOut));
         host.join(process);
         return process;
     }
