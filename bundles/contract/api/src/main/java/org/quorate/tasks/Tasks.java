@@ -3,17 +3,18 @@ package org.quorate.tasks;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.osgi.annotation.versioning.ProviderType;
 import org.quorate.access.Caller;
 
 /**
- * Starts and lists tasks. A task is a process with a log; it keeps running while the node restarts. The node keeps its newest 100 tasks and
+ * Starts and lists tasks. A task is a long operation with a log. The node keeps its newest 100 tasks and
  * publishes the newest 25. This service is thread safe, and its methods may block on the disk.
  */
 @ProviderType
 public interface Tasks {
     /**
-     * Runs {@code pvecm} for this node as a task. The caller must have authorized the operation.
+     * Runs {@code pvecm} for this node as a task, which keeps running while the node restarts. The caller must have authorized the operation.
      *
      * @param type the operation, such as {@code clustercreate}
      * @param subject the object of the operation; may be empty
@@ -24,6 +25,20 @@ public interface Tasks {
      * @throws IOException if the process or its log cannot be created
      */
     String start(String type, String subject, String user, List<String> arguments, String input) throws IOException;
+
+    /** The work of a task that runs in the node's process. */
+    @FunctionalInterface
+    interface Work {
+        /**
+         * Performs the work. The message of a checked exception becomes the task's exit status.
+         *
+         * @param log appends a line to the task's log
+         */
+        void run(Consumer<String> log) throws Exception;
+    }
+
+    /** Runs work as a task, on a new thread of this process. Parameters, result and failure are as for {@link #start}. */
+    String run(String type, String subject, String user, Work work) throws IOException;
 
     /** Lists this node's tasks, newest first: all if the caller has {@code Sys.Audit} on the node, otherwise the caller's own. */
     List<Task> list(Caller caller);

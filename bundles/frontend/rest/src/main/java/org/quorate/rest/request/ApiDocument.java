@@ -47,7 +47,7 @@ public final class ApiDocument {
     }
 
     private static Map<String, Object> operation(String method, String path, Declaration declaration, Type returnType) {
-        boolean hasBody = method.equals("POST") || method.equals("PUT");
+        boolean hasBody = (method.equals("POST") || method.equals("PUT")) && !declaration.upload();
         var parameters = new ArrayList<Map<String, Object>>();
         var properties = new TreeMap<String, Object>();
         var required = new ArrayList<String>();
@@ -82,6 +82,10 @@ public final class ApiDocument {
                 parameters,
                 "responses",
                 new TreeMap<>(Map.of("200", ReplySchema.success(returnType), "default", ReplySchema.ERROR))));
+        if (declaration.upload()) {
+            operation.put(
+                    "requestBody", Map.of("required", true, "content", Map.of("application/octet-stream", Map.of())));
+        }
         if (!properties.isEmpty()) {
             var schema = Map.of("type", "object", "properties", properties, "required", required);
             operation.put("requestBody", Map.of("content", Map.of(RequestBody.FORM, Map.of("schema", schema))));

@@ -19,8 +19,10 @@ import org.quorate.spi.rest.Field;
  * @param parameters all it has, by name
  * @param allowed who may call it; absent: {@code root@pam}
  * @param byJoiner present if a join token may call it, too
+ * @param upload whether the method reads the body itself
  */
-record Declaration(Map<String, Rule> parameters, Optional<Allowed> allowed, Optional<ByJoiner> byJoiner) {
+record Declaration(
+        Map<String, Rule> parameters, Optional<Allowed> allowed, Optional<ByJoiner> byJoiner, boolean upload) {
     /** A character needs at most 9 bytes in a form; the rest is room for the names. */
     private static final int MAX_BYTES_PER_CHAR = 12;
 
@@ -38,7 +40,8 @@ record Declaration(Map<String, Rule> parameters, Optional<Allowed> allowed, Opti
         return new Declaration(
                 parameters,
                 Optional.ofNullable(method.getAnnotation(Allowed.class)),
-                Optional.ofNullable(method.getAnnotation(ByJoiner.class)));
+                Optional.ofNullable(method.getAnnotation(ByJoiner.class)),
+                method.isAnnotationPresent(Upload.class));
     }
 
     private static void add(AnnotatedElement element, Class<?> type, Map<String, Rule> parameters) {

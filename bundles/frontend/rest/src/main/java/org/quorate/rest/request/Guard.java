@@ -39,13 +39,16 @@ final class Guard implements ContainerRequestFilter {
             checkCaller(request, path);
         }
         var given = new TreeMap<String, List<String>>(request.getUriInfo().getQueryParameters());
-        boolean hasBody = WITH_BODY.contains(request.getMethod());
+        boolean hasBody = WITH_BODY.contains(request.getMethod()) && !declaration.upload();
         if (hasBody) {
             given.putAll(RequestBody.parameters(
                     request.getMediaType(), request.getEntityStream(), declaration.maxBodyBytes()));
         }
         given.putAll(path);
         refuse(declaration.errors(given));
+        if (declaration.upload()) {
+            RequestLimits.allowUpload(request);
+        }
         byte[] form = hasBody ? RequestBody.form(given) : new byte[0];
         if (isAboutNode(request, path)) {
             proxy.forward(request, path.getFirst(NODE), form).ifPresent(answer -> {

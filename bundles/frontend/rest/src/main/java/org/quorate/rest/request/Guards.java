@@ -6,6 +6,7 @@ import jakarta.ws.rs.container.DynamicFeature;
 import jakarta.ws.rs.container.ResourceInfo;
 import jakarta.ws.rs.core.Feature;
 import jakarta.ws.rs.core.FeatureContext;
+import java.time.Duration;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -14,6 +15,7 @@ import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 import org.quorate.access.AuditLog;
+import org.quorate.rest.plugin.GuardedInvocations;
 import org.quorate.rest.response.ApiException;
 
 /** Puts a guard before each method of each resource, whoever brings it. */
@@ -33,12 +35,19 @@ public final class Guards implements DynamicFeature, Feature {
                         "Log every read-only request in the cluster log. By default, repeated reads by one user"
                                 + " are summarized as a count. The log is short and shared by all nodes, so reads displace other entries.")
         boolean log_reads() default false;
+
+        @AttributeDefinition(
+                name = "Plugin timeout",
+                min = "1",
+                description = "Seconds after which a request to a plugin's route fails.")
+        int plugin_timeout_seconds() default 60;
     }
 
     private final Callers callers;
     private final NodeProxy proxy;
     private final ApiDocument document;
     private final Audit audit;
+    private final GuardedInvocations invocations;
 
     /** Stands before a method that does not say what it needs. */
     private static final class Closed implements ContainerRequestFilter {
@@ -64,13 +73,14 @@ public final class Guards implements DynamicFeature, Feature {
         this.proxy = proxy;
         this.document = document;
         this.audit = new Audit(auditLog, config.log_reads());
+        this.invocations = new GuardedInvocations(Duration.ofSeconds(Math.max(1, config.plugin_timeout_seconds())));
     }
 
     /** The server begins anew whenever a resource has come or gone. */
     @Override
     public boolean configure(FeatureContext context) {
         document.begin();
-        return true;
+        return invocations.configure(context);
     }
 
     @Override

@@ -4,6 +4,7 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.PreMatching;
 import jakarta.ws.rs.core.Cookie;
+import jakarta.ws.rs.core.MediaType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
@@ -33,6 +34,8 @@ public final class RequestLimits implements ContainerRequestFilter {
 
     private static final int BAD_REQUEST = 400;
     private static final int TOO_LARGE = 413;
+    private static final int UNSUPPORTED_TYPE = 415;
+    private static final String UNLIMITED_BODY = RequestLimits.class.getName();
 
     @Override
     public void filter(ContainerRequestContext request) {
@@ -40,7 +43,20 @@ public final class RequestLimits implements ContainerRequestFilter {
         if (query != null) {
             checkFields("query", query.chars().filter(c -> c == '&').count() + 1);
         }
+        request.setProperty(UNLIMITED_BODY, request.getEntityStream());
         request.setEntityStream(new Body(new LimitedInput(request.getEntityStream())));
+    }
+
+    /** Lifts the body limit for an {@link Upload}. */
+    static void allowUpload(ContainerRequestContext request) {
+        var type = request.getMediaType();
+        if (type != null
+                && (type.getType().equals("multipart")
+                        || type.isCompatible(MediaType.APPLICATION_FORM_URLENCODED_TYPE))) {
+            throw new ApiException(
+                    UNSUPPORTED_TYPE, "send the file as the body, with Content-Type application/octet-stream");
+        }
+        request.setEntityStream(new Body((InputStream) request.getProperty(UNLIMITED_BODY)));
     }
 
     static void checkFields(String where, long count) {
@@ -64,9 +80,9 @@ public final class RequestLimits implements ContainerRequestFilter {
 
     /** Reports a body that is too large, truncated or badly chunked as the client's fault, not as status 500. */
     private static final class Body extends InputStream {
-        private final LimitedInput source;
+        private final InputStream source;
 
-        Body(LimitedInput source) {
+        Body(InputStream source) {
             this.source = source;
         }
 

@@ -6,6 +6,7 @@ import jakarta.ws.rs.core.StreamingOutput;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,16 +80,21 @@ public final class ReplySchema {
 
     /** Returns the empty schema, which allows any value, for a type that does not determine its JSON form. */
     static Map<String, Object> of(Type type) {
+        return of(type, Set.of());
+    }
+
+    /** A plugin's record may contain itself; {@code enclosing} has the records that are being described. */
+    private static Map<String, Object> of(Type type, Set<Class<?>> enclosing) {
         if (type instanceof ParameterizedType generic && generic.getRawType() instanceof Class<?> raw) {
             var arguments = generic.getActualTypeArguments();
             if (raw == Optional.class) {
-                return Map.of("anyOf", List.of(of(arguments[0]), NULL));
+                return Map.of("anyOf", List.of(of(arguments[0], enclosing), NULL));
             }
             if (raw == Map.class || raw == SortedMap.class) {
-                return Map.of("type", "object", "additionalProperties", of(arguments[1]));
+                return Map.of("type", "object", "additionalProperties", of(arguments[1], enclosing));
             }
             if (raw == List.class || raw == Set.class || raw == Collection.class) {
-                return Map.of("type", "array", "items", of(arguments[0]));
+                return Map.of("type", "array", "items", of(arguments[0], enclosing));
             }
         }
         if (type instanceof Class<?> reply && Reply.class.isAssignableFrom(reply)) {
@@ -100,7 +106,28 @@ public final class ReplySchema {
                                     .toList())
                     : new ObjectSchema().add(reply, true).build();
         }
+        if (type instanceof Class<?> record
+                && !SIMPLE.containsKey(record)
+                && PluginResults.isObject(record)
+                && !enclosing.contains(record)) {
+            return ofPluginRecord(record, enclosing);
+        }
         return SIMPLE.getOrDefault(type, Map.of());
+    }
+
+    /** Only primitive components are required, because any other may be null. */
+    private static Map<String, Object> ofPluginRecord(Class<?> record, Set<Class<?>> enclosing) {
+        var nested = new HashSet<>(enclosing);
+        nested.add(record);
+        var properties = new TreeMap<String, Object>();
+        var required = new TreeSet<String>();
+        for (var component : record.getRecordComponents()) {
+            properties.put(component.getName(), of(component.getGenericType(), nested));
+            if (component.getType().isPrimitive()) {
+                required.add(component.getName());
+            }
+        }
+        return Map.of("type", "object", "properties", properties, "required", required);
     }
 
     /** Collects the properties of a record and of the records and maps that it inlines. */

@@ -29,6 +29,7 @@ import org.quorate.access.CertificatesException;
 import org.quorate.access.NodeCertificates;
 import org.quorate.config.KnownNodes;
 import org.quorate.node.NodeHome;
+import org.quorate.rest.plugin.RouteProtection;
 import org.quorate.rest.request.RequestLimits;
 import org.quorate.threads.Supervised;
 
@@ -36,7 +37,7 @@ import org.quorate.threads.Supervised;
  * Gives the HTTP service its port and the certificate of this node, and again when that is another one. Before there is a certificate,
  * which needs a quorate cluster once, nothing listens.
  */
-@Component(immediate = true)
+@Component(immediate = true, reference = @Reference(name = "routeProtection", service = RouteProtection.class))
 public final class HttpsSettings {
     /** Of the API, below the server's root. */
     static final String PATH = "api2/json";

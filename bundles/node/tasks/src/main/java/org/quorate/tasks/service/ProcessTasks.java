@@ -24,7 +24,7 @@ import org.quorate.tasks.Task;
 import org.quorate.tasks.Tasks;
 import org.quorate.tasks.Upid;
 
-/** Runs each task as a child process that writes to a file in {@code log/tasks}, so that it survives a restart of the node. */
+/** Runs tasks as child processes or threads, each of which writes to a file in {@code log/tasks}. */
 @Component(service = Tasks.class)
 public final class ProcessTasks implements Tasks {
     private static final String AUDIT = "Sys.Audit";
@@ -75,6 +75,18 @@ public final class ProcessTasks implements Tasks {
         return upid.toString();
     }
 
+    @Override
+    public String run(String type, String subject, String user, Work work) throws IOException {
+        deleteOldLogs();
+        var task = ThreadTask.create(Files.createDirectories(directory), identity.name(), type, subject, user);
+        publish();
+        Thread.startVirtualThread(() -> {
+            task.perform(work);
+            publish();
+        });
+        return task.upid().toString();
+    }
+
     private void deleteOldLogs() throws IOException {
         for (var task : newest().stream().skip(KEPT).toList()) {
             Files.deleteIfExists(directory.resolve(task.upid().toString()));
@@ -82,7 +94,9 @@ public final class ProcessTasks implements Tasks {
     }
 
     private void publishOnExit(Upid upid) {
-        TaskLog.process(upid).ifPresent(process -> process.onExit().thenRun(this::publish));
+        TaskLog.process(upid)
+                .filter(process -> !process.equals(ProcessHandle.current()))
+                .ifPresent(process -> process.onExit().thenRun(this::publish));
     }
 
     private void publish() {

@@ -51,6 +51,11 @@ class TaskCommandsTest {
 
     private static final class TwoTasks implements Tasks {
         @Override
+        public String run(String type, String subject, String user, Work work) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public String start(String type, String subject, String user, List<String> arguments, String input) {
             throw new AssertionError("the commands only read");
         }

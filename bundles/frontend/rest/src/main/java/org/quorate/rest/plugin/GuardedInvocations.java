@@ -1,0 +1,127 @@
+package org.quorate.rest.plugin;
+
+import jakarta.ws.rs.WebApplicationException;
+import jakarta.ws.rs.core.Feature;
+import jakarta.ws.rs.core.FeatureContext;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.StreamingOutput;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.glassfish.jersey.InjectionManagerProvider;
+import org.glassfish.jersey.internal.inject.InjectionManager;
+import org.glassfish.jersey.process.internal.RequestScope;
+import org.glassfish.jersey.server.spi.internal.ResourceMethodInvocationHandlerProvider;
+import org.glassfish.jersey.spi.ExceptionMappers;
+import org.jspecify.annotations.Nullable;
+import org.quorate.containment.PluginCalls;
+import org.quorate.containment.PluginFaultException;
+import org.quorate.containment.PluginFaults;
+import org.quorate.containment.PluginOrigin;
+import org.quorate.rest.response.ApiException;
+import org.quorate.rest.response.PluginResults;
+
+/**
+ * Calls the resource methods of plugins with a deadline. A request that never ended would block the whole API, because the server waits
+ * for all requests whenever a resource is added or removed.
+ */
+public final class GuardedInvocations implements Feature {
+    private static final int FAILED = 500;
+
+    private final Duration timeout;
+
+    /** Creates the feature. */
+    public GuardedInvocations(Duration timeout) {
+        this.timeout = timeout;
+    }
+
+    @Override
+    public boolean configure(FeatureContext context) {
+        var injection = InjectionManagerProvider.getInjectionManager(context);
+        ResourceMethodInvocationHandlerProvider provider =
+                _ -> (resource, method, arguments) -> PluginOrigin.of(resource).builtIn()
+                        ? method.invoke(resource, arguments)
+                        : invoke(injection, resource, method, arguments);
+        context.register(provider, ResourceMethodInvocationHandlerProvider.class);
+        return true;
+    }
+
+    /** Jersey expects every failure of the method inside an {@link InvocationTargetException}. */
+    private @Nullable Object invoke(InjectionManager injection, Object resource, Method method, Object[] arguments)
+            throws InvocationTargetException {
+        var operation = method.getDeclaringClass().getSimpleName() + "." + method.getName();
+        var scope = injection.getInstance(RequestScope.class);
+        var request = scope.referenceCurrent();
+        try {
+            return PluginCalls.call(resource, operation, timeout, InvocationTargetException.class, () -> {
+                        var outcome = scope.runInScope(request, () -> attempt(resource, method, arguments));
+                        return Optional.ofNullable(plain(outcome.get()));
+                    })
+                    .orElse(null);
+        } catch (InvocationTargetException e) {
+            var failure = Objects.requireNonNull(e.getCause());
+            if (isExpected(injection, failure)) {
+                throw e;
+            }
+            PluginFaults.threw(PluginOrigin.of(resource), operation, failure);
+            throw fault(resource);
+        } catch (PluginFaultException _) {
+            throw fault(resource);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InvocationTargetException(new ApiException(FAILED, "this node is shutting down"));
+        } finally {
+            request.release();
+        }
+    }
+
+    private interface Outcome {
+        @Nullable
+        Object get() throws ReflectiveOperationException;
+    }
+
+    /** Carries a checked exception out of the request scope, which would wrap it. */
+    private static Outcome attempt(Object resource, Method method, Object[] arguments) {
+        try {
+            var result = method.invoke(resource, arguments);
+            return () -> result;
+        } catch (ReflectiveOperationException e) {
+            return () -> {
+                throw e;
+            };
+        }
+    }
+
+    /** A plugin reports an error to the client with a {@link WebApplicationException}, or one for which it has a mapper. */
+    private static boolean isExpected(InjectionManager injection, Throwable failure) {
+        Object mapper = injection.getInstance(ExceptionMappers.class).findMapping(failure);
+        return failure instanceof WebApplicationException
+                || mapper != null && !PluginOrigin.of(mapper).builtIn();
+    }
+
+    /** The client may be anonymous, so the details stay in the log. */
+    private static InvocationTargetException fault(Object resource) {
+        return new InvocationTargetException(new ApiException(
+                FAILED, "plugin " + PluginOrigin.of(resource).name() + " failed; see the log of this node"));
+    }
+
+    private static @Nullable Object plain(@Nullable Object result) {
+        return switch (result) {
+            case null -> null;
+            case StreamingOutput stream -> stream;
+            case Response response
+            when response.getEntity() instanceof Record
+                    || response.getEntity() instanceof Collection
+                    || response.getEntity() instanceof Map ->
+                Response.fromResponse(response)
+                        .entity(PluginResults.plain(response.getEntity()))
+                        .build();
+            case Record _, Collection<?> _, Map<?, ?> _, Optional<?> _ -> PluginResults.plain(result);
+            default -> result;
+        };
+    }
+}

@@ -1,0 +1,37 @@
+package org.quorate.rest.response;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.quorate.ring.RingId;
+
+class PluginResultsTest {
+    private record Rack(int units, Optional<String> label, List<Rack> inner) {}
+
+    @Test
+    void recordsBecomeMapsUnlessTheyDeclareTheirText() {
+        var rack = new Rack(4, Optional.empty(), List.of(new Rack(1, Optional.of("a"), List.of())));
+        assertThat(PluginResults.plain(rack))
+                .isEqualTo(Map.of("units", 4, "inner", List.of(Map.of("units", 1, "label", "a", "inner", List.of()))));
+        assertThat(PluginResults.plain(List.of(new RingId(1, 16)))).isEqualTo(List.of("1.10"));
+    }
+
+    @Test
+    void aResultThatContainsItselfIsRefused() {
+        var inner = new ArrayList<Rack>();
+        inner.add(new Rack(1, Optional.empty(), inner));
+        assertThatThrownBy(() -> PluginResults.plain(inner)).hasMessageContaining("contains itself");
+    }
+
+    @Test
+    void theSchemaOfARecursiveRecordIsFinite() {
+        assertThat(ReplySchema.of(Rack.class).toString())
+                .contains("units={type=integer}")
+                .contains("required=[units]");
+    }
+}

@@ -1,0 +1,59 @@
+package org.quorate.tasks.service;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import org.quorate.tasks.Tasks;
+import org.quorate.tasks.Upid;
+
+/** A task that runs in the node's own process and writes the same log as one that is a child process. */
+record ThreadTask(Upid upid, Path file) {
+    private static final System.Logger LOG = System.getLogger(ThreadTask.class.getName());
+
+    /** Creates the empty log. Equal tasks of one second get successive start times, which keeps their UPIDs unique. */
+    static ThreadTask create(Path directory, String node, String type, String subject, String user) throws IOException {
+        var process = ProcessHandle.current();
+        for (long start = Instant.now().getEpochSecond(); ; start++) {
+            var upid = new Upid(node, process.pid(), TaskLog.startTime(process), start, type, subject, user);
+            if (Upid.parse(upid.toString()).isEmpty()) {
+                throw new IOException("invalid UPID " + upid);
+            }
+            try {
+                return new ThreadTask(upid, Files.createFile(directory.resolve(upid.toString())));
+            } catch (FileAlreadyExistsException _) {
+                // try the next second
+            }
+        }
+    }
+
+    /** Performs the work and logs its result. */
+    void perform(Tasks.Work work) {
+        var result = "ERROR: internal error; see the log of this node";
+        try {
+            work.run(line -> append(line.replaceAll("(?m)^TASK ", " TASK ")));
+            result = "OK";
+        } catch (InterruptedException _) {
+            result = "ERROR: interrupted, because the node is stopping";
+        } catch (RuntimeException e) {
+            LOG.log(Level.ERROR, "task " + upid + " failed", e);
+        } catch (Exception e) {
+            result = "ERROR: " + String.valueOf(e.getMessage()).replaceAll("\\R", "; ");
+        } finally {
+            Thread.interrupted(); // an interrupted thread cannot write the file
+            append("TASK " + result);
+        }
+    }
+
+    /** A log that cannot be written must not abort the work. */
+    private void append(String line) {
+        try {
+            Files.writeString(file, line + "\n", StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            LOG.log(Level.WARNING, "task {0}: cannot write its log ({1}): {2}", upid, e, line);
+        }
+    }
+}
