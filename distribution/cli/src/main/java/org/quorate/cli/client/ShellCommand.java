@@ -3,12 +3,20 @@ package org.quorate.cli.client;
 import org.jspecify.annotations.Nullable;
 import org.quorate.launcher.StartException;
 
-/** Builds a {@code pvecm:} command line for the shell of a node, quoting each value. */
+/** Builds a command line for the shell of a node, quoting each value. */
 final class ShellCommand {
+    private final String program;
     private final StringBuilder text;
 
+    /** Starts a {@code pvecm:} command. */
     ShellCommand(String name) {
-        text = new StringBuilder("pvecm:").append(name);
+        this("pvecm", "pvecm:" + name);
+    }
+
+    /** Starts any command, on behalf of the program that error messages name. */
+    ShellCommand(String program, String command) {
+        this.program = program;
+        this.text = new StringBuilder(command);
     }
 
     /** Appends the option unless its value is null. */
@@ -25,7 +33,7 @@ final class ShellCommand {
 
     ShellCommand argument(String value) throws StartException {
         if (value.contains("'")) {
-            throw StartException.usage("pvecm: found " + value + ", must not contain a single quote");
+            throw StartException.usage(program + ": found " + value + ", must not contain a single quote");
         }
         text.append(" '").append(value).append('\'');
         return this;

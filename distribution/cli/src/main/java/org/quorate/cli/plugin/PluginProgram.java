@@ -3,13 +3,14 @@ package org.quorate.cli.plugin;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.quorate.cli.client.RolloutCommands;
 import org.quorate.cli.options.CommandGroup;
 import org.quorate.cli.options.Commands;
 import org.quorate.launcher.StartException;
 
 /** {@code quorate plugin}: the first argument is the subcommand. */
 public final class PluginProgram {
-    private static final List<String> NAMES = List.of("new");
+    private static final List<String> NAMES = List.of("new", "install", "list", "rollback", "remove");
 
     private PluginProgram() {}
 
@@ -42,6 +43,10 @@ public final class PluginProgram {
     private static Callable<Integer> command(String name) throws StartException {
         return switch (name) {
             case "new" -> new NewCommand();
+            case "install" -> new RolloutCommands.Install();
+            case "list" -> new RolloutCommands.ListPlugins();
+            case "rollback" -> new RolloutCommands.Rollback();
+            case "remove" -> new RolloutCommands.Remove();
             default -> throw StartException.usage("unknown command plugin " + name + "; see 'quorate help plugin'");
         };
     }
