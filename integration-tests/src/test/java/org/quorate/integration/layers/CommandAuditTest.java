@@ -22,7 +22,7 @@ class CommandAuditTest {
     private static final Set<String> EXEMPT = Set.of("""
             bench:await bench:latency bench:listen bench:throughput
             bundle:list config:plan config:status config:warnings
-            fence:check fence:history fence:status ha:status inventory:list node:state
+            fence:check fence:history fence:status ha:status inventory:list node:state plugin:list
             pvecm:apiver pvecm:config pvecm:explain pvecm:leavecheck pvecm:mtunnel pvecm:netcheck pvecm:nodes pvecm:status
             quorate:__bundles quorate:__commands quorate:__loggers quorate:__tree quorum:status rest:port ssh:port
             ring:links ring:matrix ring:status shell:exit shell:help shell:json

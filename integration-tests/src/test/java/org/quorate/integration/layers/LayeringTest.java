@@ -117,6 +117,7 @@ class LayeringTest {
                 "org.quorate.status.exchange..",
                 "org.quorate.pve.formats..",
                 "org.quorate.conditions.election..",
+                "org.quorate.plugins.rollout..",
                 "org.quorate.ha.config..",
                 "org.quorate.ha.manager..",
                 "org.quorate.ha.control..",

@@ -1,0 +1,103 @@
+package org.quorate.plugins.cluster;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.input.Excerpt;
+import org.quorate.plugin.PluginException;
+import org.quorate.plugins.local.LocalPlugins;
+import org.quorate.plugins.rollout.Agent;
+import org.quorate.plugins.rollout.Artifact;
+import org.quorate.tree.TreeException;
+
+/** Performs the actions of the {@link Agent} on this node. Not thread safe. */
+final class ActionRunner {
+    private static final int MAX_PROBLEM_CHARS = 1000;
+
+    private final LocalPlugins local;
+    private final JarStore store;
+    private final CommittedState committed;
+    private final UnconfirmedPlugins unconfirmed;
+    private final Audit audit;
+
+    ActionRunner(
+            LocalPlugins local, JarStore store, CommittedState committed, UnconfirmedPlugins unconfirmed, Audit audit) {
+        this.local = local;
+        this.store = store;
+        this.committed = committed;
+        this.unconfirmed = unconfirmed;
+        this.audit = audit;
+    }
+
+    Set<String> unconfirmed() {
+        return unconfirmed.names();
+    }
+
+    /** Returns the reason if the action failed. */
+    Optional<String> run(Agent.Action action) throws InterruptedException {
+        try {
+            switch (action) {
+                case Agent.Sync _ -> committed.sync();
+                case Agent.Prune(var sha256) -> store.delete(sha256);
+                case Agent.Check(var name, var jar) -> {
+                    var found = local.check(store.verified(jar.sha256())).name();
+                    if (!found.equals(name)) {
+                        throw new PluginException("the JAR contains " + found + " instead of " + name);
+                    }
+                }
+                case Agent.Try(var trial) -> {
+                    unconfirmed.set(trial.name(), true);
+                    apply(trial.user(), trial.name(), trial.target());
+                }
+                case Agent.Converge(var name, var target) -> {
+                    if (!runs(name, target)) {
+                        apply(Audit.SYSTEM, name, target);
+                    } else if (target.isEmpty()) {
+                        local.deactivate(name); // the list may be incomplete while the node starts
+                    }
+                    unconfirmed.set(name, false);
+                }
+            }
+            return Optional.empty();
+        } catch (PluginException | TreeException | IOException | RuntimeException e) {
+            return Optional.of(describe(e));
+        }
+    }
+
+    private boolean runs(String name, Optional<Artifact> target) {
+        var digest = local.list().stream()
+                .filter(plugin -> plugin.name().equals(name))
+                .map(LocalPlugins.Installed::sha256)
+                .collect(Collectors.joining());
+        return digest.equals(Artifact.digestOf(target));
+    }
+
+    private void apply(String user, String name, Optional<Artifact> target)
+            throws PluginException, IOException, InterruptedException {
+        var action = target.map(jar -> "activate " + name + " " + jar.version() + " (sha256 " + jar.sha256() + ")")
+                .orElse("deactivate " + name);
+        try {
+            if (target.isPresent()) {
+                local.activate(store.verified(target.get().sha256()));
+            } else {
+                local.deactivate(name);
+            }
+            if (!runs(name, target)) {
+                throw new PluginException("the node does not list the expected version after the change; see its log");
+            }
+            audit.record(user, action, "done");
+        } catch (PluginException | IOException | RuntimeException e) {
+            audit.record(user, action + ": " + describe(e), "failed");
+            throw e;
+        }
+    }
+
+    private static String describe(Exception e) {
+        return Excerpt.of(
+                e instanceof PluginException || e instanceof TreeException
+                        ? String.valueOf(e.getMessage())
+                        : e.toString(),
+                MAX_PROBLEM_CHARS);
+    }
+}

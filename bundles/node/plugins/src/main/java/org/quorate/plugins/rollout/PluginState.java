@@ -1,0 +1,8 @@
+package org.quorate.plugins.rollout;
+
+/**
+ * The state of a plugin on one node.
+ *
+ * @param sha256 the digest of the JAR if it came from a rollout; otherwise empty
+ */
+public record PluginState(String name, String version, String sha256, String state, String source, String detail) {}
