@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Constants;
 import org.osgi.framework.ServiceReference;
+import org.osgi.service.component.ComponentConstants;
 import org.osgi.service.component.ComponentContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -34,8 +35,13 @@ public final class EndpointActivator {
         this.context = context;
     }
 
+    /** When the bundle stops, the runtime disposes of all components. It would skip one whose disabling is still pending. */
     @Deactivate
-    void close() {
+    void close(int reason) {
+        if (reason == ComponentConstants.DEACTIVATION_REASON_BUNDLE_STOPPED
+                || reason == ComponentConstants.DEACTIVATION_REASON_DISPOSED) {
+            return;
+        }
         context.disableComponent(ENDPOINT);
     }
 

@@ -1,6 +1,7 @@
 package org.quorate.quorum.votequorum;
 
 import java.lang.System.Logger.Level;
+import org.osgi.service.component.ComponentConstants;
 import org.osgi.service.component.ComponentContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -49,8 +50,13 @@ public final class ProviderChoice {
         }
     }
 
+    /** When the bundle stops, the runtime disposes of all components. It would skip one whose disabling is still pending. */
     @Deactivate
-    void close() {
+    void close(int reason) {
+        if (reason == ComponentConstants.DEACTIVATION_REASON_BUNDLE_STOPPED
+                || reason == ComponentConstants.DEACTIVATION_REASON_DISPOSED) {
+            return;
+        }
         context.disableComponent(VotequorumEngine.NAME);
         context.disableComponent(UncountedQuorum.NAME);
     }

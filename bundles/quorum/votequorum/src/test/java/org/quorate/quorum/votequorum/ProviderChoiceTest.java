@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.osgi.service.component.ComponentConstants;
 import org.osgi.service.component.ComponentContext;
 import org.quorate.quorum.QuorumRefusedException;
 import org.quorate.quorum.QuorumStatus;
@@ -62,7 +63,7 @@ class ProviderChoiceTest {
 
     @Test
     void whoGoesTakesBothAlong() throws Exception {
-        choice().close();
+        choice().close(ComponentConstants.DEACTIVATION_REASON_REFERENCE);
         assertThat(calls)
                 .contains("disableComponent " + UncountedQuorum.NAME, "disableComponent " + VotequorumEngine.NAME);
     }
