@@ -56,7 +56,7 @@ public final class Explainer implements QuorumExplainer {
     }
 
     void removeAbstention(Abstention abstention) {
-        abstentions.remove(abstention);
+        abstentions.removeIf(one -> one == abstention);
     }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
@@ -65,7 +65,7 @@ public final class Explainer implements QuorumExplainer {
     }
 
     void removeImpairments(ImpairedVoters source) {
-        impairments.remove(source);
+        impairments.removeIf(one -> one == source);
     }
 
     @Override
@@ -92,10 +92,10 @@ public final class Explainer implements QuorumExplainer {
                     false, "this node is not in a ring; see ring:status and the log", nodes, Optional.of(known));
         }
         var impaired = new HashMap<Integer, String>();
-        impairments.forEach(source -> impaired.putAll(source.impaired()));
+        impairments.forEach(source -> impaired.putAll(QuorumInputs.impaired(source)));
+        var reasons = abstentions.stream().map(QuorumInputs::reason).toList();
         try {
-            return new Reasoning(
-                            counted, nodes, ConfiguredRules.of(configuration), proofs(known), abstentions, impaired)
+            return new Reasoning(counted, nodes, ConfiguredRules.of(configuration), proofs(known), reasons, impaired)
                     .explain(without, known.change());
         } catch (UnusableRulesException e) {
             return Reasoning.uncounted(

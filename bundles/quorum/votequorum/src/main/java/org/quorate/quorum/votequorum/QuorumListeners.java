@@ -1,24 +1,47 @@
 package org.quorate.quorum.votequorum;
 
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+import org.quorate.containment.PluginCalls;
+import org.quorate.containment.PluginOrigin;
+import org.quorate.containment.PluginQueue;
 import org.quorate.quorum.QuorumListener;
 import org.quorate.quorum.QuorumStatus;
 
-/** Notifies the quorum listeners of each vote tally. No listener receives a tally twice or after a newer one. */
+/** Notifies the quorum listeners of each vote tally. No listener receives a tally twice or after a newer one. Built-in
+ * listeners run on the publishing thread; each listener of a plugin runs on a thread of its own.
+ */
 final class QuorumListeners {
     private static final System.Logger LOG = System.getLogger(QuorumListeners.class.getName());
+
+    /** How long a call into a plugin may take before it is reported. */
+    static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /** A plugin that is further behind receives only the newest tally. */
+    private static final int MAX_WAITING = 1000;
 
     /** A vote tally with an increasing sequence number. */
     private record Update(long number, QuorumStatus status) {}
 
     private static final class Subscription {
         private final QuorumListener listener;
+        private final @Nullable PluginQueue queue;
         private long lastDelivered = -1;
 
         Subscription(QuorumListener listener) {
             this.listener = listener;
+            this.queue = PluginOrigin.of(listener).builtIn()
+                    ? null
+                    : new PluginQueue(listener, "QuorumListener.quorumChanged", MAX_WAITING, TIMEOUT);
+        }
+
+        void close() {
+            if (queue != null) {
+                queue.close();
+            }
         }
 
         /**
@@ -30,6 +53,11 @@ final class QuorumListeners {
                 return;
             }
             lastDelivered = update.number();
+            if (queue != null) {
+                PluginCalls.Action call = () -> listener.quorumChanged(update.status());
+                queue.submit(call, call);
+                return;
+            }
             try {
                 listener.quorumChanged(update.status());
             } catch (RuntimeException e) {
@@ -61,12 +89,26 @@ final class QuorumListeners {
     }
 
     void add(QuorumListener listener) {
+        subscribe(listener).tell(update);
+    }
+
+    /** Adds a listener that receives this tally first. For a provider that publishes none. */
+    void add(QuorumListener listener, QuorumStatus only) {
+        subscribe(listener).tell(new Update(0, only));
+    }
+
+    private Subscription subscribe(QuorumListener listener) {
         var subscription = new Subscription(listener);
         subscriptions.add(subscription);
-        subscription.tell(update);
+        return subscription;
     }
 
     void remove(QuorumListener listener) {
-        subscriptions.removeIf(subscription -> subscription.listener == listener);
+        for (var subscription : subscriptions) {
+            if (subscription.listener == listener) {
+                subscriptions.remove(subscription);
+                subscription.close();
+            }
+        }
     }
 }

@@ -22,7 +22,6 @@ import org.quorate.quorum.votes.Survival;
 import org.quorate.quorum.votes.VoteCount;
 import org.quorate.quorum.votes.VoteCount.Verdict;
 import org.quorate.quorum.votes.VoteRules;
-import org.quorate.spi.quorum.Abstention;
 
 /**
  * Puts a count into words, as it is or as it would be if some members failed.
@@ -30,7 +29,7 @@ import org.quorate.spi.quorum.Abstention;
  * @param status of a ring that was counted
  * @param configured all nodes
  * @param proofs that nodes are there, or were
- * @param abstentions of this node
+ * @param abstentions why this node casts no votes
  * @param impaired why members that vote cannot store changes, by node id
  */
 record Reasoning(
@@ -38,7 +37,7 @@ record Reasoning(
         List<ResolvedNode> configured,
         VoteRules rules,
         Map<Integer, Proof> proofs,
-        List<Abstention> abstentions,
+        List<String> abstentions,
         Map<Integer, String> impaired) {
     /** Stands for the quorum device among the members. */
     private static final int DEVICE = 0;
@@ -148,7 +147,7 @@ record Reasoning(
 
     private String whyNoVotes() {
         return abstentions.stream()
-                .map(abstention -> "; this node casts no votes: " + abstention.reason())
+                .map(reason -> "; this node casts no votes: " + reason)
                 .collect(Collectors.joining());
     }
 

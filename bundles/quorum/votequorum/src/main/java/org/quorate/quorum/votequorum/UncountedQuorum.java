@@ -24,21 +24,23 @@ public final class UncountedQuorum implements Quorum {
 
     private final ClusterMembers members;
     private final ClusterRing ring;
+    private final QuorumListeners listeners;
 
     /** Says yes. */
     @Activate
     public UncountedQuorum(@Reference ActiveConfiguration configuration, @Reference ClusterRing ring) {
         this.members = configuration.members();
         this.ring = ring;
+        this.listeners = new QuorumListeners(status());
     }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     void addListener(QuorumListener listener) {
-        listener.quorumChanged(status());
+        listeners.add(listener, status());
     }
 
     void removeListener(QuorumListener listener) {
-        // none is kept
+        listeners.remove(listener);
     }
 
     /** One vote for each member; they are as many as are expected and needed. */

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -50,7 +49,7 @@ import org.quorate.spi.quorum.DeviceVotes;
         name = VotequorumEngine.NAME,
         enabled = false,
         immediate = true,
-        service = {ServiceEngine.class, Quorum.class, DeviceVotes.class})
+        service = {ServiceEngine.class, Quorum.class, VotequorumEngine.class})
 public final class VotequorumEngine implements ServiceEngine, Quorum, DeviceVotes {
     static final String NAME = "org.quorate.quorum.votequorum";
 
@@ -65,7 +64,7 @@ public final class VotequorumEngine implements ServiceEngine, Quorum, DeviceVote
 
     private final ExpectedVotesFile file;
     private final QuorumListeners listeners;
-    private final List<Abstention> abstentions = new CopyOnWriteArrayList<>();
+    private final AbstentionLog abstentions = new AbstentionLog();
     private volatile VoteRules rules;
     private volatile ClusterMembers members;
     private volatile @Nullable EngineContext context;
@@ -164,7 +163,7 @@ public final class VotequorumEngine implements ServiceEngine, Quorum, DeviceVote
         request("votes " + wanted, new VoteEvent.VotesRequested(nodeId, wanted));
     }
 
-    // ---- DeviceVotes
+    // ---- DeviceVotes, which other bundles use through BundleDeviceVotes
 
     @Override
     public boolean say(Opinion opinion, RingId about) throws InterruptedException {
@@ -291,8 +290,7 @@ public final class VotequorumEngine implements ServiceEngine, Quorum, DeviceVote
     @Override
     public void syncActivate() {
         on(new VoteEvent.SyncActivated());
-        abstentions.forEach(
-                abstention -> LOG.log(Level.INFO, "quorum: this node casts no votes: {0}", abstention.reason()));
+        abstentions.log();
     }
 
     @Override
