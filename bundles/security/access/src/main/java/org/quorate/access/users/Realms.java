@@ -2,16 +2,23 @@ package org.quorate.access.users;
 
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.access.AccessRefusedException;
 import org.quorate.access.Realm;
 import org.quorate.access.UserConfig;
 import org.quorate.access.files.TreeFiles;
+import org.quorate.containment.PluginCalls;
+import org.quorate.containment.PluginFaultException;
+import org.quorate.containment.PluginOrigin;
 import org.quorate.pve.formats.DomainsConfig;
 import org.quorate.spi.access.RealmException;
 import org.quorate.spi.access.RealmPasswords;
@@ -21,11 +28,24 @@ final class Realms {
     private static final System.Logger LOG = System.getLogger(Realms.class.getName());
     private static final Set<String> LOCAL_TYPES = Set.of("pve", "pam");
 
+    /** How long a plugin may take for one password. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
     private final TreeFiles files;
     private final ParsedFile<DomainsConfig> config;
-    private final Map<String, RealmPasswords> services = new ConcurrentHashMap<>();
+    private final Duration timeout;
+
+    /** Guarded by this. */
+    private final List<Registered> services = new ArrayList<>();
+
+    private record Registered(RealmPasswords service, List<String> types, int ranking, long id) {}
 
     Realms(TreeFiles files) {
+        this(files, TIMEOUT);
+    }
+
+    Realms(TreeFiles files, Duration timeout) {
+        this.timeout = timeout;
         this.files = files;
         this.config = new ParsedFile<>(files, Realm.FILE, Realms::parse);
     }
@@ -47,15 +67,30 @@ final class Realms {
         return of(user).filter(realm -> LOCAL_TYPES.contains(realm.type())).isPresent();
     }
 
-    void add(RealmPasswords service, Map<String, ?> properties) {
-        var types = properties.get(RealmPasswords.TYPE);
-        for (var type : types instanceof String[] several ? List.of(several) : List.of(String.valueOf(types))) {
-            services.put(type, service);
-        }
+    /** Adds a service, or replaces its properties. */
+    synchronized void add(RealmPasswords service, Map<String, ?> properties) {
+        var types = switch (properties.get(RealmPasswords.TYPE)) {
+            case String[] several -> Arrays.asList(several);
+            case Collection<?> several -> several.stream().map(String::valueOf).toList();
+            case null -> List.<String>of();
+            case Object one -> List.of(one.toString());
+        };
+        int ranking = properties.get("service.ranking") instanceof Integer number ? number : 0;
+        long id = properties.get("service.id") instanceof Long number ? number : 0;
+        remove(service);
+        services.add(new Registered(service, types, ranking, id));
     }
 
-    void remove(RealmPasswords service) {
-        services.values().removeIf(one -> one == service);
+    synchronized void remove(RealmPasswords service) {
+        services.removeIf(one -> one.service == service);
+    }
+
+    /** Returns the service with the highest ranking, and among equals the oldest. */
+    private synchronized Optional<RealmPasswords> best(String type) {
+        return services.stream()
+                .filter(one -> one.types.contains(type))
+                .min(Comparator.comparingInt(Registered::ranking).reversed().thenComparingLong(Registered::id))
+                .map(Registered::service);
     }
 
     /** Returns whether the realm of the user accepts the password. */
@@ -63,7 +98,7 @@ final class Realms {
         int at = user.lastIndexOf('@');
         var current = config.current();
         var realm = current.realms().get(UserConfig.realmOf(user));
-        var service = realm == null ? null : services.get(realm.type());
+        var service = realm == null ? null : best(realm.type()).orElse(null);
         if (realm == null || service == null) {
             return false;
         }
@@ -74,12 +109,25 @@ final class Realms {
                     "realm " + realm.name() + " has an invalid TLS setting in domains.cfg; see the log of this node");
         }
         try {
-            return service.isRight(withSecret(realm), user.substring(0, at), password);
-        } catch (RealmException e) {
+            return ask(service, withSecret(realm), user.substring(0, at), password);
+        } catch (RealmException | PluginFaultException e) {
             LOG.log(Level.WARNING, "realm {0}: {1}", realm.name(), e.getMessage());
             throw new AccessRefusedException(
                     "nobody can be asked for passwords of realm " + realm.name() + "; see the log of this node");
         }
+    }
+
+    private boolean ask(RealmPasswords service, Realm realm, String user, String password)
+            throws RealmException, PluginFaultException, InterruptedException {
+        if (PluginOrigin.of(service).builtIn()) {
+            return service.isRight(realm, user, password);
+        }
+        return PluginCalls.call(
+                service,
+                "RealmPasswords.isRight",
+                timeout,
+                RealmException.class,
+                () -> service.isRight(realm, user, password));
     }
 
     private Realm withSecret(Realm realm) {

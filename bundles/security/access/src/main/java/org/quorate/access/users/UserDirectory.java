@@ -64,7 +64,7 @@ public final class UserDirectory implements AccessControl {
         this.keys = new TicketKeys(tree);
     }
 
-    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC, updated = "addRealm")
     void addRealm(RealmPasswords service, Map<String, ?> properties) {
         realms.add(service, properties);
     }
