@@ -15,6 +15,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.osgi.framework.ServiceReference;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
@@ -47,7 +48,6 @@ import org.quorate.spi.store.TreeStore;
 import org.quorate.status.ClusterLog;
 import org.quorate.status.ClusterStatus;
 import org.quorate.threads.Supervised;
-import org.quorate.tree.ClusterLock;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.Prompt;
 import org.quorate.tree.TreeEntry;
@@ -61,12 +61,12 @@ import org.quorate.tree.TreeWatch;
 
 /**
  * The tree of this node. Reads are answered as long as the component is there; without a ring or without quorum, only
- * changes wait or are refused.
+ * changes wait or are refused. Other bundles use it through a {@link BundleTree}.
  */
 @Component(
         configurationPid = ClusterTreeService.PID,
         configurationPolicy = ConfigurationPolicy.REQUIRE,
-        service = ClusterTree.class)
+        service = ClusterTreeService.class)
 @Designate(ocd = ClusterTreeService.Config.class)
 @SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
 public final class ClusterTreeService implements ClusterTree {
@@ -117,6 +117,8 @@ public final class ClusterTreeService implements ClusterTree {
     private final Truncations truncations = new Truncations();
     private final Health health = new Health();
     private final ReplicaHost host;
+    private final Subscriptions subscriptions;
+    private final UnusedStores unusedStores = new UnusedStores();
     private final HealthMonitor monitor;
     private final QuorumEvents quorumEvents;
     private final Bound services = new Bound();
@@ -147,10 +149,11 @@ public final class ClusterTreeService implements ClusterTree {
                 config.max_bytes(),
                 Math.min(config.max_file_bytes(), Tree.MAX_FILE_BYTES));
         deadlineNanos = TimeUnit.MILLISECONDS.toNanos(config.deadline_ms());
+        var guarded = GuardedStore.of(store);
         Tree tree;
         StoreException damage = null;
         try {
-            tree = Rows.load(store);
+            tree = Rows.load(guarded);
         } catch (StoreException e) {
             if (!e.isDamage()) {
                 var message = Objects.toString(e.getMessage());
@@ -165,7 +168,7 @@ public final class ClusterTreeService implements ClusterTree {
         timer.setRemoveOnCancelPolicy(true);
         deadlines = new Deadlines(timer);
         host = new ReplicaHost(
-                store,
+                guarded,
                 tree,
                 damage,
                 mark,
@@ -179,6 +182,7 @@ public final class ClusterTreeService implements ClusterTree {
                 listeners,
                 temporaryNames,
                 timer);
+        subscriptions = new Subscriptions(host);
         monitor = new HealthMonitor(health, host, services, () -> votes, new MergeConflictService(this));
         long interval = HealthMonitor.INTERVAL.toMillis();
         timer.scheduleWithFixedDelay(monitor::poll, interval, interval, TimeUnit.MILLISECONDS);
@@ -195,6 +199,15 @@ public final class ClusterTreeService implements ClusterTree {
     }
 
     // ---- services that come and go
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    void addCandidate(ServiceReference<TreeStore> store) {
+        unusedStores.add(store);
+    }
+
+    void removeCandidate(ServiceReference<TreeStore> store) {
+        unusedStores.remove(store);
+    }
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     void bindGroups(ProcessGroups groups) {
@@ -290,16 +303,16 @@ public final class ClusterTreeService implements ClusterTree {
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     void addListener(TreeListener listener, Map<String, ?> properties) {
-        host.tell(listener, isPrompt(properties));
+        subscriptions.add(listener, isPrompt(properties));
     }
 
     void removeListener(TreeListener listener) {
-        host.forget(listener);
+        subscriptions.remove(listener);
     }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     void addRecorder(TreeRecorder recorder, Map<String, ?> properties) {
-        host.record(recorder, isPrompt(properties));
+        subscriptions.add(recorder, isPrompt(properties));
     }
 
     private static boolean isPrompt(Map<String, ?> properties) {
@@ -307,7 +320,7 @@ public final class ClusterTreeService implements ClusterTree {
     }
 
     void removeRecorder(TreeRecorder recorder) {
-        host.forget(recorder);
+        subscriptions.remove(recorder);
     }
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
@@ -431,15 +444,13 @@ public final class ClusterTreeService implements ClusterTree {
     }
 
     @Override
-    public ClusterLock lock(String name, Duration patience) throws TreeException, InterruptedException {
-        return LockDirectory.take(this, lockReplica(System::nanoTime), name, patience);
+    public LockDirectory lock(String name, Duration timeout) throws TreeException, InterruptedException {
+        return LockDirectory.take(this, lockReplica(System::nanoTime), name, timeout);
     }
 
     @Override
     public TreeWatch watch(String path, Runnable onChange) {
-        var listener = new PathListener(this, path, onChange);
-        addListener(listener, Map.of(Prompt.PROPERTY, true));
-        return () -> removeListener(listener);
+        return subscriptions.watch(this, path, onChange);
     }
 
     LockDirectory.Replica lockReplica(LongSupplier clock) {

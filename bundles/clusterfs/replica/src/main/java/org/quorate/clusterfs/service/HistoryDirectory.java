@@ -20,14 +20,19 @@ final class HistoryDirectory {
     /** The provider's inodes start here; lower ones belong to other virtual entries. */
     private static final long FIRST_INODE = -1L << 62;
 
+    private @Nullable PastTrees bound;
     private volatile @Nullable PastTrees trees;
 
-    void bind(PastTrees service) {
-        trees = service;
+    synchronized void bind(PastTrees service) {
+        bound = service;
+        trees = GuardedPast.of(service);
     }
 
-    void unbind(PastTrees service) {
-        trees = trees == service ? null : trees;
+    synchronized void unbind(PastTrees service) {
+        if (bound == service) {
+            bound = null;
+            trees = null;
+        }
     }
 
     static boolean isPast(long inode) {

@@ -152,13 +152,25 @@ final class LockDirectory implements ClusterLock {
 
     @Override
     public void close() {
-        beginRelease()
-                .copy()
-                .completeOnTimeout(null, CLOSE_SECONDS, TimeUnit.SECONDS)
-                .join(); // not interruptible
+        awaitRelease(beginRelease());
     }
 
-    private synchronized CompletableFuture<Void> beginRelease() {
+    /** Waits for a bounded time, and is not interruptible. */
+    static void awaitRelease(CompletableFuture<Void> release) {
+        release.copy().completeOnTimeout(null, CLOSE_SECONDS, TimeUnit.SECONDS).join();
+    }
+
+    String path() {
+        return created.path();
+    }
+
+    /** Returns whether the lock was closed or its directory is gone. */
+    boolean isOver() {
+        return closed || current() == null;
+    }
+
+    /** Closes the lock without waiting. */
+    synchronized CompletableFuture<Void> beginRelease() {
         if (!closed) {
             closed = true;
             last = last.thenRunAsync(Supervised.logged(this::release), SENDER);

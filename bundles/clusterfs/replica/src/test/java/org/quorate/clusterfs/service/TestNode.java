@@ -21,6 +21,7 @@ import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumStatus;
 import org.quorate.ring.RingId;
 import org.quorate.spi.quorum.Abstention;
+import org.quorate.spi.store.TreeStore;
 import org.quorate.tree.Prompt;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
@@ -54,6 +55,11 @@ final class TestNode implements AutoCloseable, Quorum {
     private boolean open = true;
 
     TestNode(int id, FakeGroups medium, FakeStore store, int deadlineMillis) {
+        this(id, medium, store, store, deadlineMillis);
+    }
+
+    /** Reaches its store through another one. */
+    TestNode(int id, FakeGroups medium, FakeStore store, TreeStore through, int deadlineMillis) {
         this.id = id;
         this.medium = medium;
         this.store = store;
@@ -62,7 +68,7 @@ final class TestNode implements AutoCloseable, Quorum {
             return () -> abstentions.remove(abstention);
         });
         tree = new ClusterTreeService(
-                new Settings(deadlineMillis), store, (message, code) -> fatal.add(message), mark, quorumEvents);
+                new Settings(deadlineMillis), through, (message, code) -> fatal.add(message), mark, quorumEvents);
         tree.addListener(new Heard(), PROMPT);
         tree.bindQuorum(this);
     }
