@@ -15,6 +15,7 @@
     <module>contract/api</module>
     <module>contract/spi</module>
     <module>node/conditions</module>
+    <module>node/log-service</module>
     <module>node/corosync-conf</module>
     <module>node/corosync-conf-sync</module>
     <module>node/inventory</module>

@@ -57,6 +57,7 @@ class LayeringTest {
             "org.quorate.clusterfs.nio..",
             "org.quorate.settings.replicated..",
             "org.quorate.matrix..",
+            "org.quorate.log..",
             "org.quorate.netcheck.cluster..",
             "org.quorate.transport.knet..",
             "org.quorate.transport.udpu..",
