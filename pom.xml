@@ -39,6 +39,8 @@
     <baseline.version>0.1.0</baseline.version>
     <!-- A bundle that is newer than that release sets this to "none". -->
     <baseline.phase>verify</baseline.phase>
+    <!-- Whether the SDK in the distribution includes Javadoc. -->
+    <sdk.javadoc>true</sdk.javadoc>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
@@ -699,6 +701,7 @@
       <properties>
         <errorprone.arg>-proc:none</errorprone.arg>
         <maven.test.skip>true</maven.test.skip>
+        <sdk.javadoc>false</sdk.javadoc>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>
     </profile>

@@ -341,6 +341,18 @@
       <groupId>io.github.java-diff-utils</groupId>
       <artifactId>java-diff-utils</artifactId>
     </dependency>
+
+    <!-- For the SDK only. The resolver ignores this scope. -->
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.plugin.kit</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.transport.kit</artifactId>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -444,6 +456,28 @@
               <executable>${project.basedir}/src/build/reference.sh</executable>
               <arguments>
                 <argument>${project.build.directory}/quorate</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>sdk-repository</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <classpathScope>test</classpathScope>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>${project.basedir}/src/build/SdkRepository.java</argument>
+                <argument>${maven.multiModuleProjectDirectory}</argument>
+                <argument>${project.version}</argument>
+                <argument>${project.build.directory}/quorate/sdk</argument>
+                <argument>${project.build.directory}/sdk</argument>
+                <argument>${sdk.javadoc}</argument>
+                <classpath/>
               </arguments>
             </configuration>
           </execution>

@@ -46,6 +46,11 @@
       <outputDirectory>etc</outputDirectory>
       <fileMode>0644</fileMode>
     </fileSet>
+    <fileSet>
+      <directory>sdk/templates</directory>
+      <outputDirectory>sdk/templates</outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
     <!-- What only a node with the REST API or the shell over SSH needs is in a folder of its own: others neither load nor resolve it. -->
     <fileSet>
       <directory>target/export/quorate</directory>
