@@ -50,6 +50,21 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.plugin.kit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.transport.kit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.simulator</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- TestPlugin builds bundles from test classes. -->
       <groupId>biz.aQute.bnd</groupId>
       <artifactId>biz.aQute.bndlib</artifactId>

@@ -35,7 +35,8 @@ class DocumentedExamplesTest {
     static List<String> pagesWithExamples() throws IOException {
         try (var files = Files.list(DOCS)) {
             return files.map(file -> file.getFileName().toString())
-                    .filter(page -> page.endsWith(".md") && !examples(page, read(page)).isEmpty())
+                    .filter(page ->
+                            page.endsWith(".md") && !examples(page, read(page)).isEmpty())
                     .sorted()
                     .toList();
         }
@@ -66,7 +67,8 @@ class DocumentedExamplesTest {
     private static List<Example> examples(String page, String text) {
         return BLOCK.matcher(text)
                 .results()
-                .map(block -> new Example(page, text.substring(0, block.start(1)).replaceAll("[^\n]", "") + block.group(1)))
+                .map(block ->
+                        new Example(page, text.substring(0, block.start(1)).replaceAll("[^\n]", "") + block.group(1)))
                 .toList();
     }
 

@@ -57,7 +57,7 @@ class SdkTest {
                   <modules>%s</modules>
                 </project>
                 """.formatted(
-                        KINDS.stream().map(kind -> "<module>acme-" + kind + "</module>").collect(Collectors.joining())));
+                KINDS.stream().map(kind -> "<module>acme-" + kind + "</module>").collect(Collectors.joining())));
         maven = new VendorMaven(directory);
         buildLog = maven.run(directory, "verify", "--fail-at-end", "-DargLine=-XX:TieredStopAtLevel=1");
         for (var kind : KINDS) {
@@ -81,7 +81,8 @@ class SdkTest {
     void theFenceAgentChecksItsParameters() throws Exception {
         node.tryShell("tree:mkdir ha"); // the HA manager may have created it
         node.shell("tree:put ha/fence.cfg 'device pdu fence_acmefence plug=2\nconnect pdu node=n1'");
-        Await.untilAsserted(() -> assertThat(node.tryShell("fence:check n1").toString()).contains("url"));
+        Await.untilAsserted(
+                () -> assertThat(node.tryShell("fence:check n1").toString()).contains("url"));
     }
 
     @Test
@@ -105,7 +106,8 @@ class SdkTest {
 
     @Test
     void theRouteReturnsItsRecord() throws Exception {
-        Await.untilAsserted(() -> assertThat(node.rest().get("acme-rest").body()).contains("\"spareVotes\":0"));
+        Await.untilAsserted(
+                () -> assertThat(node.rest().get("acme-rest").body()).contains("\"spareVotes\":0"));
     }
 
     /** Depends on the simulator, to show that the repository has all that it needs. */
@@ -119,7 +121,8 @@ class SdkTest {
             }
         }
         var project = rebuilt.resolve("project");
-        assertThat(QUORATE.run("plugin", "new", "runtime", project.toString()).exitCode()).isZero();
+        assertThat(QUORATE.run("plugin", "new", "runtime", project.toString()).exitCode())
+                .isZero();
         var pom = project.resolve("pom.xml");
         Files.writeString(pom, Files.readString(pom).replace("org.quorate.plugin.kit", "org.quorate.simulator"));
         maven.run(project, "test", "-Dmaven.test.skip", "--lax-checksums", "-Dquorate.distribution=" + rebuilt);

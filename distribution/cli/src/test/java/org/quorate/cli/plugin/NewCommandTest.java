@@ -60,8 +60,7 @@ class NewCommandTest {
         assertThat(project.resolve("src/test/java/com/example/acmepdu")).isDirectoryContaining("glob:**Test.java");
         try (var files = Files.walk(project)) {
             assertThat(files.filter(Files::isRegularFile))
-                    .allSatisfy(file -> assertThat(
-                                    file + Files.readString(file).replace("$1 __name__", ""))
+                    .allSatisfy(file -> assertThat(file + Files.readString(file).replace("$1 __name__", ""))
                             .doesNotContainPattern("__[A-Za-z]+__"));
         }
     }
@@ -71,7 +70,9 @@ class NewCommandTest {
         Files.createDirectory(project);
         create("fence", "--group", "net.acme", "--name", "switch2", "--package", "net.acme.power");
 
-        var pom = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(project.resolve("pom.xml").toFile());
+        var pom = DocumentBuilderFactory.newInstance()
+                .newDocumentBuilder()
+                .parse(project.resolve("pom.xml").toFile());
         assertThat(List.of("groupId", "artifactId", "quorate.distribution"))
                 .map(element -> pom.getElementsByTagName(element).item(0).getTextContent())
                 .containsExactly("net.acme", "switch2", distribution.toString());
@@ -112,7 +113,8 @@ class NewCommandTest {
 
     @Test
     void removesAPartialProject() {
-        assertThatThrownBy(() -> create("rest", "--package", "x".repeat(300))).hasMessageContaining("cannot create the project");
+        assertThatThrownBy(() -> create("rest", "--package", "x".repeat(300)))
+                .hasMessageContaining("cannot create the project");
         assertThat(project).doesNotExist();
     }
 
