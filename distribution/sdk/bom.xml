@@ -21,6 +21,8 @@ __artifacts__
       <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component.annotations</artifactId><version>@org.osgi.service.component.annotations@</version></dependency>
       <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.jakartars</artifactId><version>@org.osgi.service.jakartars@</version></dependency>
       <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.metatype.annotations</artifactId><version>@org.osgi.service.metatype.annotations@</version></dependency>
+      <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.util.function</artifactId><version>@org.osgi.util.function@</version></dependency>
+      <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.util.promise</artifactId><version>@org.osgi.util.promise@</version></dependency>
       <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.gogo.runtime</artifactId><version>@org.apache.felix.gogo.runtime@</version></dependency>
       <dependency><groupId>jakarta.ws.rs</groupId><artifactId>jakarta.ws.rs-api</artifactId><version>@jakarta.ws.rs-api@</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>@jspecify@</version></dependency>
