@@ -62,6 +62,11 @@ final class NodeCommand implements Callable<Integer> {
     @Option(names = "--local", description = "Same as --engine local.")
     private boolean local;
 
+    @Option(
+            names = "--safe-mode",
+            description = "Start without plugins, and with the built-in version of every bundle.")
+    private boolean safeMode;
+
     /** The values that the shell completes for {@code --engine}. */
     static final class Engines implements Iterable<String> {
         @Override
@@ -83,7 +88,8 @@ final class NodeCommand implements Callable<Integer> {
                 Optional.ofNullable(mount),
                 listenAddress("--rest", rest),
                 listenAddress("--ssh", ssh),
-                engine());
+                engine(),
+                safeMode);
     }
 
     private Optional<String> engine() throws StartException {

@@ -42,8 +42,11 @@ final class NodeFramework {
     /** System property that is true while bundles are being started. The framework itself is already active then. */
     private static final String STARTING = "quorate.starting";
 
+    private static final long POLL_MILLIS = 500;
+
     private final NodeOptions options;
     private final Felix felix;
+    private final ShutdownGuard guard;
 
     private final Path distribution;
 
@@ -56,6 +59,7 @@ final class NodeFramework {
         this.distribution = distribution;
         this.options = options;
         this.felix = new Felix(properties(distribution, options));
+        this.guard = new ShutdownGuard(felix);
     }
 
     /** Returns when all bundles are started, or as many as can be; what failed is in the log. */
@@ -65,11 +69,16 @@ final class NodeFramework {
             felix.init();
             var bundles = install(distribution.resolve("system"));
             felix.start();
-            // By name, so that transports are last: who hears of the ring finds all the rest.
-            bundles.forEach(NodeFramework::start);
+            var plugins = new PluginBoot(felix.getBundleContext());
+            bundles.stream()
+                    .filter(bundle -> PluginBoot.MANAGER.equals(bundle.getSymbolicName()))
+                    .forEach(NodeFramework::start);
+            // By name, so that transports are last: all other services exist when the ring forms.
+            start(bundles, plugins);
             if (options.isReachedFromElsewhere() && !NodeProgram.isShuttingDown()) {
-                startByLevel(install(distribution.resolve("remote")));
+                start(byLevel(install(distribution.resolve("remote"))), plugins);
             }
+            plugins.started();
         } catch (BundleException | IllegalStateException e) {
             if (NodeProgram.isShuttingDown()) {
                 return; // it stops already, and has said why
@@ -89,6 +98,7 @@ final class NodeFramework {
         properties.put("quorate.config", options.config().toString());
         properties.put("quorate.engine", options.engine());
         properties.put("quorate.alone", Boolean.toString(options.alone()));
+        properties.put("quorate.safe.mode", Boolean.toString(options.safeMode()));
         properties.put("quorate.pinned", Boolean.toString(options.pinned()));
         options.name().ifPresent(name -> properties.put("quorate.name", name));
         options.mount().ifPresent(mount -> properties.put("quorate.mount", mount.toString()));
@@ -102,14 +112,21 @@ final class NodeFramework {
         properties.put(Constants.FRAMEWORK_STORAGE_CLEAN, Constants.FRAMEWORK_STORAGE_CLEAN_ONFIRSTINIT);
         properties.put(Constants.FRAMEWORK_BEGINNING_STARTLEVEL, Integer.toString(HIGHEST_LEVEL));
         properties.put(Constants.FRAMEWORK_BOOTDELEGATION, "sun.*");
+        // The home is locked. After a blocked shutdown, the previous framework of this process would still hold this
+        // lock.
+        properties.put("felix.cache.locking", "false");
         properties.put("felix.log.logger", new FrameworkLog());
         properties.put("felix.log.level", "2");
 
         properties.put("ds.delayed.keepInstances", "true");
+        properties.put(
+                "ds.stop.timeout.milliseconds", "5000"); // how long a blocked constructor delays its bundle's stop
         BundleSettings.of(home).ifPresent(settings -> properties.put("configurator.initial", settings.toString()));
         properties.put("felix.fileinstall.dir", home.deploy().toString());
         properties.put(
                 "felix.fileinstall.tmpdir", home.cache().resolve("deploy").toString());
+        properties.put("felix.fileinstall.filter", ".*\\.(cfg|config)"); // JARs belong to the plugin manager
+        properties.put("felix.fileinstall.optionalImportRefreshScope", "managed");
         properties.put("felix.fileinstall.poll", "1000");
         properties.put("felix.fileinstall.noInitialDelay", "true");
         properties.put("felix.fileinstall.log.default", "jul");
@@ -141,11 +158,21 @@ final class NodeFramework {
     }
 
     /** Libraries first. The framework has reached all levels. */
-    private static void startByLevel(List<Bundle> bundles) {
-        bundles.stream()
+    private static List<Bundle> byLevel(List<Bundle> bundles) {
+        return bundles.stream()
                 .sorted(Comparator.comparingInt(
                         bundle -> bundle.adapt(BundleStartLevel.class).getStartLevel()))
-                .forEach(NodeFramework::start);
+                .toList();
+    }
+
+    private static void start(List<Bundle> bundles, PluginBoot plugins) {
+        plugins.installed();
+        for (var bundle : bundles) {
+            plugins.starting(bundle);
+            if (bundle.getState() != Bundle.UNINSTALLED) {
+                start(bundle);
+            }
+        }
     }
 
     private static void start(Bundle bundle) {
@@ -165,17 +192,28 @@ final class NodeFramework {
     /** Waits until somebody stops it. */
     void awaitStop() {
         try {
-            felix.waitForStop(0);
+            while (!hasStopped()) {
+                // the node is running
+            }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Waits briefly for the framework to stop. */
+    private boolean hasStopped() throws InterruptedException {
+        return felix.waitForStop(POLL_MILLIS).getType() != FrameworkEvent.WAIT_TIMEDOUT || guard.hasCompleted();
     }
 
     /** Stops it in order; false if that takes longer than the bound. */
     boolean stop(Duration bound) {
         try {
             felix.stop();
-            return felix.waitForStop(bound.toMillis()).getType() != FrameworkEvent.WAIT_TIMEDOUT;
+            return Thread.ofPlatform()
+                    .name("quorate-await-stop")
+                    .daemon()
+                    .start(this::awaitStop)
+                    .join(bound);
         } catch (BundleException e) {
             LOG.log(Level.SEVERE, "the OSGi framework failed to stop", e);
             return false;

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param engine what orders messages and counts votes: the node's own ring, a corosync daemon, or the local engine
  * @param alone whether the node has no configuration yet, and uses the local engine until it joins a cluster
  * @param pinned whether options fix the configuration or engine, so that the node does not become standalone when its file is removed
+ * @param safeMode whether the node runs only the bundles of the distribution
  */
 record NodeOptions(
         HomeDirectories home,
@@ -23,7 +24,8 @@ record NodeOptions(
         Optional<String> ssh,
         String engine,
         boolean alone,
-        boolean pinned) {
+        boolean pinned,
+        boolean safeMode) {
     static NodeOptions of(NodeRequest request) {
         var home = new HomeDirectories(request.home());
         boolean pinned = request.engine().isPresent() || request.config().isPresent();
@@ -37,7 +39,8 @@ record NodeOptions(
                 request.ssh(),
                 request.engine().orElse(alone ? NodeRequest.LOCAL : NodeRequest.TOTEM),
                 alone,
-                pinned);
+                pinned,
+                request.safeMode());
     }
 
     /** Returns whether the node serves the REST API or the SSH shell. */

@@ -113,6 +113,10 @@ public final class NodeProgram {
                                 + " to create or join a cluster",
                         options.config());
             }
+            if (options.safeMode()) {
+                log.warning(
+                        "safe mode: no plugin is started and no built-in bundle is replaced; restart without --safe-mode to use them");
+            }
             options.mount().ifPresent(mount::start);
             var framework = new NodeFramework(distribution, options);
             // The node may join the ring before all bundles have started.

@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param rest {@code [ADDRESS:]PORT} of the REST API
  * @param ssh {@code [ADDRESS:]PORT} of the SSH shell
  * @param engine one of {@link #ENGINES}; by default it depends on whether the node has a configuration
+ * @param safeMode whether the node runs only the bundles of the distribution
  */
 public record NodeRequest(
         Path home,
@@ -18,7 +19,8 @@ public record NodeRequest(
         Optional<Path> mount,
         Optional<String> rest,
         Optional<String> ssh,
-        Optional<String> engine) {
+        Optional<String> engine,
+        boolean safeMode) {
     /** The engine that runs Totem in this process. */
     public static final String TOTEM = "totem";
 

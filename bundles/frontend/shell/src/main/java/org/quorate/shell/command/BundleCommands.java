@@ -1,9 +1,5 @@
 package org.quorate.shell.command;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,7 +21,7 @@ import org.quorate.spi.command.CommandFailedException;
 @Component(service = BundleCommands.class)
 @GogoCommand(
         scope = "bundle",
-        function = {"list", "start", "stop", "update"})
+        function = {"list", "start", "stop"})
 public final class BundleCommands {
     private final BundleContext context;
 
@@ -55,27 +51,6 @@ public final class BundleCommands {
         return change(bundle, "stop", Bundle::stop);
     }
 
-    /** From where it was installed. */
-    @Descriptor("Updates a bundle from its install location")
-    @Audited
-    public BundleState update(@Descriptor("id or symbolic name") String bundle) throws CommandFailedException {
-        return change(bundle, "update", Bundle::update);
-    }
-
-    /** Until the node starts the next time: then it is what it was installed from. */
-    @Descriptor("Replaces a bundle with a JAR file until the node restarts")
-    @Audited
-    public BundleState update(
-            @Descriptor("id or symbolic name") String bundle, @Descriptor("absolute path of the JAR file") String file)
-            throws CommandFailedException {
-        try (var jar = Files.newInputStream(Path.of(file))) {
-            return change(bundle, "update", updated -> updated.update(jar));
-        } catch (IOException | InvalidPathException e) {
-            throw new CommandFailedException("bundle:update " + bundle + ": cannot read " + file + " (" + e.getMessage()
-                    + "); give the absolute path of the JAR file");
-        }
-    }
-
     private interface Change {
         void apply(Bundle bundle) throws BundleException;
     }
@@ -90,7 +65,7 @@ public final class BundleCommands {
             return state(bundle);
         });
         // Gogo gives the session what its thread, and each that comes of it, prints. What bundles print is for the log.
-        // And a session ends with the bundle of the shell, whose update has to go on.
+        // And a session ends with the bundle of the shell, whose stop has to go on.
         Thread.ofPlatform()
                 .name("quorate-bundle-" + verb)
                 .inheritInheritableThreadLocals(false)

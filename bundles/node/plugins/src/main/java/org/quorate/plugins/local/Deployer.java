@@ -1,0 +1,274 @@
+package org.quorate.plugins.local;
+
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleException;
+import org.quorate.plugin.PluginException;
+import org.quorate.plugins.local.LocalPlugins.Installed;
+import org.quorate.plugins.local.jar.PluginJar;
+
+/** The operations on the plugins of this node. Confined to the manager's thread, except for {@link #list}. */
+final class Deployer {
+    private static final Logger LOG = System.getLogger(Deployer.class.getName());
+
+    private final boolean safeMode;
+    private final Exchange.Framework framework;
+    private final Bundles bundles;
+    private final BuiltIns builtIns;
+    private final JarStore store;
+    private final Installer installer;
+    private final Reconciler reconciler;
+    private final Boot boot;
+
+    private Set<JarStore.StoredFile> loaded;
+    private Set<JarStore.StoredFile> lastListed;
+    private List<Bundle> lastBundles = List.of();
+
+    private volatile Inventory inventory = Inventory.EMPTY;
+
+    /** The list from before a requested change, which is returned until the change is complete. */
+    private volatile @Nullable List<Installed> frozen;
+
+    Deployer(BundleContext context, Path home, boolean safeMode) throws IOException {
+        var settings = LocalSettings.read(home);
+        var remote = Optional.ofNullable(context.getProperty("quorate.distribution"))
+                .map(path -> Path.of(path, "remote"))
+                .filter(Files::isDirectory);
+        this.safeMode = safeMode;
+        this.bundles = new Bundles(context);
+        this.framework = new Exchange.Framework(
+                context,
+                bundles,
+                new Wiring(context, bundles),
+                new Lifecycle(bundles, settings.startTimeout()),
+                new Health(context, settings.startTimeout()));
+        this.builtIns =
+                new BuiltIns(bundles, context.getDataFile("replaced.properties").toPath(), remote);
+        this.store = new JarStore(home, context.getDataFile("jars").toPath(), settings);
+        this.installer = new Installer(framework, builtIns);
+        this.reconciler = new Reconciler(store, bundles, builtIns, installer);
+        this.boot = new Boot(framework, builtIns, reconciler);
+        this.loaded = Set.of();
+        this.lastListed = loaded;
+    }
+
+    /** Called by the launcher when it has installed built-in bundles, and before it starts them. */
+    void builtInsInstalled() throws IOException, InterruptedException {
+        load();
+        if (!safeMode) {
+            boot.installReplacements();
+        }
+    }
+
+    /** Called by the launcher before it starts a built-in bundle, which may have been replaced. */
+    void beforeStarting(Bundle builtIn) throws IOException, InterruptedException {
+        boot.startInPlaceOf(builtIn);
+    }
+
+    /** Starts the plugins, once the node's own bundles have been started. */
+    void start() throws IOException, InterruptedException {
+
+        load();
+        publish();
+        boot.finish();
+        reconcile();
+    }
+
+    private void load() throws IOException {
+        loaded = store.list(Source.DEPLOY);
+        store.load(loaded);
+    }
+
+    /** Applies changes of the deploy directory once it has been the same for two polls, so that a file is not read while it is copied. */
+    void poll() throws IOException, InterruptedException {
+        var listed = store.list(Source.DEPLOY);
+        boolean stable = listed.equals(lastListed);
+        lastListed = listed;
+        if (stable && !listed.equals(loaded)) {
+            loaded = listed;
+            for (var added : store.load(listed)) {
+                if (added.source() == Source.DEPLOY && !safeMode && supersedesCommand(added)) {
+                    store.delete(Source.COMMAND, added.name());
+                }
+            }
+            reconcile();
+        } else if (!bundles.all().equals(lastBundles)) {
+            lastBundles.stream()
+                    .filter(bundle -> Bundles.isManaged(bundle) && bundle.getState() == Bundle.UNINSTALLED)
+                    .forEach(
+                            bundle -> reconciler.reject(
+                                    bundle,
+                                    "it was uninstalled by a command, and returns when the node restarts; delete its file or run plugin:remove"));
+            reconcile();
+        }
+    }
+
+    private boolean supersedesCommand(Candidate deployed) {
+        return store.candidates().getOrDefault(deployed.name(), List.of()).stream()
+                .anyMatch(other -> other.source() == Source.COMMAND
+                        && other.jar().version().compareTo(deployed.jar().version()) <= 0);
+    }
+
+    private void reconcile() throws IOException, InterruptedException {
+        try {
+            publish();
+            if (!safeMode) {
+                reconciler.run();
+            }
+        } finally {
+            lastBundles = bundles.all();
+            publish();
+            store.deleteUnusedCopies();
+        }
+    }
+
+    private void publish() {
+        var idle = safeMode
+                ? "the node runs in safe mode"
+                : "not started yet, or replaces a bundle that is used only with --rest or --ssh";
+        inventory = new Inventory(store.candidates(), reconciler.problems(), store.refused(), idle);
+    }
+
+    /** Can be called from any thread. */
+    List<Installed> list() {
+        var before = frozen;
+        return before != null ? before : inventory.list(bundles.all());
+    }
+
+    PluginJar check(Path file) throws PluginException, IOException, InterruptedException {
+        try {
+            var jar = read(file);
+            install(jar, Source.CLUSTER, Installer.Mode.TRIAL);
+            return jar;
+        } finally {
+            store.deleteUnusedCopies();
+        }
+    }
+
+    void activate(Path file) throws PluginException, IOException, InterruptedException {
+        refuseInSafeMode();
+        try {
+            var jar = read(file);
+            // A rollback may return to a version with fewer services.
+            boolean older = bundles.current(jar.name())
+                    .filter(bundle -> bundle.getVersion().compareTo(jar.version()) > 0)
+                    .isPresent();
+            install(jar, Source.CLUSTER, older ? Installer.Mode.FALLBACK : Installer.Mode.UPDATE);
+        } finally {
+            reconcile();
+        }
+    }
+
+    void deactivate(String name) throws IOException, InterruptedException {
+        if (store.delete(Source.CLUSTER, name)) {
+            reconcile();
+        }
+    }
+
+    /** Replaces a bundle with a file of the same symbolic name. */
+    void update(String name, Path file) throws PluginException, IOException, InterruptedException {
+        refuseInSafeMode();
+        if (first(name)
+                .filter(candidate -> candidate.source() == Source.CLUSTER)
+                .isPresent()) {
+            throw new PluginException(name + " was installed by a rollout; update it with plugin:install");
+        }
+        try {
+            var jar = read(file);
+            if (!jar.name().equals(name)) {
+                throw new PluginException(
+                        file + " contains the bundle " + jar.name() + "; give a JAR with the symbolic name " + name);
+            }
+            install(jar, Source.COMMAND, Installer.Mode.UPDATE);
+        } finally {
+            reconcile();
+        }
+    }
+
+    /** Discards the JAR of {@link #update(String, Path)}, or else loads the bundle again. */
+    void reload(Bundle bundle) throws PluginException, IOException, InterruptedException {
+        var name = Bundles.name(bundle);
+        try {
+            if (store.delete(Source.COMMAND, name)) {
+                return;
+            }
+            var running = store.candidates().getOrDefault(name, List.of()).stream()
+                    .filter(candidate -> candidate.jar().sha256().equals(Bundles.sha256(bundle)))
+                    .findFirst();
+            if (running.isPresent()) {
+                refuse(installer.install(List.of(running.get().jar()), Installer.Mode.UPDATE, () -> {}));
+            } else if (name.equals(Bundles.name(framework.context().getBundle()))) {
+                throw new PluginException("the plugin manager cannot reload itself; restart the node instead");
+            } else {
+                bundle.update();
+            }
+        } catch (BundleException e) {
+            throw new PluginException(e.getMessage() + "; see the node's log for details");
+        } finally {
+            reconcile();
+        }
+    }
+
+    private Optional<Candidate> first(String name) {
+        return store.candidates().getOrDefault(name, List.of()).stream().findFirst();
+    }
+
+    private PluginJar read(Path file) throws PluginException {
+        try {
+            return store.copyAndCheck(file);
+        } catch (PluginException e) {
+            throw new PluginException(file.getFileName() + " was refused: " + e.getMessage());
+        }
+    }
+
+    private void install(PluginJar jar, Source source, Installer.Mode mode)
+            throws PluginException, IOException, InterruptedException {
+        frozen = list();
+        try {
+            var outdated = reconciler.outdated(jar, source);
+            if (outdated.isPresent() && source == Source.CLUSTER) {
+                throw new PluginException(outdated.get());
+            }
+            boolean active = bundles.current(jar.name())
+                    .filter(bundle -> Bundles.sha256(bundle).equals(jar.sha256())
+                            && (Bundles.isStarted(bundle) || Bundles.isFragment(bundle)))
+                    .isPresent();
+            if (!active && !builtIns.isUnused(jar.name())) {
+                refuse(installer.install(List.of(jar), mode, () -> store.save(source, jar)));
+            } else if (mode != Installer.Mode.TRIAL) {
+                store.save(source, jar);
+            }
+            outdated.ifPresent(_ -> LOG.log(
+                    Level.WARNING,
+                    "plugin {0} is older than the built-in bundle, so it runs only until the node restarts",
+                    jar));
+        } catch (PluginException e) {
+            throw new PluginException(jar + " was refused: " + e.getMessage());
+        } finally {
+            publish();
+            frozen = null;
+        }
+    }
+
+    private static void refuse(List<Installer.Unresolved> refusals) throws PluginException {
+        if (!refusals.isEmpty()) {
+            throw new PluginException(refusals.getFirst().reason());
+        }
+    }
+
+    private void refuseInSafeMode() throws PluginException {
+        if (safeMode) {
+            throw new PluginException(
+                    "the node runs in safe mode and installs no plugins; restart it without --safe-mode");
+        }
+    }
+}

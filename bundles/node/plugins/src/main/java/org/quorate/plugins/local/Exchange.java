@@ -1,0 +1,200 @@
+package org.quorate.plugins.local;
+
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.quorate.plugin.PluginException;
+
+/**
+ * One exchange of bundles. The successors are installed and resolved while the old bundles run. The old bundles stay installed until the
+ * successors are healthy, so a rollback needs nothing from a successor, which may be blocked.
+ */
+final class Exchange {
+    private static final Logger LOG = System.getLogger(Exchange.class.getName());
+
+    /** The collaborators of every exchange. */
+    record Framework(BundleContext context, Bundles bundles, Wiring wiring, Lifecycle lifecycle, Health health) {}
+
+    /** The last step of an exchange; if it fails, the exchange is rolled back. */
+    interface Commit {
+        void run() throws IOException;
+    }
+
+    private final Framework framework;
+    private final Bundles bundles;
+    private final Lifecycle lifecycle;
+    private final List<Bundle> old;
+    private final List<Bundle> successors;
+    private final List<Bundle> dependents;
+    private final Set<Bundle> wereStarted;
+
+    /** The successors are hidden and resolved. Changes nothing. */
+    Exchange(Framework framework, List<Bundle> old, List<Bundle> successors) {
+        this.framework = framework;
+        this.bundles = framework.bundles();
+        this.lifecycle = framework.lifecycle();
+        this.old = old;
+        this.successors = successors;
+        this.dependents = framework.wiring().dependents(old, successors);
+        this.wereStarted = Stream.concat(old.stream(), dependents.stream())
+                .filter(Bundles::isStarted)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns why the exchange is impossible in a running node. */
+    Optional<String> obstacle() {
+        return Stream.concat(old.stream(), dependents.stream())
+                .filter(BuiltIns::isFixed)
+                .findFirst()
+                .map(fixed -> "it would restart " + Bundles.name(fixed)
+                        + ", which the node cannot run without; upgrade the distribution instead")
+                .or(() -> dependents.stream()
+                        .filter(bundles::isHidden)
+                        .findFirst()
+                        .map(blocked -> "the blocked bundle " + Bundles.describe(blocked)
+                                + " depends on it; restart the node first"));
+    }
+
+    /** Exchanges bundles that have not been started yet. */
+    void beforeStart() throws PluginException, InterruptedException {
+        rewire(old, successors);
+        removeAll(old);
+    }
+
+    /**
+     * Exchanges running bundles, and rolls back if the successors do not become healthy.
+     *
+     * @param keepServices whether the successors must provide the services of the old bundles
+     */
+    void run(boolean keepServices, Commit commit) throws PluginException, InterruptedException {
+        var health = framework.health();
+        var own = keepServices ? health.services(old) : Set.<String>of();
+        var others = keepServices && old.stream().anyMatch(Lifecycle::isOwn)
+                ? health.services(bundles.all())
+                : Set.<String>of();
+        var ring = new RingWatch(framework.context(), old);
+        try {
+            if (ring.isAffected() && dependents.isEmpty()) {
+                // The ring switches to the new session without a pause if both are open for a moment.
+                startSuccessors();
+                ring.overlap();
+            }
+            stop(dependents);
+            stop(old);
+            rewire(old, successors);
+            startSuccessors();
+            for (var dependent :
+                    dependents.stream().filter(wereStarted::contains).toList()) {
+                lifecycle.start(dependent);
+            }
+            checkSuccessors();
+            health.awaitServices(successors, own);
+            health.awaitServices(bundles.all(), others);
+            Thread.sleep(Health.SETTLE);
+            ring.check();
+            checkSuccessors();
+            commit.run();
+        } catch (PluginException | IOException | RuntimeException e) {
+            rollBack();
+            var problem = e instanceof PluginException ? e.getMessage() : e.toString();
+            throw new PluginException(
+                    problem + (old.isEmpty() ? "; it was uninstalled" : "; the previous version was restored")
+                            + ". Correct the problem and install it again");
+        }
+        removeAll(old);
+    }
+
+    /** Exchanges bundles without a way back, and removes the plugins that no longer resolve. */
+    void force() throws PluginException, InterruptedException {
+        for (var bundle :
+                Stream.concat(dependents.reversed().stream(), old.stream()).toList()) {
+            if (!lifecycle.stop(bundle)) {
+                bundles.hide(bundle);
+            }
+        }
+        rewire(old, successors);
+        removeAll(old);
+        startOrLog(successors);
+        for (var dependent : dependents) {
+            if (bundles.isHidden(dependent)
+                    || (Bundles.isManaged(dependent) && !framework.wiring().resolve(dependent))) {
+                lifecycle.remove(dependent);
+            } else if (wereStarted.contains(dependent)) {
+                startOrLog(List.of(dependent));
+            }
+        }
+    }
+
+    private void startSuccessors() throws PluginException, InterruptedException {
+        for (var successor : successors) {
+            lifecycle.start(successor);
+        }
+    }
+
+    private void checkSuccessors() throws PluginException, InterruptedException {
+        for (var successor : successors) {
+            framework.health().check(successor);
+        }
+    }
+
+    /** A blocked plugin is abandoned, so that it can be replaced. A second HA or fence manager must never start. */
+    private void stop(List<Bundle> running) throws PluginException, InterruptedException {
+        for (var bundle : running.reversed()) {
+            if (!lifecycle.stop(bundle) && (Lifecycle.isOwn(bundle) || dependents.contains(bundle))) {
+                throw new PluginException(Bundles.describe(bundle) + " did not stop");
+            }
+        }
+    }
+
+    private void rewire(List<Bundle> from, List<Bundle> to) throws PluginException, InterruptedException {
+        to.forEach(bundles::show);
+        from.forEach(bundles::hide);
+        // A refresh holds the framework's global lock while it waits for a blocked bundle.
+        if (dependents.stream().allMatch(bundle -> bundle.getState() <= Bundle.RESOLVED)) {
+            framework.wiring().refresh(dependents);
+        }
+    }
+
+    private void rollBack() throws PluginException, InterruptedException {
+        for (var dependent : dependents.reversed()) {
+            lifecycle.stop(dependent);
+        }
+        for (var successor : successors.reversed()) {
+            if (successor.getState() == Bundle.ACTIVE) {
+                lifecycle.stop(successor);
+            }
+        }
+        successors.forEach(bundles::hide);
+        old.forEach(bundles::show);
+        // A fragment stays attached to its host until it is uninstalled.
+        removeAll(successors.stream().filter(Bundles::isFragment).toList());
+        rewire(List.of(), old);
+        startOrLog(Stream.concat(old.stream(), dependents.stream())
+                .filter(wereStarted::contains)
+                .toList());
+        removeAll(successors);
+    }
+
+    private void startOrLog(List<Bundle> stopped) throws InterruptedException {
+        for (var bundle : stopped) {
+            try {
+                lifecycle.start(bundle);
+            } catch (PluginException e) {
+                LOG.log(Level.ERROR, "{0}; run bundle:start or restart the node", e.getMessage());
+            }
+        }
+    }
+
+    private void removeAll(List<Bundle> unused) throws InterruptedException {
+        for (var bundle : unused) {
+            lifecycle.remove(bundle);
+        }
+    }
+}

@@ -1,0 +1,175 @@
+package org.quorate.plugins.local;
+
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.quorate.plugin.PluginException;
+import org.quorate.plugins.local.jar.PluginJar;
+import org.quorate.threads.Supervised;
+
+/** Runs the operations of the {@link Deployer} on one thread, and polls the deploy directory. Thread safe. */
+final class PluginManager implements LocalPlugins {
+    private static final Logger LOG = System.getLogger(PluginManager.class.getName());
+    private static final Duration POLL = Duration.ofMillis(500);
+
+    /** An operation on the manager's thread. */
+    interface Operation {
+        void run(Deployer deployer) throws PluginException, IOException, InterruptedException;
+    }
+
+    private final Deployer deployer;
+    private final boolean safeMode;
+    private final ScheduledThreadPoolExecutor thread = Supervised.executor(Thread.ofPlatform()
+            .name("quorate-plugins")
+            .daemon()
+            .inheritInheritableThreadLocals(false)
+            .factory());
+    private final CountDownLatch started = new CountDownLatch(1);
+    private final Set<CompletableFuture<?>> pending = ConcurrentHashMap.newKeySet();
+    private String lastError = "";
+
+    PluginManager(Deployer deployer, boolean safeMode) {
+        this.deployer = deployer;
+        this.safeMode = safeMode;
+    }
+
+    /** Runs a step of the node's start, and waits for it. A failure is logged, because the node starts without its plugins too. */
+    void duringBoot(Operation step) {
+        try {
+            submit(step);
+        } catch (PluginException e) {
+            if (!thread.isShutdown()) {
+                LOG.log(Level.ERROR, "{0}", e.getMessage());
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Starts the plugins in the background, and accepts changes from then on. */
+    void start() {
+        try {
+            thread.execute(() -> background(Deployer::start));
+            var _ = thread.scheduleWithFixedDelay(
+                    () -> background(Deployer::poll), POLL.toMillis(), POLL.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException _) {
+            // the node is stopping
+        }
+        started.countDown();
+    }
+
+    private void background(Operation operation) {
+        try {
+            operation.run(deployer);
+            lastError = "";
+        } catch (PluginException | IOException e) {
+            if (!thread.isShutdown() && !lastError.equals(e.toString())) {
+                LOG.log(Level.ERROR, "{0}", describe(e));
+            }
+            lastError = e.toString();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Stops the thread. A change in progress is completed, unless the whole node is stopping. */
+    void close(boolean nodeStops) throws InterruptedException {
+        if (nodeStops) {
+            thread.shutdownNow();
+        } else {
+            thread.shutdown();
+        }
+        started.countDown();
+        var _ = thread.awaitTermination(nodeStops ? 2 : 300, TimeUnit.SECONDS);
+        pending.forEach(result -> result.completeExceptionally(stopped()));
+    }
+
+    /** Runs an operation once the node has started. It continues if the caller is interrupted. */
+    void change(Operation operation) throws PluginException, InterruptedException {
+        started.await();
+        submit(operation);
+    }
+
+    private void submit(Operation operation) throws PluginException, InterruptedException {
+        var result = new CompletableFuture<Boolean>();
+        pending.add(result);
+        try {
+            thread.execute(() -> perform(operation, result));
+            result.get();
+        } catch (RejectedExecutionException _) {
+            throw stopped();
+        } catch (ExecutionException e) {
+            throw new PluginException(describe(Objects.requireNonNullElse(e.getCause(), e)));
+        } finally {
+            pending.remove(result);
+        }
+    }
+
+    private void perform(Operation operation, CompletableFuture<Boolean> result) {
+        try {
+            operation.run(deployer);
+            result.complete(true);
+        } catch (InterruptedException _) {
+            result.completeExceptionally(stopped());
+        } catch (PluginException | IOException e) {
+            result.completeExceptionally(e);
+        } catch (RuntimeException | Error e) {
+            result.completeExceptionally(e);
+            throw e;
+        }
+    }
+
+    private static String describe(Throwable failure) {
+        return switch (failure) {
+            case PluginException refusal -> String.valueOf(refusal.getMessage());
+            case IOException _ ->
+                "the plugin files cannot be accessed (" + failure
+                        + "); check the permissions and the free space of the node's home";
+            default -> "the plugin manager failed (" + failure + "); see the node's log";
+        };
+    }
+
+    private static PluginException stopped() {
+        return new PluginException("the plugin manager has stopped; try again when the node is running");
+    }
+
+    @Override
+    public Jar check(Path jar) throws PluginException, InterruptedException {
+        var checked = new CompletableFuture<PluginJar>();
+        change(plugins -> checked.complete(plugins.check(jar)));
+        var result = checked.join();
+        return new Jar(result.name(), result.version().toString(), result.sha256());
+    }
+
+    @Override
+    public void activate(Path jar) throws PluginException, InterruptedException {
+        change(plugins -> plugins.activate(jar));
+    }
+
+    @Override
+    public void deactivate(String name) throws PluginException, InterruptedException {
+        change(plugins -> plugins.deactivate(name));
+    }
+
+    @Override
+    public List<Installed> list() {
+        return deployer.list();
+    }
+
+    @Override
+    public boolean isSafeMode() {
+        return safeMode;
+    }
+}

@@ -1,0 +1,115 @@
+package org.quorate.plugins.local.jar;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
+import org.osgi.framework.Constants;
+import org.osgi.framework.Version;
+import org.quorate.plugin.PluginException;
+
+/** Checks that a file is a complete bundle with an acceptable signature. Thread safe. */
+public final class JarChecks {
+    private static final Pattern NAME = Pattern.compile("[\\w-]+(\\.[\\w-]+)*");
+    private static final int MAX_NAME_CHARS = 200;
+    private static final long MAX_EXPANDED_BYTES = 1L << 30;
+
+    private JarChecks() {}
+
+    /**
+     * Reads the whole file.
+     *
+     * @param trustStore the PEM file with the accepted signers; if empty, unsigned JARs and all signers are accepted
+     * @throws PluginException with the problem and the remedy; the caller adds the name of the file
+     */
+    public static PluginJar read(Path file, Optional<Path> trustStore) throws PluginException {
+        try (var jar = new JarFile(file.toFile(), true)) {
+            readEntries(jar);
+            var manifest = jar.getManifest();
+            var headers = manifest == null ? new Attributes() : manifest.getMainAttributes();
+            var signers = Signatures.signers(jar);
+            var imports = Objects.requireNonNullElse(headers.getValue(Constants.IMPORT_PACKAGE), "");
+            var checked = new PluginJar(file, name(headers), version(headers), sha256(file), imports);
+            if (trustStore.isPresent()) {
+                TrustStore.read(trustStore.get()).check(signers);
+            }
+            return checked;
+        } catch (SecurityException e) {
+            throw Signatures.tampered(String.valueOf(e.getMessage()));
+        } catch (IOException | IllegalArgumentException e) {
+            throw new PluginException(
+                    "the file is truncated or is not a JAR (" + e.getMessage() + "); copy the complete file again");
+        }
+    }
+
+    /** Reading an entry verifies its signed digest. {@link JarFile} does not compare the checksum. */
+    private static void readEntries(JarFile jar) throws IOException, PluginException {
+        var names = new HashSet<String>();
+        var buffer = new byte[64 * 1024];
+        long total = 0;
+        for (var entry : Collections.list(jar.entries())) {
+            if (!names.add(entry.getName()) && !entry.isDirectory()) {
+                throw new PluginException("the JAR contains " + entry.getName() + " twice; rebuild it");
+            }
+            try (var in = new CheckedInputStream(jar.getInputStream(entry), new CRC32())) {
+                for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
+                    total += length;
+                    if (total > MAX_EXPANDED_BYTES) {
+                        throw new PluginException(
+                                "the JAR expands to more than 1 GiB; check that it is the right file");
+                    }
+                }
+                if (in.getChecksum().getValue() != entry.getCrc()) {
+                    throw new IOException(entry.getName() + " has a wrong checksum");
+                }
+            }
+        }
+    }
+
+    private static String name(Attributes headers) throws PluginException {
+        var header = headers.getValue(Constants.BUNDLE_SYMBOLICNAME);
+        if (header == null) {
+            throw new PluginException(
+                    "the JAR is not an OSGi bundle: its manifest has no Bundle-SymbolicName; build it with bnd");
+        }
+        var name = header.split(";", 2)[0].strip();
+        if (name.length() > MAX_NAME_CHARS || !NAME.matcher(name).matches()) {
+            throw new PluginException("Bundle-SymbolicName is invalid; use at most " + MAX_NAME_CHARS
+                    + " letters, digits, dots, hyphens and underscores");
+        }
+        return name;
+    }
+
+    private static Version version(Attributes headers) throws PluginException {
+        var header = headers.getValue(Constants.BUNDLE_VERSION);
+        try {
+            return Version.parseVersion(header);
+        } catch (IllegalArgumentException _) {
+            throw new PluginException(
+                    "Bundle-Version " + header + " is invalid; use the form 1.2.3 or 1.2.3.qualifier");
+        }
+    }
+
+    private static String sha256(Path file) throws IOException {
+        try (var raw = Files.newInputStream(file);
+                var in = new DigestInputStream(raw, MessageDigest.getInstance("SHA-256"))) {
+            in.transferTo(OutputStream.nullOutputStream());
+            return HexFormat.of().formatHex(in.getMessageDigest().digest());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
