@@ -28,8 +28,11 @@ public final class PluginWatch implements AutoCloseable {
     private final PluginOrigin origin;
     private final Duration timeout;
     private final Consumer<PluginFaultException> onFault;
-    private final ScheduledThreadPoolExecutor timer =
-            Supervised.executor(Thread.ofVirtual().name("quorate-plugin-timer").factory());
+
+    /** A platform thread, because the ring can depend on it while a plugin occupies all carriers of virtual threads. */
+    private final ScheduledThreadPoolExecutor timer = Supervised.executor(
+            Thread.ofPlatform().name("quorate-plugin-timer").daemon().factory());
+
     private volatile @Nullable Call current;
 
     /**

@@ -1,5 +1,6 @@
 package org.quorate.ring;
 
+import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
 
 /** Sends administrative requests to ring members, including corosync nodes. Can be called from any thread. */
@@ -17,4 +18,15 @@ public interface RingControl {
      * @return false if the node is not a ring member, in which case nothing is sent
      */
     boolean kill(int nodeId, String reason);
+
+    /**
+     * Tests whether this node can switch to a transport while the ring runs, by opening it alongside the active one. Changes nothing,
+     * and does not test whether the transport reaches other nodes. May block for a few seconds.
+     *
+     * @param name a value of {@code totem.transport}
+     * @return the problem and its remedy; empty if there is none
+     */
+    default Optional<String> checkTransport(String name) {
+        return Optional.empty();
+    }
 }

@@ -11,15 +11,15 @@ public interface EngineContext {
     int localNodeId();
 
     /**
-     * Sends a message to the same engine on all members, including this one. Call only on the ring thread.
+     * Sends a message to the same engine on all members, including this one. Call only on the engine's thread.
      *
      * @param body the payload; the ring prepends the 16-byte header
      */
     void send(int function, ByteBuffer body);
 
-    /** Runs a task on the ring thread as soon as that thread is free. Can be called from any thread. */
+    /** Runs a task on the engine's thread as soon as that thread is free. Can be called from any thread. */
     void execute(Runnable task);
 
-    /** Runs a task on the ring thread after a delay. Call only on the ring thread. */
+    /** Runs a task on the engine's thread after a delay. Call only on the engine's thread. */
     void schedule(Duration delay, Runnable task);
 }

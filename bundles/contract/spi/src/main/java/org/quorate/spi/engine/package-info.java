@@ -2,7 +2,8 @@
  * Defines service engines: state machines that are replicated over the ring alongside the process groups and
  * synchronise after each membership change. They correspond to corosync's service engines, such as votequorum and cmap.
  *
- * <p>All methods are called on the ring thread and must not block.
+ * <p>All methods except {@code serviceId} are called on one thread, the engine's thread, and must not block. For a built-in engine
+ * that is the ring thread.
  */
 @Export
 @Version("1.0.0")

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 import org.osgi.annotation.versioning.ProviderType;
 
-/** Receives the frames and events of a transport session, on the ring thread. */
+/** Receives the frames and events of a transport session, on the session's I/O thread. */
 @ProviderType
 public interface FrameReceiver {
     /**

@@ -14,7 +14,7 @@ public interface Transport {
     String NAME = "transport.name";
 
     /**
-     * Opens the links. Called on the ring thread.
+     * Opens the links. Called on the session's I/O thread.
      *
      * @throws IOException if an address cannot be bound; the message must name the address, the port and the remedy
      */

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.osgi.annotation.versioning.ConsumerType;
 import org.quorate.ring.LinkStatus;
 
-/** The open links to all configured nodes. Methods are called on the ring thread unless they state otherwise. */
+/** The open links to all configured nodes. Methods are called on the session's I/O thread unless they state otherwise. */
 @ConsumerType
 public interface TransportSession extends AutoCloseable {
     /**

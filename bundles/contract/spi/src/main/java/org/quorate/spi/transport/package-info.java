@@ -2,7 +2,8 @@
  * The extension point for transports, which carry datagrams between the configured nodes. As with UDP, delivery is
  * unordered and unreliable.
  *
- * <p>A session is confined to the ring thread, except for the methods that state otherwise. {@code totem.transport}
+ * <p>A session is confined to one I/O thread, except for the methods that state otherwise. For a built-in transport that
+ * is the ring thread; each session of a plugin has a thread of its own. {@code totem.transport}
  * selects the transport: the highest-ranked service whose property {@value org.quorate.spi.transport.Transport#NAME}
  * has that value is used.
  */

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.annotations.GogoCommand;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ConfigurationException;
 import org.quorate.ring.ClusterRing;
+import org.quorate.ring.RingControl;
 import org.quorate.shell.result.TransportState;
 import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
@@ -34,8 +36,8 @@ public final class TransportCommands {
     private static final String NAME = "transport.name";
 
     private static final String TRANSPORTS = "org.quorate.spi.transport.Transport";
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final Duration LOOK = Duration.ofMillis(50);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration POLL = Duration.ofMillis(50);
 
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
@@ -48,6 +50,12 @@ public final class TransportCommands {
             policy = ReferencePolicy.DYNAMIC,
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable ActiveConfiguration configuration;
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable RingControl control;
 
     private final BundleContext context;
 
@@ -92,19 +100,43 @@ public final class TransportCommands {
         if (list().stream().noneMatch(transport -> transport.name().equals(name))) {
             throw new CommandFailedException("transport " + name + " is not installed; see transport:list");
         }
-        if (!name.equals(used())) {
-            write(name);
-            for (long left = PATIENCE.toMillis(); left > 0 && !name.equals(used()); left -= LOOK.toMillis()) {
-                pause();
-            }
+        var before = Required.service(configuration, "configuration")
+                .cluster()
+                .totem()
+                .transport();
+        var problem = problem(name);
+        if (problem.isPresent()) {
+            throw new CommandFailedException(
+                    "cannot switch to transport " + name + ": " + problem.get() + "\nnothing was changed");
         }
-        return name.equals(used())
-                ? name + " is in use"
-                : name + " is on standby alongside " + used()
-                        + ": the ring switches when all members have it and can reach each other over it; see the node's log";
+        if (!name.equals(before)) { // a second version on this node alone would not match that of the other nodes
+            write(name, "nothing was changed");
+        }
+        for (long left = TIMEOUT.toMillis(); left > 0 && !name.equals(used()); left -= POLL.toMillis()) {
+            pause();
+        }
+        if (name.equals(used())) {
+            return name + " is in use";
+        }
+        problem = problem(name);
+        if (problem.isPresent()) {
+            if (!name.equals(before)) {
+                write(before, "corosync.conf still selects " + name + ", which has failed");
+            }
+            throw new CommandFailedException("cannot switch to transport " + name + ": " + problem.get()
+                    + "\ncorosync.conf selects " + before + "; compare totem.config_version with the other nodes");
+        }
+        return name + " is on standby alongside " + used()
+                + ": the ring switches when all members have it and can reach each other over it; see the node's log";
     }
 
-    private void write(String name) throws CommandFailedException {
+    private Optional<String> problem(String name) throws CommandFailedException {
+        return name.equals(used())
+                ? Optional.empty()
+                : Required.service(control, "built-in ring").checkTransport(name);
+    }
+
+    private void write(String name, String otherwise) throws CommandFailedException {
         var active = Required.service(configuration, "configuration");
         long version = active.cluster().configVersion() + 1;
         var next = active.cluster()
@@ -114,7 +146,7 @@ public final class TransportCommands {
         try {
             active.replace(next.text(), "transport:swap");
         } catch (ConfigurationException e) {
-            throw new CommandFailedException(e.getMessage() + "\nnothing was changed");
+            throw new CommandFailedException(e.getMessage() + "\n" + otherwise);
         }
     }
 
@@ -124,7 +156,7 @@ public final class TransportCommands {
 
     private static void pause() throws CommandFailedException {
         try {
-            Thread.sleep(LOOK);
+            Thread.sleep(POLL);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new CommandFailedException("interrupted; the transport may still change, see transport:list");

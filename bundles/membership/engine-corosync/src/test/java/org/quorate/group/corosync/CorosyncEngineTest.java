@@ -4,13 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
@@ -19,10 +23,14 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.group.GroupException;
+import org.quorate.group.GroupListener;
 import org.quorate.group.GroupMember;
 import org.quorate.group.MembershipChange;
 import org.quorate.group.ProcessGroup;
+import org.quorate.quorum.QuorumListener;
 import org.quorate.quorum.QuorumRefusedException;
 import org.quorate.quorum.QuorumStatus;
 import org.quorate.quorum.QuorumStatus.Flag;
@@ -82,6 +90,31 @@ class CorosyncEngineTest {
         var group = started.join("tree\0", heard);
         heard.await("members 1");
         return group;
+    }
+
+    // ---- plugins
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void listenersThatThrowOrBlockDoNotStopTheEngine(boolean blocking) throws Exception {
+        var release = blocking ? new CompletableFuture<Boolean>() : CompletableFuture.completedFuture(true);
+        var calls = new Semaphore(0);
+        var plugin = Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {QuorumListener.class, GroupListener.class}, (_, _, _) -> {
+                    calls.release();
+                    release.join();
+                    throw new NoClassDefFoundError("com/example/Missing");
+                });
+        daemon.start();
+        var started = engine();
+        var quorum = new CorosyncQuorum(started);
+        quorum.addListener((QuorumListener) plugin);
+        started.join("plugin", (GroupListener) plugin);
+        assertThat(calls.tryAcquire(2, DEADLINE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        joined(started).send(DEADLINE, text("a"));
+        heard.await("message a");
+        quorum.removeListener((QuorumListener) plugin);
+        release.complete(true);
     }
 
     // ---- groups

@@ -4,16 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.quorate.containment.PluginFaults;
+import org.quorate.containment.PluginOrigin;
 import org.quorate.group.GroupException;
 import org.quorate.group.GroupListener;
 import org.quorate.group.GroupMember;
 import org.quorate.group.MembershipChange;
 import org.quorate.node.NodeIdentity;
+import org.quorate.quorum.QuorumListener;
 import org.quorate.quorum.QuorumRefusedException;
 
 class LocalEngineTest {
@@ -78,6 +83,40 @@ class LocalEngineTest {
         engine.close();
         assertThat(next()).isEqualTo("members 1");
         assertThat(next()).isEqualTo("expelled: the engine is stopping");
+    }
+
+    /** A proxy counts as a plugin. Each call is recorded, waits for the release, and then throws. */
+    private <T> T faulty(Class<T> type, CompletableFuture<?> release) {
+        return type.cast(Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {type}, (_, method, _) -> {
+            heard.add(method.getName());
+            release.join();
+            throw new NoClassDefFoundError("com/example/Missing");
+        }));
+    }
+
+    @Test
+    void aListenerThatThrowsIsNamedAndReceivesTheNextEvent() throws Exception {
+        var plugin = faulty(GroupListener.class, CompletableFuture.completedFuture(true));
+        try (var group = engine.join("g", plugin)) {
+            group.send(SOON, bytes("a"));
+            assertThat(next()).isEqualTo("membershipChanged");
+            assertThat(next()).isEqualTo("delivered");
+            assertThat(PluginFaults.last(PluginOrigin.of(plugin).name()))
+                    .hasValueSatisfying(fault -> assertThat(fault.description()).contains("NoClassDefFoundError"));
+        }
+    }
+
+    @Test
+    void aBlockedQuorumListenerDelaysNoOtherListener() throws Exception {
+        var release = new CompletableFuture<Boolean>();
+        var quorum = new LocalQuorum(engine, new NodeIdentity(0, "hp1"));
+        var plugin = faulty(QuorumListener.class, release);
+        quorum.addListener(plugin);
+        assertThat(next()).isEqualTo("quorumChanged");
+        quorum.addListener(status -> heard.add("quorate " + status.quorate()));
+        assertThat(next()).isEqualTo("quorate true");
+        quorum.removeListener(plugin);
+        release.complete(true);
     }
 
     @Test

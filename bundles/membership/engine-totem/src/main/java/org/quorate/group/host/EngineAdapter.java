@@ -45,7 +45,9 @@ final class EngineAdapter implements Service, EngineContext {
      * @param whenSaid run once all members have what it said on its way out; at once if it says nothing
      */
     void detach(Runnable whenSaid) {
-        engine.detached();
+        if (!gone) {
+            engine.detached();
+        }
         gone = true;
         finished = whenSaid;
         finishWhenSaid(); // where the token rests, it has come back already

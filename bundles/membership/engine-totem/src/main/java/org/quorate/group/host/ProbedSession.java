@@ -24,18 +24,20 @@ final class ProbedSession implements FrameReceiver {
     private long asked;
     private boolean carrying;
 
-    private ProbedSession(String name, Transport transport, TransportSettings settings, FrameReceiver receiver)
+    private ProbedSession(
+            SessionOpener opener, String name, Transport transport, TransportSettings settings, FrameReceiver receiver)
             throws IOException {
         this.name = name;
         this.transport = transport;
         this.settings = settings;
         this.receiver = receiver;
-        this.session = transport.open(settings, this);
+        this.session = opener.open(transport, settings, this);
     }
 
-    static ProbedSession open(String name, Transport transport, TransportSettings settings, FrameReceiver receiver)
+    static ProbedSession open(
+            SessionOpener opener, String name, Transport transport, TransportSettings settings, FrameReceiver receiver)
             throws IOException {
-        return new ProbedSession(name, transport, settings, receiver);
+        return new ProbedSession(opener, name, transport, settings, receiver);
     }
 
     String name() {
@@ -49,6 +51,10 @@ final class ProbedSession implements FrameReceiver {
 
     TransportSession session() {
         return session;
+    }
+
+    boolean hasFailed() {
+        return session instanceof PluginSession plugin && plugin.hasFailed();
     }
 
     Transport transport() {

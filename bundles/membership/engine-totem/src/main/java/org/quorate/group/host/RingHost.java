@@ -7,8 +7,10 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +20,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.quorate.containment.PluginCalls;
+import org.quorate.containment.PluginFaultException;
+import org.quorate.containment.PluginOrigin;
 import org.quorate.group.host.Counters.Counter;
 import org.quorate.ring.LinkStatus;
 import org.quorate.ring.RingPhase;
@@ -76,6 +81,9 @@ final class RingHost implements Executive.Host {
     private final Departures departures = new Departures();
     private final Intake intake;
     private final Reception reception;
+    private final Transports transports;
+    private final SessionOpener opener = new SessionOpener(transport -> execute(() -> failed(transport)));
+    private final Duration pluginTimeout;
     private final Wire wire;
     private final Engines engines;
     private final LiveSettings live;
@@ -89,6 +97,7 @@ final class RingHost implements Executive.Host {
     private volatile org.quorate.ring.RingId installed = org.quorate.ring.RingId.NONE;
     private volatile List<Integer> members = List.of();
     private boolean started;
+    private boolean retryScheduled;
 
     RingHost(
             NodeSettings settings,
@@ -100,7 +109,9 @@ final class RingHost implements Executive.Host {
             RemovedNodes removed) {
         this.self = settings.nodeId();
         this.reception = new Reception(this, counters, removed, settings);
-        this.wire = new Wire(settings.links(), reception);
+        this.wire = new Wire(settings.links(), reception, opener);
+        this.transports = transports;
+        this.pluginTimeout = SessionOpener.pluginTimeout(settings.links());
         this.journal = journal;
         this.fatal = fatal;
         this.executive = new Executive(settings.ring(), this);
@@ -279,15 +290,58 @@ final class RingHost implements Executive.Host {
         await(() -> {
             live.lost(transport);
             replacement.lost(transport);
+            opener.forget(transport);
         });
     }
 
+    /** As {@link org.quorate.ring.RingControl#checkTransport}. */
+    Optional<String> check(Transport transport, String name) {
+        var problem = new CompletableFuture<Optional<String>>();
+        execute(() -> problem.complete(tryBeside(transport, name)));
+        return problem.completeOnTimeout(Optional.of("the ring does not respond; try again"), 15, TimeUnit.SECONDS)
+                .join();
+    }
+
+    private Optional<String> tryBeside(Transport transport, String name) {
+        if (wire.isOpen() && isSynchronised() && isMixed()) {
+            return Optional.of(
+                    "a member runs corosync, which cannot change its transport at run time; edit corosync.conf and restart all nodes");
+        }
+        try {
+            wire.tryBeside(transport, name);
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(
+                    "it cannot be opened alongside " + wire.name() + ": " + e.getMessage()
+                            + "\ntwo transports need different ports unless both are built in; otherwise edit corosync.conf and restart all nodes");
+        }
+    }
+
     void attach(ServiceEngine engine) {
+        if (!PluginOrigin.of(engine).builtIn()) {
+            attachPlugin(engine);
+            return;
+        }
         await(() -> {
             engines.attach(engine);
             openTransport();
             reform();
         });
+    }
+
+    private void attachPlugin(ServiceEngine engine) {
+        try {
+            int id = PluginCalls.call(engine, "ServiceEngine.serviceId", pluginTimeout, engine::serviceId);
+            await(() -> {
+                if (engines.attachPlugin(engine, id, pluginTimeout)) {
+                    reform();
+                }
+            });
+        } catch (PluginFaultException _) {
+            // recorded; the ring continues without the engine
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Lets the engine say goodbye in the ring it is in, and forms the next ring without it. */
@@ -458,7 +512,7 @@ final class RingHost implements Executive.Host {
                 return;
             }
         } catch (IOException _) {
-            timers.schedule(System.nanoTime() + RETRY_NANOS, this::openTransport);
+            retryTransport();
             return;
         }
         if (!started) {
@@ -467,6 +521,35 @@ final class RingHost implements Executive.Host {
                 event(new RingEvent.Started(journal.read()));
             } catch (IOException e) {
                 cannotPersist(e);
+            }
+        }
+    }
+
+    private void retryTransport() {
+        if (!retryScheduled) {
+            retryScheduled = true;
+            timers.schedule(System.nanoTime() + RETRY_NANOS, () -> {
+                retryScheduled = false;
+                openTransport();
+            });
+        }
+    }
+
+    /** Replaces the failed session of a plugin with one of another provider, or else opens it again later. */
+    private void failed(Transport transport) {
+        transports.failed(transport);
+        wire.closeFailed();
+        if (wire.uses(transport) && wire.isOpen()) {
+            return; // the fault was in a second session
+        }
+        replacement.lost(transport);
+        if (wire.uses(transport)) {
+            var other = transports.find(wire.name()).filter(found -> !wire.uses(found));
+            if (other.isPresent()) {
+                LOG.log(Level.WARNING, "transport {0}: falling back to {1}", wire.name(), PluginOrigin.of(other.get()));
+                useNow(other.get());
+            } else {
+                retryTransport();
             }
         }
     }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
@@ -21,6 +22,7 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ConfigurationException;
+import org.quorate.containment.PluginOrigin;
 import org.quorate.group.GroupListener;
 import org.quorate.group.GroupMember;
 import org.quorate.group.ProcessGroup;
@@ -56,6 +58,10 @@ public final class TotemGroups
     private final int pid = (int) ProcessHandle.current().pid();
     private final OpenGroups<LocalProcess> groups = new OpenGroups<>();
     private final Map<ServiceReference<Transport>, Transport> transports = new ConcurrentHashMap<>();
+
+    /** Transports that have had a fault since they were registered. */
+    private final Set<ServiceReference<Transport>> failed = ConcurrentHashMap.newKeySet();
+
     private final boolean engineExpected;
     private boolean engineSeen;
     private String transport;
@@ -233,6 +239,7 @@ public final class TotemGroups
 
     synchronized void removeTransport(ServiceReference<Transport> reference) {
         var gone = transports.remove(reference);
+        failed.remove(reference);
         chooseTransport();
         if (gone != null) {
             host.forget(gone);
@@ -268,8 +275,11 @@ public final class TotemGroups
     }
 
     private @Nullable ServiceReference<Transport> best(String name) {
-        return Preference.best(transports.keySet().stream()
-                        .filter(reference -> names(reference).contains(name)))
+        var named = transports.keySet().stream()
+                .filter(reference -> names(reference).contains(name))
+                .toList();
+        return Preference.best(named.stream().filter(reference -> !failed.contains(reference)))
+                .or(() -> Preference.best(named.stream()))
                 .orElse(null);
     }
 
@@ -280,6 +290,16 @@ public final class TotemGroups
         @Override
         public Optional<Transport> find(String name) {
             return Optional.ofNullable(best(name)).map(transports::get);
+        }
+
+        @Override
+        @SuppressWarnings("ReferenceEquality") // equals would be plugin code
+        public void failed(Transport faulty) {
+            transports.forEach((reference, candidate) -> {
+                if (candidate == faulty && failed.add(reference)) {
+                    later(TotemGroups.this::chooseTransport);
+                }
+            });
         }
 
         @Override
@@ -334,6 +354,20 @@ public final class TotemGroups
     @Override
     public void reload() {
         host.execute(() -> host.send(Cfg.reload()));
+    }
+
+    @Override
+    public Optional<String> checkTransport(String name) {
+        var reference = best(name);
+        var candidate = reference == null ? null : transports.get(reference);
+        if (candidate == null) {
+            return Optional.of("no bundle provides it; see transport:list");
+        }
+        if (failed.contains(reference)) {
+            return Optional.of(
+                    "plugin " + PluginOrigin.of(candidate) + " has failed; see plugin:list, then update or restart it");
+        }
+        return host.check(candidate, name);
     }
 
     @Override

@@ -8,6 +8,9 @@ interface Transports {
     /** The one of that name that is preferred. */
     Optional<Transport> find(String name);
 
+    /** Records a fault of a plugin's transport. From now on, {@link #find} prefers any other provider of the name. */
+    void failed(Transport transport);
+
     /** That one is used now. */
     void turned(String name);
 

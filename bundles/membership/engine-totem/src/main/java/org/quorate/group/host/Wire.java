@@ -31,6 +31,7 @@ final class Wire {
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final FrameReceiver receiver;
+    private final SessionOpener opener;
     private final ByteBuffer encoded =
             ByteBuffer.allocateDirect(FrameCodec.MAX_BYTES).order(ByteOrder.LITTLE_ENDIAN);
 
@@ -50,7 +51,8 @@ final class Wire {
     /** Why the last attempt to open a session failed; null once one is open. */
     private volatile @Nullable OpenFailure failure;
 
-    Wire(TransportSettings settings, FrameReceiver receiver) {
+    Wire(TransportSettings settings, FrameReceiver receiver, SessionOpener opener) {
+        this.opener = opener;
         this.settings = settings;
         this.receiver = receiver;
     }
@@ -125,7 +127,7 @@ final class Wire {
     }
 
     private ProbedSession open(Transport next, String nextName, TransportSettings with) throws IOException {
-        var opened = ProbedSession.open(nextName, next, with, receiver);
+        var opened = ProbedSession.open(opener, nextName, next, with, receiver);
         LOG.log(Level.INFO, "transport {0}: open", nextName);
         return opened;
     }
@@ -157,6 +159,15 @@ final class Wire {
         closeBeside();
         turned = false;
         beside = open(next, nextName, with);
+    }
+
+    /** Opens and closes a session alongside the active one, unless one of that name is open already. */
+    void tryBeside(Transport next, String nextName) throws IOException {
+        if (beside == null || !beside.name().equals(nextName)) {
+            ProbedSession.open(opener, nextName, next, settings, receiver)
+                    .session()
+                    .close();
+        }
     }
 
     boolean hasBeside() {
@@ -269,8 +280,23 @@ final class Wire {
         return found;
     }
 
+    /** Closes the sessions of plugins that have failed. */
+    void closeFailed() {
+        if (beside != null && beside.hasFailed()) {
+            closeBeside();
+        }
+        var current = active;
+        if (current != null && current.hasFailed()) {
+            closeActive();
+        }
+    }
+
     void close() {
         closeBeside();
+        closeActive();
+    }
+
+    private void closeActive() {
         var current = active;
         if (current != null) {
             active = null;

@@ -132,11 +132,11 @@ class LiveSettingsTest {
         var plan = Plan.with(2, Set.of(0), NEW);
         hosts.get(0).use(plan.of(1));
         hosts.get(1).use(plan.of(2));
-        awaitUpdates(2);
+        network.awaitUpdates(2);
         turn();
         assertThat(network.updates).hasSize(2).allMatch(LiveSettingsTest::isLoaded);
         hosts.get(2).use(plan.of(3));
-        awaitUpdates(9);
+        network.awaitUpdates(9);
         var updates = network.updates;
         assertThat(updates.subList(0, 3)).allMatch(LiveSettingsTest::isLoaded);
         for (int id = 1; id <= 3; id++) {
@@ -175,10 +175,10 @@ class LiveSettingsTest {
     void encryptionBeginsAndEndsWithoutAPause() throws Exception {
         start(Plan.with(1, Set.of(0), Optional.empty()));
         use(Plan.with(2, Set.of(0), NEW));
-        awaitUpdates(9);
+        network.awaitUpdates(9);
         assertThat(network.updates.getFirst().accepted()).isEqualTo(NEW);
         use(Plan.with(3, Set.of(0), Optional.empty()));
-        awaitUpdates(18);
+        network.awaitUpdates(18);
         assertThat(network.updates.get(9).encryption()).isEqualTo(NEW);
         assertThat(network.updates.get(9).accepted()).contains(Encryption.NONE);
         assertThat(network.updates.getLast().encryption()).isEmpty();
@@ -190,7 +190,7 @@ class LiveSettingsTest {
         start(Plan.with(1, Set.of(0), OLD));
         var plan = Plan.with(2, Set.of(0, 1), OLD);
         hosts.get(1).use(plan.of(2));
-        awaitUpdates(1);
+        network.awaitUpdates(1);
         turn();
         assertThat(network.updates).containsExactly(plan.of(2).links());
     }
@@ -201,13 +201,13 @@ class LiveSettingsTest {
         network.down.add(1);
         var plan = Plan.with(2, Set.of(1), OLD);
         use(plan);
-        awaitUpdates(3);
+        network.awaitUpdates(3);
         turn();
         assertThat(network.updates)
                 .hasSize(3)
                 .allMatch(update -> linksOf(update).equals(Set.of(0, 1)));
         network.down.clear();
-        awaitUpdates(6);
+        network.awaitUpdates(6);
         assertThat(network.updates.subList(3, 6))
                 .allMatch(update -> linksOf(update).equals(Set.of(1)));
         assertThat(hosts.getFirst().status().ring()).isEqualTo(ring);
@@ -225,7 +225,7 @@ class LiveSettingsTest {
         turn();
         assertThat(network.updates).isEmpty();
         use(Plan.with(3, Set.of(0), NEW));
-        awaitUpdates(9);
+        network.awaitUpdates(9);
         assertThat(network.updates.getLast().encryption()).isEqualTo(NEW);
     }
 
@@ -233,12 +233,12 @@ class LiveSettingsTest {
     void aChangeThatIsTakenBackBeforeAllHaveLoadedItLeavesNothing() throws Exception {
         start(Plan.with(1, Set.of(0), OLD));
         hosts.get(0).use(Plan.with(2, Set.of(0), NEW).of(1));
-        awaitUpdates(1);
+        network.awaitUpdates(1);
         hosts.get(0).use(Plan.with(3, Set.of(0), OLD).of(1));
-        awaitUpdates(2);
+        network.awaitUpdates(2);
         hosts.get(1).use(Plan.with(2, Set.of(0), NEW).of(2));
         hosts.get(2).use(Plan.with(2, Set.of(0), NEW).of(3));
-        awaitUpdates(4);
+        network.awaitUpdates(4);
         turn();
         assertThat(network.updates.get(1))
                 .isEqualTo(Plan.with(3, Set.of(0), OLD).of(1).links());
@@ -366,25 +366,14 @@ class LiveSettingsTest {
             assertThat(transports.used().poll(DEADLINE.toSeconds(), TimeUnit.SECONDS))
                     .isEqualTo(name);
         }
-        long end = System.nanoTime() + DEADLINE.toNanos();
-        while (network.sessions() + other.sessions() > 3 && System.nanoTime() - end < 0) {
-            Thread.onSpinWait();
-        }
-        assertThat(network.sessions() + other.sessions()).isEqualTo(3);
+        network.awaitSessions(name.equals("memory") ? 3 : 0);
+        other.awaitSessions(name.equals("memory") ? 0 : 3);
     }
 
     private void use(Plan plan) {
         for (int id = 1; id <= 3; id++) {
             hosts.get(id - 1).use(plan.of(id));
         }
-    }
-
-    private void awaitUpdates(int count) {
-        long end = System.nanoTime() + DEADLINE.toNanos();
-        while (network.updates.size() < count && System.nanoTime() - end < 0) {
-            Thread.onSpinWait();
-        }
-        assertThat(network.updates).hasSizeGreaterThanOrEqualTo(count);
     }
 
     /** A message of each node that all have: whatever was said before it has been heard. */

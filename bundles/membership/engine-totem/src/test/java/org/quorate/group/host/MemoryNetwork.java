@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ring.LinkQuality;
 import org.quorate.ring.LinkStatus;
@@ -33,6 +34,7 @@ final class MemoryNetwork implements Transport {
     public TransportSession open(TransportSettings settings, FrameReceiver receiver) {
         var session = new Session(settings, receiver);
         sessions.add(session);
+        changed();
         return session;
     }
 
@@ -70,6 +72,30 @@ final class MemoryNetwork implements Transport {
     /** How many sessions are open. */
     int sessions() {
         return sessions.size();
+    }
+
+    void awaitSessions(int count) throws InterruptedException {
+        await(() -> sessions.size() == count, count + " sessions");
+    }
+
+    void awaitUpdates(int count) throws InterruptedException {
+        await(() -> updates.size() >= count, count + " updates");
+    }
+
+    private synchronized void await(BooleanSupplier condition, String what) throws InterruptedException {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+        while (!condition.getAsBoolean()) {
+            long left = deadline - System.nanoTime();
+            if (left <= 0) {
+                throw new AssertionError(
+                        "waited for " + what + "; " + sessions.size() + " sessions, " + updates.size() + " updates");
+            }
+            TimeUnit.NANOSECONDS.timedWait(this, left);
+        }
+    }
+
+    private synchronized void changed() {
+        notifyAll();
     }
 
     /** A link on which nothing can be bound. */
@@ -154,6 +180,7 @@ final class MemoryNetwork implements Transport {
             }
             settings = next;
             updates.add(next);
+            changed();
         }
 
         @Override
@@ -170,6 +197,7 @@ final class MemoryNetwork implements Transport {
         @Override
         public void close() {
             sessions.remove(this);
+            changed();
         }
     }
 }

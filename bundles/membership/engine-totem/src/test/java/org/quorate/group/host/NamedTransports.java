@@ -18,6 +18,9 @@ record NamedTransports(Map<String, Transport> all, BlockingQueue<String> used) i
     }
 
     @Override
+    public void failed(Transport transport) {}
+
+    @Override
     public void turned(String name) {
         used.add(name);
     }

@@ -28,15 +28,18 @@ class ReplacementTest {
 
     private final List<String> told = new ArrayList<>();
     private final List<ByteBuffer> delivered = new ArrayList<>();
-    private final Wire wire = new Wire(settings(), new FrameReceiver() {
-        @Override
-        public void received(ByteBuffer frame) {
-            delivered.add(frame);
-        }
+    private final Wire wire = new Wire(
+            settings(),
+            new FrameReceiver() {
+                @Override
+                public void received(ByteBuffer frame) {
+                    delivered.add(frame);
+                }
 
-        @Override
-        public void dropped(Drop reason) {}
-    });
+                @Override
+                public void dropped(Drop reason) {}
+            },
+            new SessionOpener(_ -> {}));
     private final Fake old = new Fake("old");
     private final Fake newer = new Fake("newer");
 

@@ -15,9 +15,19 @@ final class TalkativeEngine implements ServiceEngine {
     private final List<String> heard = new ArrayList<>();
     private @Nullable EngineContext context;
 
+    private final int id;
+
+    TalkativeEngine() {
+        this(5);
+    }
+
+    TalkativeEngine(int id) {
+        this.id = id;
+    }
+
     @Override
     public int serviceId() {
-        return 5;
+        return id;
     }
 
     @Override

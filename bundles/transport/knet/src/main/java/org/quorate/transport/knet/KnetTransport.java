@@ -1,8 +1,6 @@
 package org.quorate.transport.knet;
 
 import java.io.IOException;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
@@ -14,6 +12,7 @@ import org.quorate.spi.transport.Transport;
 import org.quorate.spi.transport.TransportCapability;
 import org.quorate.spi.transport.TransportSession;
 import org.quorate.spi.transport.TransportSettings;
+import org.quorate.transport.session.CompressionModels;
 import org.quorate.transport.session.LinkSession;
 import org.quorate.transport.session.UnicastWire;
 
@@ -21,9 +20,9 @@ import org.quorate.transport.session.UnicastWire;
 @Component(property = Transport.NAME + "=knet")
 @TransportCapability(name = "knet", maxLinks = 8, encryption = true, compression = true)
 public final class KnetTransport implements Transport {
-    private final List<Compression> compressions = new CopyOnWriteArrayList<>();
+    private final CompressionModels compressions = new CompressionModels();
     private final LinkSession.Kind kind =
-            new LinkSession.Kind("knet", Packets.VERSION, _ -> UnicastWire.MAKER, _ -> true, compressions);
+            new LinkSession.Kind("knet", Packets.VERSION, _ -> UnicastWire.MAKER, _ -> true, compressions.list());
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     void addCompression(Compression compression) {
@@ -32,6 +31,15 @@ public final class KnetTransport implements Transport {
 
     void removeCompression(Compression compression) {
         compressions.remove(compression);
+    }
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    void addModel(org.quorate.spi.compression.Compression model) {
+        compressions.add(model);
+    }
+
+    void removeModel(org.quorate.spi.compression.Compression model) {
+        compressions.remove(model);
     }
 
     @Override

@@ -3,8 +3,9 @@ package org.quorate.link.compress;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * One way to make frames shorter, and to read those of others; a bundle that has one registers it as a service. Keeps nothing
- * between frames, so that several threads may use it at a time.
+ * A compression model as the link layer calls it. Services of this type are used, but new plugins implement
+ * {@code org.quorate.spi.compression.Compression}, which has the same methods. Keeps no state between frames, so that several threads can
+ * use it at once.
  */
 @ConsumerType
 public interface Compression {

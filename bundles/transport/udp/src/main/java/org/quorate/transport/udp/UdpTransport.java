@@ -1,8 +1,6 @@
 package org.quorate.transport.udp;
 
 import java.io.IOException;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
@@ -13,6 +11,7 @@ import org.quorate.spi.transport.Transport;
 import org.quorate.spi.transport.TransportCapability;
 import org.quorate.spi.transport.TransportSession;
 import org.quorate.spi.transport.TransportSettings;
+import org.quorate.transport.session.CompressionModels;
 import org.quorate.transport.session.LinkSession;
 import org.quorate.transport.session.PlainSession;
 
@@ -20,7 +19,7 @@ import org.quorate.transport.session.PlainSession;
 @Component(property = Transport.NAME + "=udp")
 @TransportCapability(name = "udp", maxLinks = 8, encryption = true, compression = true)
 public final class UdpTransport implements Transport {
-    private final List<Compression> compressions = new CopyOnWriteArrayList<>();
+    private final CompressionModels compressions = new CompressionModels();
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     void addCompression(Compression compression) {
@@ -29,6 +28,15 @@ public final class UdpTransport implements Transport {
 
     void removeCompression(Compression compression) {
         compressions.remove(compression);
+    }
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    void addModel(org.quorate.spi.compression.Compression model) {
+        compressions.add(model);
+    }
+
+    void removeModel(org.quorate.spi.compression.Compression model) {
+        compressions.remove(model);
     }
 
     @Override
@@ -40,7 +48,7 @@ public final class UdpTransport implements Transport {
 
     private LinkSession.Kind overLinks(TransportSettings settings) {
         return new LinkSession.Kind(
-                "udp", groups(settings).version(), UdpTransport::groups, LinkSession::isNeededFor, compressions);
+                "udp", groups(settings).version(), UdpTransport::groups, LinkSession::isNeededFor, compressions.list());
     }
 
     private static Groups groups(TransportSettings settings) {

@@ -1,8 +1,6 @@
 package org.quorate.transport.udpu;
 
 import java.io.IOException;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
@@ -13,6 +11,7 @@ import org.quorate.spi.transport.Transport;
 import org.quorate.spi.transport.TransportCapability;
 import org.quorate.spi.transport.TransportSession;
 import org.quorate.spi.transport.TransportSettings;
+import org.quorate.transport.session.CompressionModels;
 import org.quorate.transport.session.LinkSession;
 import org.quorate.transport.session.PlainSession;
 import org.quorate.transport.session.UnicastWire;
@@ -21,9 +20,9 @@ import org.quorate.transport.session.UnicastWire;
 @Component(property = Transport.NAME + "=udpu")
 @TransportCapability(name = "udpu", maxLinks = 8, encryption = true, compression = true)
 public final class UdpuTransport implements Transport {
-    private final List<Compression> compressions = new CopyOnWriteArrayList<>();
+    private final CompressionModels compressions = new CompressionModels();
     private final LinkSession.Kind overLinks =
-            new LinkSession.Kind("udpu", 'u', _ -> UnicastWire.MAKER, LinkSession::isNeededFor, compressions);
+            new LinkSession.Kind("udpu", 'u', _ -> UnicastWire.MAKER, LinkSession::isNeededFor, compressions.list());
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     void addCompression(Compression compression) {
@@ -32,6 +31,15 @@ public final class UdpuTransport implements Transport {
 
     void removeCompression(Compression compression) {
         compressions.remove(compression);
+    }
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    void addModel(org.quorate.spi.compression.Compression model) {
+        compressions.add(model);
+    }
+
+    void removeModel(org.quorate.spi.compression.Compression model) {
+        compressions.remove(model);
     }
 
     @Override

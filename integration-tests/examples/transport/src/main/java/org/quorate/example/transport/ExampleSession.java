@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.quorate.ring.LinkStatus;
 import org.quorate.spi.transport.FrameReceiver;
 import org.quorate.spi.transport.TransportSession;
@@ -29,12 +30,14 @@ final class ExampleSession implements TransportSession {
     private volatile Map<Integer, InetSocketAddress> nodes = Map.of();
     private final Set<InetAddress> listed = new HashSet<>();
     private final int local;
+    private final int portOffset;
     private final FrameReceiver receiver;
     private final DatagramChannel channel;
     private final Selector selector;
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_FRAME_BYTES).order(ByteOrder.LITTLE_ENDIAN);
 
-    ExampleSession(TransportSettings settings, FrameReceiver receiver) throws IOException {
+    ExampleSession(TransportSettings settings, FrameReceiver receiver, int portOffset) throws IOException {
+        this.portOffset = portOffset;
         list(settings);
         this.local = settings.localNodeId();
         this.receiver = receiver;
@@ -59,7 +62,7 @@ final class ExampleSession implements TransportSession {
         var next = new TreeMap<Integer, InetSocketAddress>();
         listed.clear();
         for (var node : settings.nodes()) {
-            var address = node.addresses().get(0);
+            var address = address(node);
             if (address != null) {
                 next.put(node.nodeId(), address);
                 listed.add(address.getAddress());
@@ -68,9 +71,16 @@ final class ExampleSession implements TransportSession {
         nodes = next;
     }
 
+    private @Nullable InetSocketAddress address(TransportSettings.Node node) {
+        var configured = node.addresses().get(0);
+        return configured == null
+                ? null
+                : new InetSocketAddress(configured.getAddress(), configured.getPort() + portOffset);
+    }
+
     @Override
     public boolean canUpdate(TransportSettings next) {
-        return supports(next) && Objects.equals(next.local().addresses().get(0), nodes.get(local));
+        return supports(next) && Objects.equals(address(next.local()), nodes.get(local));
     }
 
     @Override

@@ -4,13 +4,11 @@ import java.io.IOException;
 import org.osgi.service.component.annotations.Component;
 import org.quorate.spi.transport.FrameReceiver;
 import org.quorate.spi.transport.Transport;
-import org.quorate.spi.transport.TransportCapability;
 import org.quorate.spi.transport.TransportSession;
 import org.quorate.spi.transport.TransportSettings;
 
 /** A second transport {@code udpu}, used when there is no better one. */
-@Component(property = {Transport.NAME + "=example", Transport.NAME + "=udpu", "service.ranking:Integer=-100"})
-@TransportCapability(name = "example", maxLinks = 1, encryption = false, compression = false)
+@Component(property = {Transport.NAME + "=udpu", "service.ranking:Integer=-100"})
 public final class ExampleTransport implements Transport {
     @Override
     public TransportSession open(TransportSettings settings, FrameReceiver receiver) throws IOException {
@@ -19,6 +17,6 @@ public final class ExampleTransport implements Transport {
             throw new IOException(
                     "the example transport supports only link 0 without encryption; start the built-in transport");
         }
-        return new ExampleSession(settings, receiver);
+        return new ExampleSession(settings, receiver, 0);
     }
 }
