@@ -47,4 +47,18 @@ public interface Fencing {
 
     /** Returns the latest fencing record of each node, newest first. */
     List<FenceProof> proofs();
+
+    /** Returns the names of the agents on this node, sorted. */
+    default List<String> agents() {
+        return List.of();
+    }
+
+    /**
+     * Describes the agents of one name, in the order in which they are tried. May block for several seconds.
+     *
+     * @throws FenceRefusedException if this node has no such agent
+     */
+    default List<FenceAgentInfo> describe(String agent) throws FenceRefusedException, InterruptedException {
+        throw new FenceRefusedException("this fencing provider cannot describe agents");
+    }
 }

@@ -6,7 +6,7 @@
  * are thread safe. Calls wait for devices, so make them on threads that may block.
  */
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 @NullMarked
 package org.quorate.fence;
 

@@ -15,6 +15,12 @@ public interface FenceAgent {
     String NAME = "fence.agent";
 
     /**
+     * Service property that is {@code true} if the agent checks its required parameters itself, for example because they
+     * depend on other parameters. The node then calls the agent without them, and reports them only if the call fails.
+     */
+    String CHECKS_REQUIRED = "fence.checks.required";
+
+    /**
      * Returns the agent's description and parameters. May block for several seconds.
      *
      * @throws FenceAgentException if the agent cannot run on this machine

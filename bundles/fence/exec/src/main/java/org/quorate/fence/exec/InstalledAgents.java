@@ -113,6 +113,8 @@ public final class InstalledAgents {
         Dictionary<String, Object> properties = new Hashtable<>();
         properties.put(FenceAgent.NAME, program.getFileName().toString());
         properties.put("service.ranking", RANKING);
+        properties.put(
+                FenceAgent.CHECKS_REQUIRED, true); // metadata marks parameters as required that have alternatives
         return context.registerService(FenceAgent.class, new ProgramAgent(program), properties);
     }
 }

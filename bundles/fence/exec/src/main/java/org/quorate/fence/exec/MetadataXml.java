@@ -3,7 +3,11 @@ package org.quorate.fence.exec;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
@@ -12,13 +16,23 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.spi.fence.AgentMetadata;
 import org.quorate.spi.fence.AgentMetadata.Parameter;
 import org.quorate.spi.fence.FenceAgentException;
+import org.quorate.spi.fence.ParameterRule;
 
 /** What a program says of itself: {@code resource-agent} with its {@code parameters} and {@code actions}. */
 final class MetadataXml {
     private static final String ACTION = "action";
 
+    /** The metadata does not mark secrets, so they are recognised by name. */
+    private static final Pattern SECRET =
+            Pattern.compile("(?i).*(passw(or)?d|passphrase|secret|token|community|(api|access|secret)_?key|_kg)");
+
+    /** What a program declares. */
+    record Declared(AgentMetadata metadata, List<ParameterRule> rules) {}
+
     private final XMLStreamReader in;
     private final List<Parameter> parameters = new ArrayList<>();
+    private final List<ParameterRule> rules = new ArrayList<>();
+    private final Set<String> names = new HashSet<>();
     private String description = "";
     private boolean reboots;
     private boolean lettingIn;
@@ -27,7 +41,7 @@ final class MetadataXml {
         this.in = in;
     }
 
-    static AgentMetadata parse(String text, String program) throws FenceAgentException {
+    static Declared parse(String text, String program) throws FenceAgentException {
         var factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
@@ -39,7 +53,7 @@ final class MetadataXml {
         }
     }
 
-    private AgentMetadata read() throws XMLStreamException {
+    private Declared read() throws XMLStreamException {
         while (in.hasNext()) {
             if (in.next() == XMLStreamConstants.START_ELEMENT) {
                 switch (in.getLocalName()) {
@@ -51,7 +65,7 @@ final class MetadataXml {
             }
         }
         // What only cuts off cannot reboot, or says that nodes must be let in when they start.
-        return new AgentMetadata(description, lettingIn || !reboots, parameters);
+        return new Declared(new AgentMetadata(description, lettingIn || !reboots, parameters), List.copyOf(rules));
     }
 
     private void action() {
@@ -65,16 +79,27 @@ final class MetadataXml {
         if (!attribute("obsoletes").isEmpty()) {
             options.add(attribute("obsoletes"));
         }
+        boolean required =
+                attribute("required").equals("1") && !attribute("deprecated").equals("1");
         var text = "";
+        var defaultValue = "";
         while (in.next() != XMLStreamConstants.END_ELEMENT || !in.getLocalName().equals("parameter")) {
             if (in.isStartElement() && in.getLocalName().equals("getopt")) {
                 options.addAll(options(attribute("mixed")));
             } else if (in.isStartElement() && in.getLocalName().equals("shortdesc")) {
                 text = in.getElementText().strip();
+            } else if (in.isStartElement() && in.getLocalName().equals("content")) {
+                defaultValue = attribute("default");
             }
         }
         if (!name.equals(ACTION)) { // the caller's, not the administrator's
-            parameters.add(new Parameter(name, options, text));
+            boolean secret = SECRET.matcher(name).matches();
+            // The program applies its defaults itself: some depend on other parameters, such as the port on 'ssl'.
+            var suffix = defaultValue.isEmpty() || secret ? "" : " (default: " + defaultValue + ")";
+            parameters.add(new Parameter(name, options, text + suffix));
+            if (names.add(name.replace('-', '_'))) {
+                rules.add(new ParameterRule(name, required && defaultValue.isEmpty(), secret, Optional.empty()));
+            }
         }
     }
 

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ import org.quorate.spi.fence.AgentAnswer;
 import org.quorate.spi.fence.AgentMetadata;
 import org.quorate.spi.fence.FenceAgent;
 import org.quorate.spi.fence.FenceAgentException;
+import org.quorate.spi.fence.ParameterRule;
 
 /** One program. Its exit status says whether it did what it was asked for, and of {@code status}, whether the node is off. */
 final class ProgramAgent implements FenceAgent {
@@ -24,7 +26,7 @@ final class ProgramAgent implements FenceAgent {
     private volatile @Nullable Known known;
 
     /** What the program said when it was as old as that. */
-    private record Known(FileTime changed, AgentMetadata metadata) {}
+    private record Known(FileTime changed, MetadataXml.Declared declared) {}
 
     ProgramAgent(Path program) {
         this.program = program;
@@ -32,14 +34,23 @@ final class ProgramAgent implements FenceAgent {
 
     @Override
     public AgentMetadata metadata() throws FenceAgentException, InterruptedException {
+        return declared().metadata();
+    }
+
+    @Override
+    public List<ParameterRule> parameterRules() throws FenceAgentException, InterruptedException {
+        return declared().rules();
+    }
+
+    private MetadataXml.Declared declared() throws FenceAgentException, InterruptedException {
         var changed = changed();
         var before = known;
         if (before != null && before.changed().equals(changed)) {
-            return before.metadata();
+            return before.declared();
         }
-        var metadata = ask();
-        known = new Known(changed, metadata);
-        return metadata;
+        var declared = ask();
+        known = new Known(changed, declared);
+        return declared;
     }
 
     private FileTime changed() throws FenceAgentException {
@@ -50,7 +61,7 @@ final class ProgramAgent implements FenceAgent {
         }
     }
 
-    private AgentMetadata ask() throws FenceAgentException, InterruptedException {
+    private MetadataXml.Declared ask() throws FenceAgentException, InterruptedException {
         var run = start("metadata", Map.of(), METADATA_TIMEOUT);
         if (run.silent() || run.status() != DONE) {
             throw new FenceAgentException(program + " returned no valid metadata: " + run.reason());

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.spi.fence.AgentAction;
 import org.quorate.spi.fence.AgentAnswer;
 import org.quorate.spi.fence.FenceAgentException;
+import org.quorate.spi.fence.ParameterRule;
 
 class ProgramAgentTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -103,6 +104,27 @@ class ProgramAgentTest {
         assertThat(metadata.parameter("ssl-secure")).isPresent();
         assertThat(metadata.parameter("IP")).isEmpty();
         assertThat(metadata.parameter("action")).as("the caller's").isEmpty();
+    }
+
+    @Test
+    void declaresRequiredAndSecretParametersAndLeavesDefaultsToTheProgram() throws Exception {
+        var agent = agent("""
+                cat <<XML
+                <resource-agent><parameters>
+                  <parameter name="ip" required="1" obsoletes="ipaddr"/>
+                  <parameter name="ipaddr" required="1" deprecated="1"/>
+                  <parameter name="ipport" required="1"><content default="22"/><shortdesc>Port</shortdesc></parameter>
+                  <parameter name="snmp_priv_passwd"/>
+                  <parameter name="password_script"/>
+                </parameters></resource-agent>
+                XML
+                """);
+        var rules = agent.parameterRules();
+        assertThat(rules).filteredOn(ParameterRule::required).containsExactly(ParameterRule.required("ip"));
+        assertThat(rules).filteredOn(ParameterRule::secret).containsExactly(ParameterRule.secret("snmp_priv_passwd"));
+        assertThat(rules).allMatch(rule -> rule.defaultValue().isEmpty());
+        assertThat(agent.metadata().parameter("ipport").orElseThrow().description())
+                .isEqualTo("Port (default: 22)");
     }
 
     @ParameterizedTest

@@ -13,6 +13,7 @@ import org.quorate.spi.fence.AgentMetadata;
 import org.quorate.spi.fence.AgentMetadata.Parameter;
 import org.quorate.spi.fence.FenceAgent;
 import org.quorate.spi.fence.FenceAgentException;
+import org.quorate.spi.fence.ParameterRule;
 
 /** {@code fence_ipmilan} and its other names, without a program. */
 @Component(
@@ -39,16 +40,17 @@ public final class IpmiAgent implements FenceAgent {
             false,
             List.of(
                     new Parameter(ADDRESS, List.of("ipaddr", "a"), "address of the BMC"),
-                    new Parameter(PORT, List.of("u"), "UDP port of the BMC; default 623"),
+                    new Parameter(PORT, List.of("u"), "UDP port of the BMC"),
                     new Parameter(USER, List.of("login", "l"), "BMC user name"),
                     new Parameter(
                             PASSWORD, List.of("passwd", "p"), "BMC password; preferably stored in priv/fence/NAME.pw"),
                     new Parameter(VERSION_2, List.of("P"), "use IPMI 2.0; detected by default"),
                     new Parameter(
                             SUITE, List.of("C"), "cipher suite, 17 or 3; default: the first that the BMC supports"),
-                    new Parameter(PRIVILEGE, List.of("L"), "USER, OPERATOR or ADMINISTRATOR (default)")));
+                    new Parameter(PRIVILEGE, List.of("L"), "USER, OPERATOR or ADMINISTRATOR")));
 
     private static final String DEFAULT_PORT = "623";
+    private static final String DEFAULT_PRIVILEGE = "ADMINISTRATOR";
     private static final Map<String, Suite> SUITES = Map.of("17", Suite.SHA256, "3", Suite.SHA1);
     private static final Map<String, Integer> PRIVILEGES = Map.of("USER", 2, "OPERATOR", 3, "ADMINISTRATOR", 4);
     private static final Set<String> FALSE = Set.of("0", "NO", "OFF", "FALSE");
@@ -63,6 +65,15 @@ public final class IpmiAgent implements FenceAgent {
     @Override
     public AgentMetadata metadata() {
         return METADATA;
+    }
+
+    @Override
+    public List<ParameterRule> parameterRules() {
+        return List.of(
+                ParameterRule.required(ADDRESS),
+                ParameterRule.defaulted(PORT, DEFAULT_PORT),
+                ParameterRule.secret(PASSWORD),
+                ParameterRule.defaulted(PRIVILEGE, DEFAULT_PRIVILEGE));
     }
 
     @Override
@@ -118,7 +129,7 @@ public final class IpmiAgent implements FenceAgent {
         var account = new Account(
                 parameters.getOrDefault(USER, ""),
                 parameters.getOrDefault(PASSWORD, ""),
-                one(PRIVILEGE, parameters.getOrDefault(PRIVILEGE, "ADMINISTRATOR"), PRIVILEGES));
+                one(PRIVILEGE, parameters.getOrDefault(PRIVILEGE, DEFAULT_PRIVILEGE), PRIVILEGES));
         var suite = one(SUITE, parameters.getOrDefault(SUITE, "17"), SUITES);
         requireVersion2(line, parameters);
         if (parameters.containsKey(SUITE)) {

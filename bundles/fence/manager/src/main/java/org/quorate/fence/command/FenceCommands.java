@@ -13,6 +13,7 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.fence.FenceAction;
+import org.quorate.fence.FenceAgentInfo;
 import org.quorate.fence.FenceOutcome;
 import org.quorate.fence.FencePath;
 import org.quorate.fence.FenceProof;
@@ -28,7 +29,7 @@ import org.quorate.spi.command.SessionVariables;
 @Component(service = FenceCommands.class)
 @GogoCommand(
         scope = "fence",
-        function = {"status", "check", "off", "reboot", "on", "ack", "history"})
+        function = {"status", "check", "off", "reboot", "on", "ack", "history", "agents", "agent"})
 public final class FenceCommands {
     private static final String FORCE = "fence the node even if it is a healthy cluster member";
 
@@ -107,6 +108,19 @@ public final class FenceCommands {
     @Descriptor("Lists the last fence action for each node, newest first")
     public List<FenceProof> history() throws CommandFailedException, InterruptedException {
         return call(Fencing::proofs);
+    }
+
+    /** Lists the fence agents on this node. */
+    @Descriptor("Lists the fence agents on this node")
+    public List<String> agents() throws CommandFailedException, InterruptedException {
+        return call(Fencing::agents);
+    }
+
+    /** Describes a fence agent and its parameters. */
+    @Descriptor("Describes a fence agent and its parameters")
+    public List<FenceAgentInfo> agent(@Descriptor("agent name, for example fence_ipmilan") String name)
+            throws CommandFailedException, InterruptedException {
+        return call(devices -> devices.describe(name));
     }
 
     private FenceOutcome fence(CommandSession session, String node, FenceAction action, boolean force)

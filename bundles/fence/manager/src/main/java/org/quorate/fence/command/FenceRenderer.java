@@ -3,6 +3,7 @@ package org.quorate.fence.command;
 import java.util.List;
 import java.util.Optional;
 import org.osgi.service.component.annotations.Component;
+import org.quorate.fence.FenceAgentInfo;
 import org.quorate.fence.FenceOutcome;
 import org.quorate.fence.FencePath;
 import org.quorate.fence.FenceProof;
@@ -20,7 +21,9 @@ public final class FenceRenderer implements ResultRenderer {
                 ResultRenderer.listOf(FencePath.class, result)
                         .map(FenceText::paths)
                         .or(() ->
-                                ResultRenderer.listOf(FenceProof.class, result).map(FenceText::proofs));
+                                ResultRenderer.listOf(FenceProof.class, result).map(FenceText::proofs))
+                        .or(() -> ResultRenderer.listOf(FenceAgentInfo.class, result)
+                                .map(FenceText::agents));
         };
     }
 }

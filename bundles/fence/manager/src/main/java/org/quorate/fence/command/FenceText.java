@@ -5,6 +5,8 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import org.quorate.fence.FenceAgentInfo;
 import org.quorate.fence.FenceOutcome;
 import org.quorate.fence.FencePath;
 import org.quorate.fence.FenceProof;
@@ -30,6 +32,24 @@ final class FenceText {
                     look.map(last -> Table.printable(last.problem())).orElse(""));
         }
         return table.toString();
+    }
+
+    static String agents(List<FenceAgentInfo> agents) {
+        return agents.stream().map(FenceText::agent).collect(Collectors.joining("\n"));
+    }
+
+    private static String agent(FenceAgentInfo agent) {
+        var table = new Table("Parameter", "Required", "Secret", "Default", "Description");
+        for (var parameter : agent.parameters()) {
+            table.row(
+                    Table.printable(parameter.name()),
+                    parameter.required() ? "yes" : "no",
+                    parameter.secret() ? "yes" : "no",
+                    Table.printable(parameter.defaultValue().orElse("-")),
+                    Table.printable(parameter.description()));
+        }
+        return Table.printable(agent.name() + " (" + agent.provider() + "): " + agent.description()) + "\n"
+                + (agent.parameters().isEmpty() ? "" : table);
     }
 
     static String outcome(FenceOutcome outcome) {

@@ -18,18 +18,20 @@ import java.util.TreeMap;
  * may be in quotes; a key without a value is a switch that is on.
  */
 public final class FenceConfig {
+    /** The value of a key that is written without one. */
+    public static final String ON = "1";
+
     private static final String DEVICE = "device";
     private static final String CONNECT = "connect";
     private static final String NODE = "node";
     private static final String ACTION = "action";
-    private static final String ON = "1";
 
     private final Map<String, Device> devices = new LinkedHashMap<>();
     private final List<Connection> connections = new ArrayList<>();
 
-    private record Device(String name, String agent, Map<String, String> parameters) {}
+    private record Device(String name, String agent, Map<String, String> parameters, int line) {}
 
-    private record Connection(String device, String node, Map<String, String> parameters) {}
+    private record Connection(String device, String node, Map<String, String> parameters, int line) {}
 
     private FenceConfig() {}
 
@@ -45,7 +47,7 @@ public final class FenceConfig {
         for (var line : text.lines().toList()) {
             number++;
             try {
-                config.add(LineTokenizer.split(line));
+                config.add(LineTokenizer.split(line), number);
             } catch (FenceConfigException e) {
                 problems.add("line " + number + ": " + e.getMessage());
             }
@@ -56,7 +58,7 @@ public final class FenceConfig {
         return config;
     }
 
-    private void add(List<String> words) throws FenceConfigException {
+    private void add(List<String> words, int line) throws FenceConfigException {
         if (words.isEmpty()) {
             return;
         }
@@ -66,7 +68,7 @@ public final class FenceConfig {
         var name = name(words.get(1));
         switch (words.getFirst()) {
             case DEVICE -> {
-                var device = new Device(name, words.get(2), parameters(words.subList(3, words.size())));
+                var device = new Device(name, shown(words.get(2)), parameters(words.subList(3, words.size())), line);
                 if (devices.putIfAbsent(name, device) != null) {
                     throw new FenceConfigException("device " + name + " is already defined");
                 }
@@ -80,17 +82,22 @@ public final class FenceConfig {
                 if (!devices.containsKey(name)) {
                     throw new FenceConfigException("device " + name + " is not defined before this line");
                 }
-                connections.add(new Connection(name, node, parameters));
+                connections.add(new Connection(name, node, parameters, line));
             }
             default ->
                 throw new FenceConfigException(
-                        "'" + words.getFirst() + "' must be '" + DEVICE + "' or '" + CONNECT + "'");
+                        "'" + shown(words.getFirst()) + "' must be '" + DEVICE + "' or '" + CONNECT + "'");
         }
+    }
+
+    /** Masks the value of a misplaced parameter, which may be a secret. */
+    private static String shown(String word) {
+        return word.replaceFirst("=.*", "=***");
     }
 
     private static String name(String word) throws FenceConfigException {
         if (!word.matches("[A-Za-z0-9][A-Za-z0-9_.-]*(:[1-9][0-9]?)?")) {
-            throw new FenceConfigException("'" + word + "' is not a valid device name");
+            throw new FenceConfigException("'" + shown(word) + "' is not a valid device name");
         }
         return word;
     }
@@ -101,7 +108,7 @@ public final class FenceConfig {
             int equals = word.indexOf('=');
             var key = equals < 0 ? word : word.substring(0, equals);
             if (key.isEmpty()) {
-                throw new FenceConfigException("'" + word + "' has no key");
+                throw new FenceConfigException("a value has no key; write KEY=VALUE without spaces");
             }
             if (key.equals(ACTION)) {
                 throw new FenceConfigException("'action' cannot be set in this file; each request supplies it");
@@ -129,7 +136,7 @@ public final class FenceConfig {
                     var parameters = new TreeMap<>(device.parameters());
                     parameters.putAll(connection.parameters());
                     levels.computeIfAbsent(device.name().replaceFirst(":.*", ""), _ -> new ArrayList<>())
-                            .add(new Step(device.name(), device.agent(), parameters));
+                            .add(new Step(device.name(), device.agent(), parameters, device.line(), connection.line()));
                 }
             }
         }

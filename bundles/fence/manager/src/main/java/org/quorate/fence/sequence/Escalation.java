@@ -3,6 +3,7 @@ package org.quorate.fence.sequence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.IntPredicate;
 import org.quorate.fence.FenceAction;
 
 /**
@@ -11,7 +12,8 @@ import org.quorate.fence.FenceAction;
  */
 public final class Escalation {
     private final FenceAction action;
-    private final List<Boolean> fabric;
+    private final int levels;
+    private final IntPredicate fabric;
     private final List<String> problems = new ArrayList<>();
     private int level;
     private boolean confirmed;
@@ -23,8 +25,18 @@ public final class Escalation {
      * @param fabric for each level, at least one: whether it cuts the node off instead of switching its power
      */
     public Escalation(FenceAction action, List<Boolean> fabric) {
+        this(action, fabric.size(), List.copyOf(fabric)::get);
+    }
+
+    /**
+     * Creates a sequence whose levels are examined only when they are reached.
+     *
+     * @param fabric receives the index of the level that has confirmed
+     */
+    public Escalation(FenceAction action, int levels, IntPredicate fabric) {
         this.action = action;
-        this.fabric = List.copyOf(fabric);
+        this.levels = levels;
+        this.fabric = fabric;
     }
 
     /** Returns whether there is nothing more to switch. */
@@ -63,13 +75,13 @@ public final class Escalation {
         } else if (failures.isEmpty()) {
             confirmed = true;
             problems.clear();
-            ended = action != FenceAction.REBOOT || fabric.get(level);
+            ended = action != FenceAction.REBOOT || fabric.test(level);
             if (ended && action == FenceAction.REBOOT) {
                 problems.add("the node stays isolated; restart it, then run 'fence:on'");
             }
         } else {
             problems.addAll(failures);
-            ended = ++level == fabric.size();
+            ended = ++level == levels;
         }
     }
 

@@ -1,69 +1,137 @@
 package org.quorate.fence.service;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import org.quorate.fence.FenceAgentInfo;
 import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.config.Step;
 import org.quorate.spi.fence.FenceAgent;
 import org.quorate.spi.fence.FenceAgentException;
 
-/** The agents that are there. */
+/** The registered agents. Thread safe. */
 final class Agents {
     private static final String RANKING = "service.ranking";
 
-    private final Map<FenceAgent, Named> agents = new ConcurrentHashMap<>();
+    /** Longer than the time that an external program has for its metadata. */
+    private static final Duration METADATA_TIMEOUT = Duration.ofSeconds(25);
 
-    private record Named(List<String> names, int ranking) {}
+    /** How long an agent that was unregistered is expected back, because its bundle is being updated. */
+    private static final long UPDATE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    void add(FenceAgent agent, Map<String, ?> properties) {
+    // Guarded by this. Keyed by identity, because hashCode and equals are plugin code.
+
+    private final Map<FenceAgent, Registration> agents = new IdentityHashMap<>();
+    private final Map<String, Long> removedNanos = new HashMap<>();
+    private boolean closed;
+
+    private record Registration(GuardedAgent agent, List<String> names, int ranking) {}
+
+    synchronized void add(FenceAgent agent, Map<String, ?> properties) {
         int ranking = properties.get(RANKING) instanceof Integer number ? number : 0;
         var names = properties.get(FenceAgent.NAME) instanceof String[] several
                 ? List.of(several)
                 : List.of(String.valueOf(properties.get(FenceAgent.NAME)));
-        agents.put(agent, new Named(names, ranking));
+        boolean checks = Boolean.parseBoolean(String.valueOf(properties.get(FenceAgent.CHECKS_REQUIRED)));
+        agents.put(agent, new Registration(new GuardedAgent(agent, checks), names, ranking));
+        notifyAll();
     }
 
-    void remove(FenceAgent agent) {
-        agents.remove(agent);
+    synchronized void remove(FenceAgent agent) {
+        var removed = closed ? null : agents.remove(agent);
+        if (removed != null) {
+            removed.names().forEach(name -> removedNanos.put(name, System.nanoTime()));
+        }
+    }
+
+    /** Keeps the current agents, so that an attempt that is under way can finish while the fencing bundle is updated. */
+    synchronized void close() {
+        closed = true;
+    }
+
+    synchronized boolean isRegistered(GuardedAgent agent) {
+        return agents.values().stream().anyMatch(registration -> registration.agent() == agent);
+    }
+
+    /** Programs rank below the agents of bundles. */
+    synchronized boolean hasProgram(String name) {
+        return named(name).stream().anyMatch(registration -> registration.ranking() < 0);
+    }
+
+    synchronized SortedSet<String> names() {
+        var names = new TreeSet<String>();
+        agents.values().forEach(registration -> names.addAll(registration.names()));
+        return names;
+    }
+
+    /** Returns the agents of a name, highest ranking first. Waits if the last one has just been unregistered. */
+    synchronized List<GuardedAgent> await(String name, Duration timeout) throws InterruptedException {
+        long began = System.nanoTime();
+        var removed = removedNanos.get(name);
+        long limit = removed == null ? 0 : Math.min(timeout.toNanos(), removed + UPDATE_NANOS - began);
+        for (long left = limit; left > 0 && named(name).isEmpty(); left = limit - (System.nanoTime() - began)) {
+            TimeUnit.NANOSECONDS.timedWait(this, left);
+        }
+        return named(name).stream().map(Registration::agent).toList();
+    }
+
+    private List<Registration> named(String name) {
+        return agents.values().stream()
+                .filter(registration -> registration.names().contains(name))
+                .sorted(Comparator.comparingInt(Registration::ranking).reversed())
+                .toList();
     }
 
     /**
-     * What is to be called for a step of the file: the agent with the highest ranking of those that support its parameters.
+     * Prepares the calls to a device.
      *
-     * @param secrets parameters that are not in the file
-     * @throws FenceRefusedException if there is no such agent
+     * @param password the content of the device's password file
+     * @throws FenceRefusedException if no agent accepts the device's parameters within the timeout
      */
-    Call call(Step step, Map<String, String> secrets) throws FenceRefusedException, InterruptedException {
-        var given = new TreeMap<>(step.parameters());
-        given.putAll(secrets);
-        var candidates = named(step.agent());
-        if (candidates.isEmpty()) {
-            throw new FenceRefusedException(
-                    "device " + step.device() + ": agent " + step.agent()
-                            + " is not installed on this node; install the package fence-agents, or the bundle that provides it");
-        }
-        boolean hasProgram = candidates.getLast().getValue().ranking() < 0; // programs rank below built-in agents
-        var remedy = hasProgram
-                ? ""
-                : "; the program " + step.agent() + " would be used instead, but is not installed on this node"
-                        + " (package fence-agents)";
-        var chain = new AgentChain(candidates.stream().map(Map.Entry::getKey).toList(), given, remedy);
+    Call call(Step step, Optional<String> password, Duration timeout)
+            throws FenceRefusedException, InterruptedException {
+        var chain = new AgentChain(this, step, password);
         try {
-            var metadata = chain.metadata();
-            return new Call(step.device(), chain, metadata.fabric(), chain.translate(metadata));
+            return new Call(step.device(), chain, chain.first(timeout).fabric());
         } catch (FenceAgentException e) {
             throw new FenceRefusedException("device " + step.device() + ": " + e.getMessage());
         }
     }
 
-    /** The highest ranking first. */
-    private List<Map.Entry<FenceAgent, Named>> named(String name) {
-        return agents.entrySet().stream()
-                .filter(entry -> entry.getValue().names().contains(name))
-                .sorted(Comparator.comparingInt(entry -> -entry.getValue().ranking()))
-                .toList();
+    /** Describes the agents of a name, highest ranking first. */
+    List<FenceAgentInfo> describe(String name, Duration timeout) throws FenceRefusedException, InterruptedException {
+        var described = new ArrayList<FenceAgentInfo>();
+        for (var agent : await(name, Duration.ZERO)) {
+            var provider = agent.origin().toString();
+            try {
+                var declaration = agent.declaration(metadataTimeout(timeout));
+                var description = String.valueOf(declaration.metadata().description());
+                described.add(new FenceAgentInfo(name, provider, description, declaration.describe()));
+            } catch (FenceAgentException e) {
+                described.add(new FenceAgentInfo(name, provider, "unusable: " + e.getMessage(), List.of()));
+            }
+        }
+        if (described.isEmpty()) {
+            throw new FenceRefusedException(notInstalled(name));
+        }
+        return described;
+    }
+
+    static Duration metadataTimeout(Duration available) {
+        return Collections.min(List.of(available, METADATA_TIMEOUT));
+    }
+
+    static String notInstalled(String name) {
+        return "agent " + name
+                + " is not installed on this node; install the package fence-agents, or the bundle that provides it";
     }
 }

@@ -14,18 +14,28 @@ import org.quorate.fence.sequence.Escalation;
 
 /** Carries out an {@link Escalation} with real agents; the devices of a level are called at the same time. */
 final class Attempt {
-    private final List<List<Call>> levels;
+    private final List<Devices> levels;
     private final Duration timeout;
     private final Runnable beforeLevel;
     private final Permission permission;
+
+    /** The devices of the last level that could be prepared. */
+    private List<Call> calls = List.of();
+
+    /** The devices of a level. They are prepared when the level is reached, so that a faulty agent delays no earlier level. */
+    interface Devices {
+        /** Returns at least one call. */
+        List<Call> prepare(Duration timeout) throws FenceRefusedException, InterruptedException;
+    }
 
     /**
      * What came of it.
      *
      * @param calls by which it was done; none if it may not have been done
      * @param text what went wrong
+     * @param operated whether a device may have been operated
      */
-    record Result(List<Call> calls, String text) {}
+    record Result(List<Call> calls, String text, boolean operated) {}
 
     /** Asked before each level: while the one before failed, the node may have come back. */
     interface Permission {
@@ -39,11 +49,11 @@ final class Attempt {
     /**
      * One that has not begun.
      *
-     * @param levels at least one, each with at least one call
+     * @param levels at least one
      * @param timeout for each level
      * @param beforeLevel called before the devices of a level are
      */
-    Attempt(List<List<Call>> levels, Duration timeout, Runnable beforeLevel, Permission permission) {
+    Attempt(List<Devices> levels, Duration timeout, Runnable beforeLevel, Permission permission) {
         this.levels = levels;
         this.timeout = timeout;
         this.beforeLevel = beforeLevel;
@@ -68,24 +78,32 @@ final class Attempt {
     }
 
     private Result escalate(FenceAction action) throws InterruptedException {
-        var fabric = levels.stream()
-                .map(calls -> calls.stream().anyMatch(Call::fabric))
-                .toList();
-        var escalation = new Escalation(action, fabric);
+        var escalation =
+                new Escalation(action, levels.size(), _ -> calls.stream().anyMatch(Call::fabric));
         while (!escalation.hasEnded()) {
             beforeLevel.run();
+            long began = System.nanoTime();
+            if (escalation.confirmedBy().isEmpty()) {
+                try {
+                    calls = levels.get(escalation.level()).prepare(timeout);
+                } catch (FenceRefusedException e) {
+                    escalation.switched(List.of(String.valueOf(e.getMessage())));
+                    continue;
+                }
+            }
             try {
                 if (escalation.needsPermit()) {
                     permission.check();
                 }
                 boolean on = escalation.switchesOn();
-                escalation.switched(all(levels.get(escalation.level()), call -> call.switchTo(on, timeout)));
+                var left = timeout.minusNanos(System.nanoTime() - began);
+                escalation.switched(all(calls, call -> call.switchTo(on, left)));
             } catch (FenceRefusedException e) {
                 escalation.refused(String.valueOf(e.getMessage()));
             }
         }
-        var level = escalation.confirmedBy();
-        return new Result(level.isPresent() ? levels.get(level.getAsInt()) : List.of(), escalation.text());
+        return new Result(
+                escalation.confirmedBy().isPresent() ? calls : List.of(), escalation.text(), !calls.isEmpty());
     }
 
     /** At the same time; answers what went wrong. */
@@ -100,7 +118,7 @@ final class Attempt {
             }
             return problems;
         } catch (ExecutionException e) {
-            throw new IllegalStateException("a fence agent violated its contract", e.getCause());
+            throw new IllegalStateException("a call to a fence device failed", e.getCause());
         }
     }
 }

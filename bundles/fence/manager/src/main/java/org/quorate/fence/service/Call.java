@@ -1,33 +1,26 @@
 package org.quorate.fence.service;
 
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import org.quorate.fence.sequence.PowerSequence;
 import org.quorate.spi.fence.AgentAction;
 import org.quorate.spi.fence.AgentAnswer;
-import org.quorate.spi.fence.FenceAgent;
 
 /**
- * An agent, and what it has to know to switch one node.
+ * A device that is ready to switch one node. Not thread safe.
  *
- * @param device its name
- * @param fabric whether it cuts the node off, and leaves it its power
- * @param parameters by the names of the agent
+ * @param device the device's name
+ * @param fabric whether the device isolates the node instead of cutting its power
  */
-record Call(String device, FenceAgent agent, boolean fabric, Map<String, String> parameters) {
-    /** Whether the node is on; {@link AgentAnswer.Power}, or why it is not known. */
-    AgentAnswer power(Duration timeout) throws InterruptedException {
-        return run(AgentAction.STATUS, timeout);
+record Call(String device, Device agent, boolean fabric) {
+    /** Performs actions with the device's parameters. Returns at the timeout, and reports every fault as a failure. */
+    interface Device {
+        AgentAnswer run(AgentAction action, Duration timeout) throws InterruptedException;
     }
 
-    /** An agent with a mistake is one that does not do it. */
-    private AgentAnswer run(AgentAction action, Duration timeout) throws InterruptedException {
-        try {
-            return agent.run(action, parameters, timeout);
-        } catch (RuntimeException e) {
-            return new AgentAnswer.Failed("its agent crashed (" + e + "); report this to the agent's author");
-        }
+    /** Returns {@link AgentAnswer.Power}, or why the power state is unknown. */
+    AgentAnswer power(Duration timeout) throws InterruptedException {
+        return agent.run(AgentAction.STATUS, timeout);
     }
 
     /**
@@ -45,7 +38,7 @@ record Call(String device, FenceAgent agent, boolean fabric, Map<String, String>
             if (action.isEmpty()) {
                 return sequence.failure().map(text -> device + ": " + text);
             }
-            sequence.answered(run(action.get(), left));
+            sequence.answered(agent.run(action.get(), left));
         }
     }
 }

@@ -3,7 +3,7 @@ package org.quorate.fence.service;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.config.FenceConfig;
@@ -59,13 +59,18 @@ final class FenceFile {
         return levels;
     }
 
-    /** The parameter {@code password}, if the device has a file for it. */
-    Map<String, String> secrets(String device) {
+    /** Returns the path of a device's password file. The devices of one level share it. */
+    static String passwordPath(String device) {
+        return SECRETS + "/" + device.replaceFirst(":.*", "") + ".pw";
+    }
+
+    /** Returns the first line of a device's password file; empty if there is no such file. */
+    Optional<String> password(String device) {
         try {
-            var text = new String(tree.content(SECRETS + "/" + device.replaceFirst(":.*", "") + ".pw"), UTF_8);
-            return Map.of("password", text.lines().findFirst().orElse(""));
+            var text = new String(tree.content(passwordPath(device)), UTF_8);
+            return Optional.of(text.lines().findFirst().orElse(""));
         } catch (TreeException e) {
-            return Map.of();
+            return Optional.empty();
         }
     }
 }

@@ -24,6 +24,7 @@ import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 import org.quorate.config.KnownNodes;
 import org.quorate.fence.FenceAction;
+import org.quorate.fence.FenceAgentInfo;
 import org.quorate.fence.FenceEvidence;
 import org.quorate.fence.FenceOutcome;
 import org.quorate.fence.FencePath;
@@ -31,6 +32,7 @@ import org.quorate.fence.FenceProof;
 import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.FenceRequest;
 import org.quorate.fence.Fencing;
+import org.quorate.fence.config.Step;
 import org.quorate.fence.sequence.Permit;
 import org.quorate.node.NodeIdentity;
 import org.quorate.quorum.Quorum;
@@ -127,6 +129,17 @@ public final class FenceService implements Fencing {
     @Deactivate
     void close() {
         timer.shutdownNow();
+        agents.close();
+    }
+
+    @Override
+    public List<String> agents() {
+        return List.copyOf(agents.names());
+    }
+
+    @Override
+    public List<FenceAgentInfo> describe(String agent) throws FenceRefusedException, InterruptedException {
+        return agents.describe(agent, timeout);
     }
 
     @Override
@@ -177,6 +190,9 @@ public final class FenceService implements Fencing {
             var result = attempt.run(request.action(), reason -> logUnknownOutcome(request, reason));
             if (result.calls().isEmpty()) {
                 tell(Level.ERROR, request.node() + " " + word(request.action()) + " failed: " + result.text());
+                if (!result.operated()) {
+                    throw new FenceRefusedException(request.node() + " was not fenced: " + result.text());
+                }
                 return new FenceOutcome.Unknown(result.text());
             }
             var fabric = result.calls().stream().anyMatch(Call::fabric);
@@ -215,24 +231,20 @@ public final class FenceService implements Fencing {
                 || request.action() == FenceAction.REBOOT && proof.action() == FenceAction.OFF;
     }
 
-    private List<List<Call>> levels(String node) throws FenceRefusedException, InterruptedException {
-        var usable = new ArrayList<List<Call>>();
-        var problems = new ArrayList<String>();
-        for (var level : file.levels(node)) {
-            try {
-                var calls = new ArrayList<Call>();
-                for (var step : level.steps()) {
-                    calls.add(agents.call(step, file.secrets(step.device())));
-                }
-                usable.add(calls);
-            } catch (FenceRefusedException e) {
-                problems.add(e.getMessage());
-            }
+    private List<Attempt.Devices> levels(String node) throws FenceRefusedException {
+        return file.levels(node).stream()
+                .<Attempt.Devices>map(level -> available -> prepare(level.steps(), available))
+                .toList();
+    }
+
+    private List<Call> prepare(List<Step> steps, Duration available)
+            throws FenceRefusedException, InterruptedException {
+        long began = System.nanoTime();
+        var calls = new ArrayList<Call>();
+        for (var step : steps) {
+            calls.add(agents.call(step, file.password(step.device()), available.minusNanos(System.nanoTime() - began)));
         }
-        if (usable.isEmpty()) {
-            throw new FenceRefusedException(node + " was not fenced: " + String.join("; ", problems));
-        }
-        return usable;
+        return calls;
     }
 
     /** It is done, and known: that it cannot be written down does not undo it. */

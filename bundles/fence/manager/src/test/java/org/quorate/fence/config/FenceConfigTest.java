@@ -23,7 +23,9 @@ class FenceConfigTest {
                 .containsExactly(new Level(List.of(new Step(
                         "pdu",
                         "fence_apc_snmp",
-                        Map.of("ip", "10.0.0.9", "community", "a b#c", "power_wait", "5", "plug", "3")))));
+                        Map.of("ip", "10.0.0.9", "community", "a b#c", "power_wait", "5", "plug", "3"),
+                        2,
+                        3))));
         assertThat(nodes.get("node-b"))
                 .satisfiesExactly(level -> assertThat(level.steps().getFirst().parameters())
                         .containsEntry("key", "a=b")
@@ -55,7 +57,8 @@ class FenceConfigTest {
                 "device a/b fence_x    | line 3: 'a/b' is not a valid device name",
                 "device a:0 fence_x    | line 3: 'a:0' is not a valid device name",
                 "device known fence_x  | line 3: device known is already defined",
-                "device a fence_x =1   | line 3: '=1' has no key",
+                "device a fence_x =1   | line 3: a value has no key",
+                "a=b password=x c=d    | line 3: 'password=***' is not a valid device name",
                 "device a fence_x b b  | line 3: b is set twice",
                 "device a fence_x action=off | line 3: 'action' cannot be set in this file",
                 "connect a node=n      | line 3: device a is not defined before this line",

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.config.Step;
@@ -18,6 +19,8 @@ import org.quorate.spi.fence.FenceAgent;
 import org.quorate.spi.fence.FenceAgentException;
 
 class AgentsTest {
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
     private final Agents agents = new Agents();
 
     /** Fails with its name and what it was given. The one named "bundle" declines {@code cipher=1}. */
@@ -56,7 +59,7 @@ class AgentsTest {
     }
 
     private static Step step(Map<String, String> parameters) {
-        return new Step("ipmi", "fence_x", parameters);
+        return new Step("ipmi", "fence_x", parameters, 1, 2);
     }
 
     @Test
@@ -66,24 +69,23 @@ class AgentsTest {
         var program = new Knowing("program", address, new Parameter("power_wait", List.of(), ""));
         agents.add(program, Map.of(FenceAgent.NAME, "fence_x", "service.ranking", -100));
         agents.add(inBundle, Map.of(FenceAgent.NAME, new String[] {"fence_y", "fence_x"}));
-        var call = agents.call(step(Map.of("ipaddr", "1")), Map.of());
         assertThat(status(Map.of("ipaddr", "1"))).isEqualTo("bundle {ip=1}");
-        assertThat(call.parameters()).containsExactly(Map.entry("ip", "1"));
         assertThat(status(Map.of("power-wait", "1"))).isEqualTo("program {power_wait=1}");
-        assertThatThrownBy(() -> agents.call(step(Map.of()), Map.of("password", "x")))
-                .hasMessage("device ipmi: its agent has no parameter 'password'");
+        assertThatThrownBy(() -> agents.call(step(Map.of()), Optional.of("x"), TIMEOUT))
+                .hasMessage("device ipmi: its agent has no parameter 'password'; remove priv/fence/ipmi.pw");
         agents.remove(program);
         agents.remove(inBundle);
-        assertThatThrownBy(() -> agents.call(step(Map.of()), Map.of()))
+        assertThatThrownBy(() -> agents.call(step(Map.of()), Optional.empty(), Duration.ZERO))
                 .hasMessageContaining("agent fence_x is not installed on this node");
     }
 
     @Test
     void anAgentWithADefectIsRefusedAndHidesNoOther() throws Exception {
         agents.add(new Broken(), Map.of(FenceAgent.NAME, "fence_x"));
-        assertThatThrownBy(() -> agents.call(step(Map.of()), Map.of()))
+        assertThatThrownBy(() -> agents.call(step(Map.of()), Optional.empty(), TIMEOUT))
                 .isInstanceOf(FenceRefusedException.class)
-                .hasMessageStartingWith("device ipmi: no metadata; the program fence_x would be used instead");
+                .hasMessageContaining(
+                        "FenceAgent.metadata threw java.lang.IllegalStateException: no metadata; the program fence_x would be used instead");
         var other = new Knowing("other");
         agents.add(other, Map.of(FenceAgent.NAME, "fence_x", "service.ranking", -100));
         assertThat(status(Map.of())).isEqualTo("other {}");
@@ -97,7 +99,8 @@ class AgentsTest {
                 "; the program fence_x would be used instead, but is not installed on this node (package fence-agents)";
         assertThat(status(Map.of("C", "1"))).isEqualTo("cipher=1 is not supported" + remedy);
         assertThatThrownBy(() -> status(Map.of("auth", "md5")))
-                .hasMessage("device ipmi: its agent has no parameter 'auth'" + remedy);
+                .hasMessage("device ipmi: its agent has no parameter 'auth'; correct line 1 or 2 of ha/fence.cfg"
+                        + " ('fence:agent fence_x' lists the parameters)" + remedy);
 
         var program = new Knowing("program", new Parameter("suite", List.of("C"), ""));
         agents.add(program, Map.of(FenceAgent.NAME, "fence_x", "service.ranking", -100));
@@ -108,6 +111,7 @@ class AgentsTest {
     }
 
     private String status(Map<String, String> parameters) throws Exception {
-        return PowerSequence.problem(agents.call(step(parameters), Map.of()).power(Duration.ofMinutes(1)));
+        return PowerSequence.problem(
+                agents.call(step(parameters), Optional.empty(), TIMEOUT).power(TIMEOUT));
     }
 }

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.quorate.fence.FenceAction;
 import org.quorate.fence.FenceRefusedException;
+import org.quorate.fence.config.Step;
 import org.quorate.spi.fence.AgentAction;
 import org.quorate.spi.fence.AgentAnswer;
 import org.quorate.spi.fence.AgentAnswer.Done;
@@ -57,11 +59,22 @@ class AttemptTest {
     }
 
     private static Call call(Plug plug) {
-        return new Call(plug.name, plug, false, Map.of());
+        return call(plug, false);
+    }
+
+    private static Call call(Plug plug, boolean fabric) {
+        var agents = new Agents();
+        agents.add(plug, Map.of(FenceAgent.NAME, "plug"));
+        var step = new Step(plug.name, "plug", Map.of(), 1, 2);
+        return new Call(plug.name, new AgentChain(agents, step, Optional.empty()), fabric);
+    }
+
+    private static List<Attempt.Devices> prepared(List<List<Call>> levels) {
+        return levels.stream().<Attempt.Devices>map(calls -> _ -> calls).toList();
     }
 
     private Attempt.Result run(FenceAction action, List<List<Call>> levels) throws InterruptedException {
-        return new Attempt(levels, TIMEOUT, () -> asked.add("-"), () -> {}).run(action, aborted::add);
+        return new Attempt(prepared(levels), TIMEOUT, () -> asked.add("-"), () -> {}).run(action, aborted::add);
     }
 
     @Test
@@ -102,7 +115,7 @@ class AttemptTest {
             }
         };
         var levels = List.of(List.of(call(bad)), List.of(call(new Plug("c"))));
-        var result = new Attempt(levels, TIMEOUT, () -> {}, () -> {
+        var result = new Attempt(prepared(levels), TIMEOUT, () -> {}, () -> {
                     if (!asked.isEmpty()) {
                         throw new FenceRefusedException("it works");
                     }
@@ -148,14 +161,13 @@ class AttemptTest {
 
     @Test
     void anUnexpectedFailureAfterTheDeviceHasActedIsReported() {
-        var broken = new Plug("broken") {
-            @Override
-            AgentAnswer switchTo(boolean next) {
-                on = next;
-                throw new NoClassDefFoundError("Missing");
-            }
-        };
-        assertThatThrownBy(() -> run(FenceAction.OFF, List.of(List.of(call(broken)))))
+        var broken = new Call(
+                "broken",
+                (_, _) -> {
+                    throw new NoClassDefFoundError("Missing");
+                },
+                false);
+        assertThatThrownBy(() -> run(FenceAction.OFF, List.of(List.of(broken))))
                 .isInstanceOf(IllegalStateException.class);
         assertThat(aborted).singleElement().asString().startsWith("was aborted by ");
     }
@@ -202,7 +214,7 @@ class AttemptTest {
     @Test
     void whoWasCutOffIsNotLetInByAReboot() throws Exception {
         var port = new Plug("port");
-        var result = run(FenceAction.REBOOT, List.of(List.of(new Call("port", port, true, Map.of()))));
+        var result = run(FenceAction.REBOOT, List.of(List.of(call(port, true))));
         assertThat(result.text()).contains("fence:on");
         assertThat(port.on).isFalse();
     }
