@@ -1,5 +1,6 @@
 package org.quorate.ha;
 
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import org.osgi.annotation.versioning.ProviderType;
@@ -12,6 +13,11 @@ public interface HighAvailability {
 
     /** Returns the keys and values of each service in {@code ha/resources.cfg}. */
     SortedMap<String, SortedMap<String, String>> configuration();
+
+    /** Describes the types of service that this node can run, sorted by name. May block for several seconds. */
+    default List<ServiceType> types() throws InterruptedException {
+        return List.of();
+    }
 
     /**
      * Adds a service to {@code ha/resources.cfg}, or updates its entry.

@@ -1,5 +1,6 @@
 package org.quorate.spi.fence;
 
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -14,6 +15,8 @@ import java.util.Optional;
 public record ParameterRule(String name, boolean required, boolean secret, Optional<String> defaultValue) {
     /** Refuses a required parameter with a default value. */
     public ParameterRule {
+        Objects.requireNonNull(name, "name");
+        Objects.requireNonNull(defaultValue, "defaultValue");
         if (required && defaultValue.isPresent()) {
             throw new IllegalArgumentException("parameter '" + name + "' cannot be required and have a default value");
         }

@@ -10,6 +10,7 @@ import org.osgi.annotation.versioning.ConsumerType;
  *
  * <p>Implementations must be thread safe. Calls for one resource are serialised; calls for different resources run
  * concurrently. Each call must return when its timeout expires. The outcome is then unknown and counts as a failure.
+ * An overdue call is interrupted and abandoned. An abandoned {@link #monitor} may overlap with a later start or stop.
  */
 @ConsumerType
 public interface ResourceRuntime {

@@ -1,6 +1,7 @@
 package org.quorate.spi.ha;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -16,6 +17,7 @@ public record RuntimeMetadata(String description, List<Option> options, boolean 
 
     /** Copies the options. */
     public RuntimeMetadata {
+        Objects.requireNonNull(description, "description");
         options = List.copyOf(options);
     }
 
@@ -35,6 +37,9 @@ public record RuntimeMetadata(String description, List<Option> options, boolean 
     public record Option(String name, String description, boolean required, Optional<String> defaultValue) {
         /** Refuses a required option with a default value. */
         public Option {
+            Objects.requireNonNull(name, "name");
+            Objects.requireNonNull(description, "description");
+            Objects.requireNonNull(defaultValue, "defaultValue");
             if (required && defaultValue.isPresent()) {
                 throw new IllegalArgumentException("option '" + name + "' cannot be required and have a default value");
             }

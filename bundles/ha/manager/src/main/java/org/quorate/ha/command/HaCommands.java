@@ -1,6 +1,7 @@
 package org.quorate.ha.command;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.annotations.GogoCommand;
@@ -13,6 +14,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.ha.HaRefusedException;
 import org.quorate.ha.HaStatus;
 import org.quorate.ha.HighAvailability;
+import org.quorate.ha.ServiceType;
 import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.Required;
@@ -21,7 +23,7 @@ import org.quorate.spi.command.Required;
 @Component(service = HaCommands.class)
 @GogoCommand(
         scope = "ha",
-        function = {"status", "add", "set", "remove", "relocate", "maintenance", "adopt"})
+        function = {"status", "add", "set", "remove", "relocate", "maintenance", "adopt", "types"})
 public final class HaCommands {
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
@@ -37,6 +39,12 @@ public final class HaCommands {
     @Descriptor("Shows the HA services with their nodes, states and problems")
     public HaStatus status() throws CommandFailedException {
         return availability().status();
+    }
+
+    /** Describes the service types of this node and their options. */
+    @Descriptor("Describes the service types of this node and their options")
+    public List<ServiceType> types() throws CommandFailedException, InterruptedException {
+        return availability().types();
     }
 
     /** Adds an HA service. */

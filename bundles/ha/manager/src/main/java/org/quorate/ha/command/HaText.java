@@ -1,13 +1,15 @@
 package org.quorate.ha.command;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.quorate.ha.HaNode;
 import org.quorate.ha.HaStatus;
 import org.quorate.ha.ServiceState;
+import org.quorate.ha.ServiceType;
 import org.quorate.spi.command.Table;
 
-/** Formats the output of {@code ha:status}. */
+/** Formats the results of the HA commands. */
 final class HaText {
     private static final String NOTHING = "No services: ha/resources.cfg defines none\n";
 
@@ -48,6 +50,24 @@ final class HaText {
                     Table.printable(service.problem()));
         }
         return text.append('\n').append(table).toString();
+    }
+
+    static String types(List<ServiceType> types) {
+        return types.stream().map(HaText::type).collect(Collectors.joining("\n"));
+    }
+
+    private static String type(ServiceType type) {
+        var table = new Table("Option", "Required", "Default", "Description");
+        for (var option : type.options()) {
+            table.row(
+                    Table.printable(option.name()),
+                    option.required() ? "yes" : "no",
+                    Table.printable(option.defaultValue().orElse("-")),
+                    Table.printable(option.description()));
+        }
+        return Table.printable(type.name() + " (" + type.provider() + "): " + type.description()) + "\n"
+                + (type.options().isEmpty() ? "" : table)
+                + (type.acceptsOtherOptions() ? "Options that are not listed are passed to the runtime.\n" : "");
     }
 
     /** Returns the nodes that run services but cannot be fenced. */

@@ -58,6 +58,13 @@ public final class ResourcesFile {
         return written;
     }
 
+    /** Returns the section of each service by id, for the line numbers. */
+    public static Map<String, Section> sections(String text) throws HaConfigException {
+        var sections = new TreeMap<String, Section>();
+        HaSections.parse(PATH, text).forEach(section -> sections.put(section.id(), section));
+        return sections;
+    }
+
     private static ResourceConfig resource(Section section) throws HaConfigException {
         var options = new LinkedHashMap<>(section.properties());
         REMARKS.forEach(options::remove);

@@ -107,7 +107,8 @@ public final class Controller {
             }
         } catch (TreeException e) {
             // The replica is being replaced or the quorum was just lost, so it may hold changes that no other node has.
-            if (e.error() == TreeError.EBUSY || e.error() == TreeError.EACCES) {
+            // After an I/O error it is stale, and may lack this node's own last write.
+            if (e.error() == TreeError.EBUSY || e.error() == TreeError.EACCES || e.error() == TreeError.EIO) {
                 ring = NO_RING;
             }
             throw e;
@@ -295,6 +296,16 @@ public final class Controller {
             store.write(self.node(), status(partition, false));
             exitAnnounced = true;
         }
+    }
+
+    /** Returns since when the nodes that this one has seen are absent. Called on the polling thread. */
+    public Map<String, Long> absences() {
+        return master.absences().ofSeenNodes(host.nanos());
+    }
+
+    /** Continues from the {@link #absences} of an earlier controller in this process. Called before the first poll. */
+    public void resume(Map<String, Long> absences) {
+        master.absences().resume(absences);
     }
 
     /** Returns whether the host has to call {@link #guard} until the services have stopped, before it calls {@link #exit}. */

@@ -146,6 +146,10 @@ final class Master {
         return new World(host.stamp(), wanted.resources(), wanted.rules(), nodes, claims, hold);
     }
 
+    Absences absences() {
+        return absences;
+    }
+
     /** Stops counting absences, because this node has no quorum. */
     void pause() {
         absences.pause();

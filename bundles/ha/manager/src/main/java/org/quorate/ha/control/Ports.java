@@ -62,6 +62,11 @@ public record Ports(Host host, HaStore store, Agents agents, Devices devices, Op
         /** Returns the nodes that have a fence device. */
         Set<String> nodes();
 
+        /** Returns whether {@link #proof} is reliable. Once true, it stays true. */
+        default boolean hasProofs() {
+            return true;
+        }
+
         /** Returns the node's latest proof of fencing, unless it was switched on by command since. */
         Optional<Proof> proof(String node);
 

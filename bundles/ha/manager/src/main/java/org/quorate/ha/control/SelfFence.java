@@ -14,6 +14,9 @@ final class SelfFence {
     /** Interval at which an unusable device is tried again. */
     private static final long RETRY_NANOS = Duration.ofSeconds(30).toNanos();
 
+    /** After this many failed feeds in a row, the other nodes must no longer rely on the device. */
+    private static final int MAX_FAILED_FEEDS = 3;
+
     private final WatchdogDevice device;
     private final HaStore store;
     private final Ports.Host host;
@@ -27,6 +30,7 @@ final class SelfFence {
     private String problem = "";
     private long triedNanos;
     private boolean usable;
+    private int failedFeeds;
     private boolean ending;
     private boolean closed;
     private Phase phase = Phase.HELD;
@@ -66,8 +70,11 @@ final class SelfFence {
         }
         try {
             lease = new Lease(lease.silence(), lease.stopping(), device.timeout());
+            inherited = true; // a start that fails may still have armed the device
             device.start();
+            inherited = false;
             started = true;
+            failedFeeds = 0;
             problem = "";
             host.log(
                     Level.INFO,
@@ -84,9 +91,9 @@ final class SelfFence {
         usable = started;
     }
 
-    /** Returns the seconds after which nothing runs here when this node is cut off; 0 if the watchdog is not running. */
+    /** Returns the seconds after which nothing runs here when this node is cut off; 0 if the watchdog is not running or is faulty. */
     synchronized long end() {
-        return started ? lease.end().toSeconds() : 0;
+        return started && usable ? lease.end().toSeconds() : 0;
     }
 
     /** Returns what {@link #end} is while this node has services; 0 if the device is unusable. */
@@ -167,8 +174,17 @@ final class SelfFence {
     private void feed() {
         try {
             device.feed();
+            failedFeeds = 0;
         } catch (IOException e) {
             host.log(Level.ERROR, "the watchdog cannot be fed, and may reset this machine: " + e.getMessage());
+            if (++failedFeeds >= MAX_FAILED_FEEDS && usable) {
+                // The controller publishes that this node has no watchdog, and only then stops the device.
+                usable = false;
+                problem = String.valueOf(e.getMessage());
+                triedNanos = host.nanos();
+                host.log(Level.ERROR, "without a watchdog, only fence devices can fence this node: " + problem);
+                host.wake();
+            }
         }
     }
 

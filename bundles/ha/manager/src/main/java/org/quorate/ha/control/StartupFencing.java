@@ -91,6 +91,9 @@ final class StartupFencing {
 
     /** Only this node's own proofs are known to be recent. Those of other members arrive through {@link #meet}. */
     private boolean isNewlyFenced(String node) {
+        if (!ports.devices().hasProofs()) {
+            return false; // otherwise an old proof would later appear as new
+        }
         var proof = ports.devices().proof(node);
         var before = outdated.put(node, proof);
         return before != null

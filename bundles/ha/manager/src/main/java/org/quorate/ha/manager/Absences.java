@@ -45,6 +45,19 @@ public final class Absences {
         seen.retainAll(nodes.keySet());
     }
 
+    /** Returns since when each node that has been seen is absent; for a node that is present, the given time. */
+    public Map<String, Long> ofSeenNodes(long nowNanos) {
+        var absences = new HashMap<String, Long>();
+        seen.forEach(node -> absences.put(node, since.getOrDefault(node, nowNanos)));
+        return absences;
+    }
+
+    /** Continues from {@link #ofSeenNodes} of a predecessor in this process. */
+    public void resume(Map<String, Long> absences) {
+        seen.addAll(absences.keySet());
+        since.putAll(absences);
+    }
+
     /** This node is cut off itself: who is away now is nobody's fault. */
     public void pause() {
         since.clear();

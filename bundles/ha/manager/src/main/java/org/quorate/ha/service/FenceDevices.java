@@ -1,11 +1,13 @@
 package org.quorate.ha.service;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.quorate.fence.FenceAction;
 import org.quorate.fence.FenceOutcome;
 import org.quorate.fence.FencePath;
@@ -14,22 +16,70 @@ import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.FenceRequest;
 import org.quorate.fence.Fencing;
 import org.quorate.ha.control.Ports;
+import org.quorate.threads.Supervised;
 
-/** Connects the HA logic to the fencing service; each attempt runs on a virtual thread. */
-record FenceDevices(Fencing fencing) implements Ports.Devices {
+/**
+ * Connects the HA logic to the fencing service, which may be replaced at any time. Each attempt runs on a virtual thread. Thread safe.
+ */
+final class FenceDevices implements Ports.Devices {
     private static final String USER = "root@pam";
 
     /** A device that does not report the power state within this time does not delay the fencing. */
     private static final long STATUS_SECONDS = 5;
 
-    @Override
-    public void begin(String node, boolean reboot, Consumer<String> done) {
-        Thread.ofVirtual().name("quorate-ha-fence").start(() -> done.accept(attempt(node, reboot)));
+    private static final String TYPE = "fencing";
+
+    private final Providers<Fencing> services = new Providers<>(TYPE);
+
+    /** The most recent service. Its queries only read the cluster file system, so they still work after it has been unregistered. */
+    private volatile @Nullable Fencing reader;
+
+    void add(Fencing fencing) {
+        services.add(fencing, fencing, Map.of(TYPE, TYPE));
+        reader = fencing;
     }
 
+    void remove(Fencing fencing) {
+        services.remove(fencing);
+        services.of(TYPE).ifPresent(other -> reader = other);
+    }
+
+    void close() {
+        services.close();
+    }
+
+    @Override
+    public boolean hasProofs() {
+        return reader != null;
+    }
+
+    @Override
+    public void begin(String node, boolean reboot, Consumer<String> done) {
+        Thread.ofVirtual().name("quorate-ha-fence").start(Supervised.logged(() -> done.accept(attempt(node, reboot))));
+    }
+
+    /** Repeats an attempt at once if it failed while the fencing service was replaced. */
     private String attempt(String node, boolean reboot) {
         try {
-            var action = reboot && !isOffSoon(node) ? FenceAction.REBOOT : FenceAction.OFF;
+            var fencing = services.await(TYPE).orElse(null);
+            while (fencing != null) {
+                var problem = attempt(fencing, node, reboot);
+                var successor =
+                        problem.isEmpty() ? fencing : services.await(TYPE).orElse(fencing);
+                if (successor == fencing) {
+                    return problem;
+                }
+                fencing = successor;
+            }
+            return "the fencing service is not running on the HA master; start the bundle org.quorate.fence there";
+        } catch (InterruptedException e) {
+            return "fencing failed: " + e;
+        }
+    }
+
+    private static String attempt(Fencing fencing, String node, boolean reboot) {
+        try {
+            var action = reboot && !isOffSoon(fencing, node) ? FenceAction.REBOOT : FenceAction.OFF;
             return switch (fencing.fence(new FenceRequest(node, action, USER, false))) {
                 case FenceOutcome.Confirmed _ -> "";
                 case FenceOutcome.Unknown(var reason) -> reason;
@@ -42,13 +92,13 @@ record FenceDevices(Fencing fencing) implements Ports.Devices {
     }
 
     /** A machine that is already off stays off, because a technician may be working on it. */
-    private boolean isOffSoon(String node) {
+    private static boolean isOffSoon(Fencing fencing, String node) {
         var off = new CompletableFuture<Boolean>();
-        Thread.ofVirtual().name("quorate-ha-look").start(() -> off.complete(isOff(node)));
+        Thread.ofVirtual().name("quorate-ha-look").start(() -> off.complete(isOff(fencing, node)));
         return off.completeOnTimeout(false, STATUS_SECONDS, TimeUnit.SECONDS).join();
     }
 
-    private boolean isOff(String node) {
+    private static boolean isOff(Fencing fencing, String node) {
         try {
             return fencing.check(Set.of(node)).stream()
                     .map(FencePath::look)
@@ -61,8 +111,11 @@ record FenceDevices(Fencing fencing) implements Ports.Devices {
 
     @Override
     public Set<String> nodes() {
+        var fencing = reader;
         try {
-            return fencing.paths().stream().map(FencePath::node).collect(Collectors.toSet());
+            return fencing == null
+                    ? Set.of()
+                    : fencing.paths().stream().map(FencePath::node).collect(Collectors.toSet());
         } catch (FenceRefusedException _) {
             return Set.of(); // none that can be used
         }
@@ -70,6 +123,10 @@ record FenceDevices(Fencing fencing) implements Ports.Devices {
 
     @Override
     public Optional<Ports.Proof> proof(String node) {
+        var fencing = reader;
+        if (fencing == null) {
+            return Optional.empty();
+        }
         return fencing.proofs().stream()
                 .filter(proof -> proof.node().equals(node) && proof.action() != FenceAction.ON)
                 .map(proof -> new Ports.Proof(proof.by(), proof.version()))
@@ -78,6 +135,10 @@ record FenceDevices(Fencing fencing) implements Ports.Devices {
 
     @Override
     public void selfFenced(String node, long version) throws InterruptedException {
+        var fencing = services.of(TYPE).orElse(null);
+        if (fencing == null) {
+            return; // the next poll tries again
+        }
         try {
             fencing.selfFenced(node, USER, version);
         } catch (FenceRefusedException _) {

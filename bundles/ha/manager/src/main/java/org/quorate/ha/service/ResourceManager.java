@@ -7,6 +7,7 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -30,6 +31,7 @@ import org.quorate.fence.Fencing;
 import org.quorate.ha.HaRefusedException;
 import org.quorate.ha.HaStatus;
 import org.quorate.ha.HighAvailability;
+import org.quorate.ha.ServiceType;
 import org.quorate.ha.config.HaConfigException;
 import org.quorate.ha.config.ResourcesFile;
 import org.quorate.ha.control.Controller;
@@ -46,6 +48,7 @@ import org.quorate.pve.formats.SectionFile;
 import org.quorate.pve.formats.SectionSyntax;
 import org.quorate.quorum.Quorum;
 import org.quorate.spi.ha.ResourceRuntime;
+import org.quorate.spi.watchdog.WatchdogProvider;
 import org.quorate.status.ClusterStatus;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
@@ -112,7 +115,7 @@ public final class ResourceManager implements HighAvailability {
         @AttributeDefinition(
                 name = "Watchdog",
                 description =
-                        "Device that resets this machine if it is isolated and cannot stop its services, such as /dev/watchdog. Empty disables the watchdog.")
+                        "Device that resets this machine if it is isolated and cannot stop its services, such as /dev/watchdog, or TYPE:DEVICE for a plugin. Empty disables the watchdog.")
         String watchdog() default "";
 
         @AttributeDefinition(
@@ -136,12 +139,22 @@ public final class ResourceManager implements HighAvailability {
     private final Optional<WatchdogTimer> watchdog;
     private final long departureSeconds;
     private final Runtimes runtimes;
+    private final OptionCheck options;
+    private final FenceDevices devices = new FenceDevices();
+    private final Providers<WatchdogProvider> watchdogProviders = SelectedWatchdog.providers();
+    private final Optional<SelectedWatchdog> watchdogDevice;
+    private final Handover handover;
+    private final WriteFailures writeFailures = new WriteFailures();
     private final ClusterTree tree;
     private final TreeWatch watch;
 
     /** Polls that are requested after its shutdown are discarded. */
     private final ScheduledThreadPoolExecutor worker =
             Supervised.executor(Thread.ofPlatform().name("quorate-ha").daemon().factory());
+
+    /** Separate from {@link #worker}, because it waits for plugins. */
+    private final ScheduledThreadPoolExecutor validator =
+            Supervised.executor(Thread.ofVirtual().name("quorate-ha-options").factory());
 
     private final AtomicBoolean waiting = new AtomicBoolean();
     private final CompletableFuture<Boolean> departed = new CompletableFuture<>();
@@ -155,7 +168,6 @@ public final class ResourceManager implements HighAvailability {
             @Reference NodeIdentity identity,
             @Reference Quorum quorum,
             @Reference ClusterStatus members,
-            @Reference Fencing fencing,
             @Reference Rings rings,
             @Reference FatalErrors errors)
             throws IOException {
@@ -165,7 +177,10 @@ public final class ResourceManager implements HighAvailability {
         this.files = new HaFiles(tree);
         this.tree = tree;
         var timeout = Duration.ofSeconds(config.timeout_seconds());
-        this.runtimes = new Runtimes(timeout);
+        var memory = new ProcessMemory(self);
+        this.runtimes = new Runtimes(timeout, memory);
+        this.options = new OptionCheck(runtimes, problem -> LOG.log(Level.ERROR, "ha: {0}", problem));
+        this.handover = new Handover(memory);
         long stopSeconds = timeout.toSeconds() + STOP_LEAD_SECONDS;
         this.departureSeconds = Math.min(stopSeconds, MOST_DEPARTURE_SECONDS);
         var delays = new Absences.Patience(
@@ -175,13 +190,15 @@ public final class ResourceManager implements HighAvailability {
         var lease = new Lease(
                 Duration.ofSeconds(config.lease_seconds()), timeout, Duration.ofSeconds(config.watchdog_seconds()));
         var host = new NodeHost(nodes, quorum, members, rings, this::lookSoon);
-        Optional<Ports.WatchdogDevice> device = config.watchdog().isBlank()
+        this.watchdogDevice = config.watchdog().isBlank()
                 ? Optional.empty()
-                : Optional.of(new Watchdog(Path.of(config.watchdog()), lease.watchdog()));
+                : Optional.of(new SelectedWatchdog(config.watchdog(), lease.watchdog(), watchdogProviders, memory));
+        var device = watchdogDevice.map(Ports.WatchdogDevice.class::cast);
         var core = new Controller(
                 new Place(self, Files.readString(BOOT_ID).strip()),
                 new Settings(delays, Duration.ofSeconds(config.monitor_seconds()), lease),
-                new Ports(host, files, runtimes, new FenceDevices(fencing), device));
+                new Ports(host, files, runtimes, devices, device));
+        core.resume(handover.take(host.nanos()));
         this.controller = core;
         this.watchdog = device.map(_ -> new WatchdogTimer(core, host, files, stopSeconds, this::refused));
         this.watch = tree.watch("", () -> {
@@ -190,6 +207,28 @@ public final class ResourceManager implements HighAvailability {
             }
         });
         worker.scheduleWithFixedDelay(this::look, 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+        validator.scheduleWithFixedDelay(
+                () -> options.poll(files.resourcesText()), PAUSE_MILLIS, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Dynamic, so that an update of the fencing bundle does not restart HA. */
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    void addFencing(Fencing fencing) {
+        devices.add(fencing);
+        lookSoon();
+    }
+
+    void removeFencing(Fencing fencing) {
+        devices.remove(fencing);
+    }
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    void addWatchdog(WatchdogProvider provider, Map<String, ?> properties) {
+        watchdogProviders.add(provider, provider, properties);
+    }
+
+    void removeWatchdog(WatchdogProvider provider) {
+        watchdogProviders.remove(provider);
     }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
@@ -204,10 +243,12 @@ public final class ResourceManager implements HighAvailability {
     /** What runs goes on, unless the machine is switched off; the others are told that this was no failure. */
     @Deactivate
     void close() {
-        if (files.areUsed() && mustDepart()) {
+        if (devices.hasProofs() && files.areUsed() && mustDepart()) {
             depart();
         }
         watch.close();
+        validator.shutdownNow();
+        worker.execute(() -> handover.save(controller.absences(), System.nanoTime()));
         worker.execute(this::sayGoodbye);
         worker.shutdown();
         try {
@@ -217,13 +258,15 @@ public final class ResourceManager implements HighAvailability {
         }
         worker.shutdownNow();
         watchdog.ifPresent(WatchdogTimer::close);
+        runtimes.close();
+        devices.close();
     }
 
     /** Returns whether the services must leave before the process exits, by Proxmox VE's {@code shutdown_policy}. */
     private boolean mustDepart() {
-        var options = files.datacenter();
-        options.problems().forEach(problem -> LOG.log(Level.WARNING, "ha: {0}", problem));
-        return switch (options.shutdownPolicy()) {
+        var datacenter = files.datacenter();
+        datacenter.problems().forEach(problem -> LOG.log(Level.WARNING, "ha: {0}", problem));
+        return switch (datacenter.shutdownPolicy()) {
             case "freeze" -> false;
             case "failover", "migrate" -> MachineEnd.now() != MachineEnd.NONE;
             default -> MachineEnd.now() == MachineEnd.OFF;
@@ -262,6 +305,10 @@ public final class ResourceManager implements HighAvailability {
 
     private void look() {
         waiting.set(false);
+        if (!devices.hasProofs()
+                || watchdogDevice.filter(SelectedWatchdog::isAwaited).isPresent()) {
+            return; // only until these services have been registered for the first time
+        }
         try {
             controller.poll();
             if (controller.hasDeparted()) {
@@ -276,19 +323,33 @@ public final class ResourceManager implements HighAvailability {
         }
     }
 
-    /** A node that cannot write keeps its place among the others, and does nothing there. */
+    /** Lets the next poll retry, unless the disk has been failing for too long. */
     private void refused(TreeException e) {
         if (e.error() == TreeError.EIO) {
-            errors.stopNode(
-                    "ha: this node cannot write to its disk and is stopping so that other nodes can take over; repair the disk, then start the node",
-                    1);
+            var failing = writeFailures.failed(System.nanoTime());
+            if (failing.isZero()) {
+                LOG.log(
+                        Level.WARNING,
+                        "ha: a write failed; retrying for {0} s: {1}",
+                        WriteFailures.LIMIT.toSeconds(),
+                        e.getMessage());
+            } else if (failing.compareTo(WriteFailures.LIMIT) >= 0) {
+                errors.stopNode(
+                        "ha: this node cannot write to its disk and is stopping so that other nodes can take over; repair the disk, then start the node",
+                        1);
+            }
         }
         LOG.log(Level.DEBUG, "ha: retrying: {0}", e.getMessage());
     }
 
     @Override
     public HaStatus status() {
-        return controller.status();
+        return options.annotate(controller.status());
+    }
+
+    @Override
+    public List<ServiceType> types() throws InterruptedException {
+        return runtimes.types();
     }
 
     @Override
@@ -329,16 +390,19 @@ public final class ResourceManager implements HighAvailability {
     }
 
     /** Applies an edit. The file must be valid before and after it. */
-    private static byte[] edited(byte[] content, String service, boolean mustExist, Edit edit)
-            throws HaRefusedException {
+    private byte[] edited(byte[] content, String service, boolean mustExist, Edit edit) throws HaRefusedException {
         try {
-            if (ResourcesFile.parse(new String(content, UTF_8)).containsKey(service) != mustExist) {
+            var before = ResourcesFile.parse(new String(content, UTF_8));
+            if (before.containsKey(service) != mustExist) {
                 throw new HaRefusedException(
                         mustExist ? "there is no service " + service : service + " already exists");
             }
             var next = edit.apply(SectionFile.parse(ResourcesFile.PATH, SectionSyntax.HA, content))
                     .bytes();
-            ResourcesFile.parse(new String(next, UTF_8));
+            var after = ResourcesFile.parse(new String(next, UTF_8)).get(service);
+            if (after != null) {
+                options.checkChange(before.get(service), after);
+            }
             return next;
         } catch (HaConfigException | FormatException e) {
             throw new HaRefusedException(ResourcesFile.PATH + ": " + e.getMessage());

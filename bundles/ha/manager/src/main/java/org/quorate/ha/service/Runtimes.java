@@ -1,50 +1,71 @@
 package org.quorate.ha.service;
 
 import java.time.Duration;
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.quorate.containment.PluginFaultException;
+import org.quorate.ha.RequestedState;
+import org.quorate.ha.ServiceType;
+import org.quorate.ha.config.ResourceConfig;
 import org.quorate.ha.control.Ports;
 import org.quorate.ha.manager.Duty;
 import org.quorate.spi.ha.Resource;
 import org.quorate.spi.ha.ResourceAnswer;
 import org.quorate.spi.ha.ResourceAnswer.Remedy;
 import org.quorate.spi.ha.ResourceRuntime;
+import org.quorate.threads.Supervised;
 
-/** The runtimes that are there. */
+/** Passes each call for a service to the runtime of its type. Thread safe. */
 final class Runtimes implements Ports.Agents {
-    /** Bundles come one after the other, and go for a moment when they are updated. */
-    private static final long MAX_AWAY_NANOS = TimeUnit.SECONDS.toNanos(30);
-
-    private final Map<ResourceRuntime, Known> runtimes = new ConcurrentHashMap<>();
-    private final Map<String, Long> missing = new ConcurrentHashMap<>();
-
+    private final Providers<GuardedRuntime> runtimes = new Providers<>(ResourceRuntime.TYPE);
     private final Duration timeout;
-
-    private record Known(String type, int ranking) {}
+    private final ProcessMemory memory;
 
     /** Gives each call this timeout. */
-    Runtimes(Duration timeout) {
+    Runtimes(Duration timeout, ProcessMemory memory) {
         this.timeout = timeout;
+        this.memory = memory;
     }
 
     void add(ResourceRuntime runtime, Map<String, ?> properties) {
-        int ranking = properties.get("service.ranking") instanceof Integer number ? number : 0;
-        runtimes.put(runtime, new Known(String.valueOf(properties.get(ResourceRuntime.TYPE)), ranking));
+        runtimes.add(runtime, new GuardedRuntime(runtime, memory), properties);
     }
 
     void remove(ResourceRuntime runtime) {
         runtimes.remove(runtime);
     }
 
-    private Optional<ResourceRuntime> of(String service) {
-        return runtimes.entrySet().stream()
-                .filter(entry -> entry.getValue().type().equals(type(service)))
-                .max(Comparator.comparingInt(entry -> entry.getValue().ranking()))
-                .map(Map.Entry::getKey);
+    void close() {
+        runtimes.close();
+    }
+
+    /** Returns a number that changes whenever a runtime is added or removed. */
+    long changes() {
+        return runtimes.changes();
+    }
+
+    List<ServiceType> types() throws InterruptedException {
+        var types = new ArrayList<ServiceType>();
+        for (var type : runtimes.types()) {
+            var runtime = runtimes.of(type);
+            if (runtime.isPresent()) {
+                types.add(runtime.get().describe(type));
+            }
+        }
+        return types;
+    }
+
+    /** Returns the invalid options of a service. There are none if this node lacks the runtime, which other nodes may have. */
+    List<GuardedRuntime.Problem> validate(ResourceConfig service) throws PluginFaultException, InterruptedException {
+        var runtime = runtimes.of(service.type());
+        boolean placeholder = service.requested() == RequestedState.IGNORED
+                && service.options().isEmpty();
+        return runtime.isEmpty() || placeholder
+                ? List.of()
+                : runtime.get().validate(new Resource(service.name(), service.options()));
     }
 
     private static String type(String service) {
@@ -53,45 +74,57 @@ final class Runtimes implements Ports.Agents {
 
     @Override
     public boolean isMissing(String service) {
-        return of(service).isEmpty();
+        return runtimes.of(type(service)).isEmpty();
     }
 
     @Override
     public boolean isAwaited(String service) {
-        if (!isMissing(service)) {
-            missing.remove(type(service));
-            return false;
-        }
-        long now = System.nanoTime();
-        return now - missing.computeIfAbsent(type(service), _ -> now) < MAX_AWAY_NANOS;
+        return runtimes.isAwaited(type(service));
     }
 
     @Override
     public void begin(Duty duty, String service, Map<String, String> options, Consumer<ResourceAnswer> done) {
-        Thread.ofVirtual().name("quorate-ha-" + service).start(() -> done.accept(call(duty, service, options)));
+        Thread.ofVirtual().name("quorate-ha-" + service).start(Supervised.logged(() -> {
+            ResourceAnswer answer = new ResourceAnswer.Failed("the call was aborted; see the log", Remedy.HERE);
+            try {
+                answer = call(duty, service, options);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            } finally {
+                done.accept(answer);
+            }
+        }));
     }
 
-    /**
-     * Has the runtime of a service do something, and waits for it. Whatever happens there is an answer.
-     *
-     * @param service its id
-     */
-    private ResourceAnswer call(Duty duty, String service, Map<String, String> options) {
+    /** Repeats a call whose runtime was replaced meanwhile, so that an update is not taken for a failure of the service. */
+    private ResourceAnswer call(Duty duty, String service, Map<String, String> options) throws InterruptedException {
         var type = type(service);
-        var runtime = of(service);
-        if (runtime.isEmpty()) {
-            return new ResourceAnswer.Failed(
-                    "this node has no plugin for services of type '" + type + "'", Remedy.ELSEWHERE);
-        }
         var resource = new Resource(service.substring(type.length() + 1), options);
-        try {
-            return switch (duty) {
-                case START -> runtime.get().start(resource, timeout);
-                case STOP -> runtime.get().stop(resource, timeout);
-                case NONE, PROBE, RESUME, CLAIM, RELEASE -> runtime.get().monitor(resource, timeout);
-            };
-        } catch (InterruptedException | RuntimeException | Error e) { // it may be anybody's
-            return new ResourceAnswer.Failed("its bundle failed: " + e, Remedy.HERE);
+        var runtime = runtimes.await(type);
+        if (runtime.isEmpty()) {
+            return missing(service);
+        }
+        while (true) {
+            var answer = runtime.get().call(duty, service, resource, timeout);
+            boolean expected = duty == Duty.STOP
+                    ? answer instanceof ResourceAnswer.Stopped
+                    : answer instanceof ResourceAnswer.Running;
+            Optional<GuardedRuntime> successor = expected ? runtime : runtimes.await(type);
+            if (successor.isEmpty() || successor.equals(runtime)) {
+                return answer;
+            }
+            runtime = successor;
+        }
+    }
+
+    /** A missing runtime can count as proof that nothing runs, which is false while a start of the removed one is under way. */
+    private ResourceAnswer missing(String service) throws InterruptedException {
+        try (var idle =
+                memory.reserve(GuardedRuntime.changeKey(service), Duration.ZERO).orElse(null)) {
+            return idle == null
+                    ? GuardedRuntime.blocked("start or stop")
+                    : new ResourceAnswer.Failed(
+                            "this node has no plugin for services of type '" + type(service) + "'", Remedy.ELSEWHERE);
         }
     }
 }

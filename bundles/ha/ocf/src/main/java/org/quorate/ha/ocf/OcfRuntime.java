@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
@@ -19,6 +20,7 @@ import org.quorate.spi.ha.ResourceAnswer.Remedy;
 import org.quorate.spi.ha.ResourceAnswer.Running;
 import org.quorate.spi.ha.ResourceAnswer.Stopped;
 import org.quorate.spi.ha.ResourceRuntime;
+import org.quorate.spi.ha.RuntimeMetadata;
 
 /** Asks the agent that a resource names. The agent's exit status is the answer. */
 @Component(
@@ -59,6 +61,24 @@ public final class OcfRuntime implements ResourceRuntime {
     }
 
     @Override
+    public RuntimeMetadata metadata() {
+        var agent = RuntimeMetadata.Option.required(OcfAgent.KEY, "PROVIDER:TYPE, such as heartbeat:apache");
+        return new RuntimeMetadata("Services with OCF resource agents", List.of(agent), true);
+    }
+
+    /** Does not look for the agent, which may be installed only on other nodes. */
+    @Override
+    public List<String> validate(Resource resource) {
+        var name = resource.options().getOrDefault(OcfAgent.KEY, "");
+        return OcfAgent.of(root, name).isPresent() ? List.of() : List.of(invalidAgent(name));
+    }
+
+    private static String invalidAgent(String name) {
+        return "agent must be PROVIDER:TYPE, as heartbeat:apache, of letters, digits, -, _ and single dots between"
+                + " them; it is '" + name + "'";
+    }
+
+    @Override
     public ResourceAnswer monitor(Resource resource, Duration patience) throws InterruptedException {
         return ask(resource, MONITOR, patience);
     }
@@ -81,10 +101,7 @@ public final class OcfRuntime implements ResourceRuntime {
         var name = resource.options().getOrDefault(OcfAgent.KEY, "");
         var agent = OcfAgent.of(root, name).orElse(null);
         if (agent == null) {
-            return new Failed(
-                    "agent must be PROVIDER:TYPE, as heartbeat:apache, of letters, digits, -, _ and single dots between"
-                            + " them; it is '" + name + "'",
-                    Remedy.NOWHERE);
+            return new Failed(invalidAgent(name), Remedy.NOWHERE);
         }
         var program = agent.program();
         if (!Files.isExecutable(program)) {

@@ -9,13 +9,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
-import org.quorate.ha.control.Ports;
+import org.quorate.spi.watchdog.Watchdog;
 
 /**
- * A watchdog of the kernel, which resets the machine unless it is fed in time: each byte written feeds it, and {@code V} as the last one lets it be stopped
- * (the kernel's {@code watchdog-api}). Who opens it starts it.
+ * A watchdog device of the kernel. Opening it starts it, each written byte feeds it, and {@code V} before the close stops it (see the
+ * kernel's {@code watchdog-api}).
  */
-final class Watchdog implements Ports.WatchdogDevice {
+final class KernelWatchdog implements Watchdog {
     private static final Path KERNEL = Path.of("/sys/class/watchdog");
 
     /** A plain file there is what somebody wrote before there was a device. */
@@ -32,7 +32,7 @@ final class Watchdog implements Ports.WatchdogDevice {
     private @Nullable FileOutputStream device;
 
     /** Uses {@code defaultTimeout} if the kernel does not report the device's timeout. */
-    Watchdog(Path path, Duration defaultTimeout) {
+    KernelWatchdog(Path path, Duration defaultTimeout) {
         this.path = path;
         this.defaultTimeout = defaultTimeout;
     }

@@ -1,0 +1,134 @@
+package org.quorate.ha.service;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.quorate.containment.PluginFaultException;
+import org.quorate.ha.HaRefusedException;
+import org.quorate.ha.HaService;
+import org.quorate.ha.HaStatus;
+import org.quorate.ha.RequestedState;
+import org.quorate.ha.config.HaConfigException;
+import org.quorate.ha.config.ResourceConfig;
+import org.quorate.ha.config.ResourcesFile;
+import org.quorate.ha.service.GuardedRuntime.Problem;
+
+/**
+ * Validates the runtime options of services. A command with invalid options is refused. Those in the file are only reported, so that a
+ * stricter runtime does not stop a running service.
+ */
+final class OptionCheck {
+    private final Runtimes runtimes;
+    private final Consumer<String> log;
+
+    /** By service. */
+    private volatile Map<String, String> problems = Map.of();
+
+    // Of the thread that calls poll.
+
+    private @Nullable Input previous;
+    private @Nullable Input checked;
+
+    private record Input(String text, long runtimes) {}
+
+    OptionCheck(Runtimes runtimes, Consumer<String> log) {
+        this.runtimes = runtimes;
+        this.log = log;
+    }
+
+    /** Refuses a change that adds a problem. An invalid service can thus be stopped, or repaired step by step. */
+    void checkChange(@Nullable ResourceConfig before, ResourceConfig after) throws HaRefusedException {
+        boolean activated = before != null
+                && before.requested() == RequestedState.IGNORED
+                && before.options().isEmpty();
+        if (before != null && before.options().equals(after.options()) && !activated) {
+            return;
+        }
+        try {
+            var added = new ArrayList<>(runtimes.validate(after));
+            if (before != null && !added.isEmpty()) {
+                added.removeAll(runtimes.validate(before));
+            }
+            if (!added.isEmpty()) {
+                throw new HaRefusedException(
+                        after.id() + ": " + added.stream().map(Problem::message).collect(Collectors.joining("; ")));
+            }
+        } catch (PluginFaultException e) {
+            throw new HaRefusedException(after.id() + ": the options cannot be checked: " + e.getMessage());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new HaRefusedException(after.id() + " was not changed, because the command was interrupted");
+        }
+    }
+
+    /** Checks the file once it has the same text in two calls, so that a half-written file is not reported. May block. */
+    void poll(String text) {
+        var input = new Input(text, runtimes.changes());
+        boolean stable = input.equals(previous);
+        previous = input;
+        if (!stable || input.equals(checked)) {
+            return;
+        }
+        checked = input;
+        try {
+            var found = check(text);
+            found.forEach((service, problem) -> {
+                if (!problem.equals(problems.get(service))) {
+                    log.accept(service + ": " + problem);
+                }
+            });
+            problems = found;
+        } catch (HaConfigException _) {
+            problems = Map.of(); // the controller reports an invalid file
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private Map<String, String> check(String text) throws HaConfigException, InterruptedException {
+        var found = new TreeMap<String, String>();
+        var faults = new HashMap<String, Problem>(); // by type; a runtime that blocks is called only once
+        var sections = ResourcesFile.sections(text);
+        for (var service : ResourcesFile.parse(text).values()) {
+            List<Problem> invalid;
+            try {
+                var fault = faults.get(service.type());
+                invalid = fault == null ? runtimes.validate(service) : List.of(fault);
+            } catch (PluginFaultException e) {
+                invalid = List.of(new Problem("", "the options cannot be checked: " + e.getMessage()));
+                faults.put(service.type(), invalid.getFirst());
+            }
+            var section = sections.get(service.id());
+            if (section != null && !invalid.isEmpty()) {
+                found.put(
+                        service.id(),
+                        invalid.stream()
+                                .map(problem -> "line " + section.lineOf(problem.key()) + ": " + problem.message())
+                                .collect(Collectors.joining("; ", ResourcesFile.PATH + ": ", "")));
+            }
+        }
+        return found;
+    }
+
+    /** Adds the problems in the file to those of the services. */
+    HaStatus annotate(HaStatus status) {
+        var known = problems;
+        var services = status.services().stream()
+                .map(service -> new HaService(
+                        service.id(),
+                        service.state(),
+                        service.node(),
+                        service.requested(),
+                        Stream.of(service.problem(), known.getOrDefault(service.id(), ""))
+                                .filter(text -> !text.isEmpty())
+                                .collect(Collectors.joining("; "))))
+                .toList();
+        return new HaStatus(status.master(), status.nodes(), services, status.problem());
+    }
+}
