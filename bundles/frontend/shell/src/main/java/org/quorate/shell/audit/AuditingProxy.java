@@ -31,14 +31,6 @@ final class AuditingProxy extends CommandProxy {
         this.recorder = recorder;
     }
 
-    String scope() {
-        return scope;
-    }
-
-    String name() {
-        return name;
-    }
-
     @Override
     public Object getTarget() {
         return command.getTarget();

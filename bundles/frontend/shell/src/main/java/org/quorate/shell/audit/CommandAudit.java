@@ -26,9 +26,13 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.access.AuditLog;
+import org.quorate.containment.PluginOrigin;
+import org.quorate.shell.command.BundleSource;
+import org.quorate.shell.guard.CommandService;
+import org.quorate.shell.guard.GuardedCommand;
 
 /**
- * Puts an {@link AuditingProxy} in front of the commands of every bundle. For Gogo the proxy is a command of the same name with a higher
+ * Puts a {@link GuardedCommand} and an {@link AuditingProxy} in front of the commands of every bundle. For Gogo the proxy is a command of the same name with a higher
  * ranking. While there is no {@link AuditLog}, the records go to the log of this node.
  */
 @Component(service = CommandAudit.class, immediate = true)
@@ -43,7 +47,7 @@ public final class CommandAudit {
     private final BundleContext context;
     private final CommandProcessorImpl processor;
     private final AllServiceListener listener = this::serviceChanged;
-    private final Map<ServiceReference<?>, List<AuditingProxy>> proxies = new HashMap<>();
+    private final Map<ServiceReference<?>, List<GuardedCommand>> proxies = new HashMap<>();
 
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
@@ -87,10 +91,20 @@ public final class CommandAudit {
         remove(service);
         var scope = String.valueOf(service.getProperty(CommandProcessor.COMMAND_SCOPE));
         int ranking = service.getProperty(Constants.SERVICE_RANKING) instanceof Integer given ? given : 0;
-        var added = new ArrayList<AuditingProxy>();
+        var added = new ArrayList<GuardedCommand>();
+        var bundle = service.getBundle();
+        if (bundle == null) {
+            return; // already unregistered
+        }
+        var origin = new PluginOrigin(
+                String.valueOf(bundle.getSymbolicName()),
+                bundle.getVersion().toString(),
+                BundleSource.isBuiltIn(context, bundle));
+        var target = new CommandService(origin, new CommandProxy(context, service, ""));
         for (var function : functions(service)) {
             var name = String.valueOf(function);
-            var proxy = new AuditingProxy(scope, name, new CommandProxy(context, service, name), this::record);
+            var audited = new AuditingProxy(scope, name, new CommandProxy(context, service, name), this::record);
+            var proxy = new GuardedCommand(scope, name, audited, target);
             processor.addCommand(scope, proxy, name, (int) Math.min(ranking + 1L, Integer.MAX_VALUE));
             added.add(proxy);
         }
@@ -109,7 +123,7 @@ public final class CommandAudit {
     private void remove(ServiceReference<?> service) {
         var removed = proxies.remove(service);
         if (removed != null) {
-            removed.forEach(proxy -> processor.removeCommand(proxy.scope(), proxy.name(), proxy));
+            removed.forEach(proxy -> processor.removeCommand(proxy.scope(), proxy.function(), proxy));
         }
     }
 

@@ -1,26 +1,23 @@
 package org.quorate.shell.command;
 
-import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.apache.felix.gogo.jline.Shell;
-import org.apache.felix.gogo.runtime.CommandProxy;
-import org.apache.felix.service.command.CommandProcessor;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.Function;
 import org.apache.felix.service.command.annotations.GogoCommand;
-import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
+import org.quorate.shell.guard.GuardedCommand;
+import org.quorate.shell.guard.Usage;
 import org.quorate.shell.result.CommandHelp;
 import org.quorate.shell.result.ExitCodes;
 import org.quorate.shell.result.Json;
 import org.quorate.shell.result.JsonText;
+import org.quorate.spi.command.CommandFailedException;
 
 /** What concerns the session itself. */
 @Component(service = SessionCommands.class)
@@ -30,14 +27,6 @@ import org.quorate.shell.result.JsonText;
 public final class SessionCommands {
     /** Session variable with the {@link Runnable} that ends the session. */
     public static final String LEAVE = ".quorate.leave";
-
-    private final CommandProcessor processor;
-
-    /** For any session. */
-    @Activate
-    public SessionCommands(@Reference CommandProcessor processor) {
-        this.processor = processor;
-    }
 
     /** Of all bundles, plugins included, as far as they say what they do. */
     @Descriptor("Lists the commands")
@@ -60,8 +49,15 @@ public final class SessionCommands {
 
     /** Its arguments, too. */
     @Descriptor("Shows the arguments and options of a command")
-    public void help(CommandSession session, @Descriptor("command") String command) {
-        new Shell(new NoContext(), processor).help(session, command);
+    public String help(CommandSession session, @Descriptor("command") String command) throws CommandFailedException {
+        var name = String.valueOf(command);
+        return switch (session.get(name.contains(":") ? name : "*:" + name)) {
+            case GuardedCommand guarded ->
+                (Usage.description(guarded.overloads()) + "\n" + Usage.of(guarded.name(), guarded.overloads())).strip();
+            case Function _ -> "'" + name + "' is part of the shell language; '" + name + " --help' shows its usage";
+            case null, default ->
+                throw new CommandFailedException("command not found: " + name + "; 'help' lists the commands");
+        };
     }
 
     /** {@code json (COMMAND)}: of whatever a command answers. */
@@ -79,35 +75,11 @@ public final class SessionCommands {
     }
 
     private static String description(CommandSession session, String command) {
-        if (!(session.get(command) instanceof CommandProxy proxy)) {
-            return "";
-        }
-        try {
-            String name = command.substring(command.indexOf(':') + 1);
-            for (Method method : proxy.getTarget().getClass().getMethods()) {
-                Optional<String> text = Optional.ofNullable(method.getAnnotation(Descriptor.class))
-                        .map(Descriptor::value);
-                boolean itself = proxy.getTarget() instanceof Function
-                        && method.getName().equals("execute");
-                if ((itself || method.getName().equals(name)) && text.isPresent()) {
-                    return text.get();
-                }
-            }
-            return ShellBuiltins.description(command);
-        } finally {
-            proxy.ungetTarget();
-        }
-    }
-
-    private record NoContext() implements Shell.Context {
-        @Override
-        public String getProperty(String name) {
-            return ".";
-        }
-
-        @Override
-        public void exit() {
-            // only help is asked of this shell
-        }
+        return switch (session.get(command)) {
+            case GuardedCommand guarded ->
+                Usage.description(guarded.overloads()).lines().findFirst().orElse("");
+            case null -> "";
+            default -> ShellBuiltins.description(command);
+        };
     }
 }

@@ -3,6 +3,7 @@ package org.quorate.shell.result;
 import org.jspecify.annotations.Nullable;
 import org.quorate.quorum.QuorumExplanation;
 import org.quorate.quorum.QuorumStatus;
+import org.quorate.shell.guard.PluginCode;
 import org.quorate.spi.command.CommandResult;
 
 /** Exit codes of {@code shell -c} and {@code pvecm}, those of {@code corosync-quorumtool}. */
@@ -23,6 +24,9 @@ public final class ExitCodes {
         return switch (result) {
             case ClusterReport report -> of(report.quorum());
             case MembershipReport report -> of(report.quorum());
+            case CommandResult own
+            when PluginCode.isPlugin(own) ->
+                PluginCode.attempt(own, "CommandResult.exitCode", own::exitCode).orElse(FAILED);
             case CommandResult own -> own.exitCode();
             case JsonText json -> json.exitCode();
             case QuorumExplanation explanation -> explanation.quorate() ? OK : NOT_QUORATE;

@@ -3,6 +3,7 @@ package org.quorate.shell.result;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.felix.service.command.Converter;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
@@ -16,6 +17,7 @@ import org.quorate.quorum.QuorumStatus;
 import org.quorate.ring.LinkMatrix;
 import org.quorate.ring.LinkStatus;
 import org.quorate.ring.RingStatus;
+import org.quorate.shell.guard.PluginCode;
 import org.quorate.spi.command.ProgramResult;
 import org.quorate.spi.command.ResultRenderer;
 import org.quorate.status.LogRecord;
@@ -41,11 +43,19 @@ public final class ResultConverter implements Converter {
         String text = text(target);
         if (text == null) {
             text = renderers.stream()
-                    .flatMap(renderer -> renderer.render(target).stream())
+                    .flatMap(renderer -> render(renderer, target).stream())
                     .findFirst()
                     .orElse(null);
         }
         return text == null ? null : text.stripTrailing().isEmpty() ? "" : withoutLastNewline(text);
+    }
+
+    /** A renderer that fails is skipped. */
+    private static Optional<String> render(ResultRenderer renderer, Object target) {
+        return PluginCode.isPlugin(renderer)
+                ? PluginCode.attempt(renderer, "ResultRenderer.render", () -> renderer.render(target))
+                        .flatMap(text -> text)
+                : renderer.render(target);
     }
 
     /** The text of a result, with a newline at its end; null if it is not one of ours. */

@@ -5,7 +5,6 @@ import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.io.PrintStream;
 import java.util.Optional;
-import org.apache.felix.service.command.CommandProcessor;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Converter;
 import org.jspecify.annotations.Nullable;
@@ -22,11 +21,11 @@ final class CommandRun {
     private static final int INPUT_BUFFER_BYTES = 64 * 1024;
 
     private final FrameChannel channel;
-    private final CommandProcessor processor;
+    private final NodeSession.Factory sessions;
 
-    CommandRun(FrameChannel channel, CommandProcessor processor) {
+    CommandRun(FrameChannel channel, NodeSession.Factory sessions) {
         this.channel = channel;
-        this.processor = processor;
+        this.sessions = sessions;
     }
 
     int run(Hello hello) {
@@ -34,8 +33,7 @@ final class CommandRun {
         PrintStream err = FrameOutput.printer(channel, FrameType.STDERR);
         var input = new PipedOutputStream();
         try (var in = new PipedInputStream(input, INPUT_BUFFER_BYTES);
-                CommandSession session = processor.createSession(in, out, err)) {
-            Conversation.prepare(session, hello);
+                CommandSession session = sessions.open(hello, in, out, err)) {
             Thread.ofVirtual().name("shell-input").start(() -> pump(session, input));
             int code = ExitCodes.OK;
             for (String statement : Script.statements(hello.command())) {
@@ -50,8 +48,8 @@ final class CommandRun {
                 code = ExitCodes.of(result);
             }
             return code;
-        } catch (Exception | LinkageError | AssertionError e) { // of the command, not of the shell
-            err.println(Failure.text(e));
+        } catch (Exception | LinkageError | AssertionError | StackOverflowError e) { // of the command, not of the shell
+            err.println(Failure.report(e));
             return e instanceof CommandFailedException failed ? failed.exitCode() : ExitCodes.FAILED;
         } finally {
             out.flush();

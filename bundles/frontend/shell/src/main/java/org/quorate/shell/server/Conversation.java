@@ -8,14 +8,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.apache.felix.service.command.CommandProcessor;
-import org.apache.felix.service.command.CommandSession;
 import org.quorate.node.NodeHome;
 import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.Hello;
 import org.quorate.shell.wire.MalformedFrameException;
-import org.quorate.spi.command.SessionVariables;
 import org.quorate.threads.Supervised;
 
 /** One client, from its hello to its exit code. */
@@ -25,24 +22,21 @@ final class Conversation {
     /** What Gogo calls the threads of a session: at rest, in a command, and waiting for commands. */
     private static final List<String> OF_GOGO = List.of("session-", "pipe-", "job controller ");
 
-    /** Where a command without a scope is looked for: what the node is about comes before what any shell has. */
-    private static final String SCOPES = "shell:pvecm:tree:gogo:bundle:felix:*";
-
-    /** What commands find in the session of a client. */
-    static void prepare(CommandSession session, Hello hello) {
-        session.put("SCOPE", SCOPES);
-        session.put(SessionVariables.USER, hello.user().isEmpty() ? Hello.systemUser() : hello.user());
-    }
+    /** How long an interrupted command is awaited before it is abandoned. */
+    private static final Duration ABANDON = Duration.ofSeconds(10);
 
     private final FrameChannel channel;
-    private final CommandProcessor processor;
+    private final NodeSession.Factory sessions;
+    private final String node;
     private final NodeHome home;
     private final ThreadGroup threads = new ThreadGroup("shell");
     private final CountDownLatch over = new CountDownLatch(1);
+    private volatile boolean connected = true;
 
-    Conversation(FrameChannel channel, CommandProcessor processor, NodeHome home) {
+    Conversation(FrameChannel channel, NodeSession.Factory sessions, NodeHome home, String node) {
         this.channel = channel;
-        this.processor = processor;
+        this.sessions = sessions;
+        this.node = node;
         this.home = home;
     }
 
@@ -51,6 +45,7 @@ final class Conversation {
         Thread.ofPlatform().group(threads).daemon().name("shell").start(Supervised.logged(() -> {
             try {
                 run();
+                connected = false;
                 awaitCommands();
             } finally {
                 over.countDown();
@@ -67,8 +62,9 @@ final class Conversation {
             }
             Hello hello = Hello.of(first.get());
             int code = hello.interactive()
-                    ? new PromptSession(channel, processor, home).run(hello)
-                    : new CommandRun(channel, processor).run(hello);
+                    ? new PromptSession(channel, sessions, home, node).run(hello)
+                    : new CommandRun(channel, sessions).run(hello);
+            Thread.interrupted(); // a pending interrupt would close the socket
             channel.write(Frame.exit(code));
         } catch (MalformedFrameException e) {
             LOG.log(Level.WARNING, "shell: rejected a client: {0}", e.getMessage());
@@ -92,13 +88,16 @@ final class Conversation {
     }
 
     private static void awaitEnd(Thread thread) {
-        while (thread.isAlive()) {
-            try {
-                thread.join();
-            } catch (InterruptedException _) {
-                // an interrupt of the terminal that came late
-            }
+        try {
+            thread.join(ABANDON);
+        } catch (InterruptedException _) {
+            awaitEnd(thread); // an interrupt of the terminal that came late
         }
+    }
+
+    /** Returns whether the client is still served; a blocked command can outlive it. */
+    boolean isConnected() {
+        return connected;
     }
 
     /** Ends it from outside; the thread ends soon after. */

@@ -1,32 +1,51 @@
 package org.quorate.shell.server;
 
+import java.io.EOFException;
+import java.io.InterruptedIOException;
+import java.lang.reflect.InvocationTargetException;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
 import org.apache.felix.gogo.runtime.CommandNotFoundException;
+import org.apache.felix.gogo.runtime.SyntaxError;
+import org.quorate.shell.guard.FailureLog;
 import org.quorate.spi.command.CommandFailedException;
 
-/** What went wrong with a command: in one line, unless a command has more than one thing to tell. */
+/** Describes the failure of a statement to the user. */
 final class Failure {
     private Failure() {}
 
-    static String text(Throwable failure) {
+    /** Returns the text for the user, and logs the stack trace of an unexpected failure. */
+    static String report(Throwable failure) {
+        if ((failure instanceof ExecutionException || failure instanceof InvocationTargetException)
+                && failure.getCause() != null) {
+            return report(failure.getCause());
+        }
         return switch (failure) {
             case CommandFailedException failed -> failed.toString();
-            case CommandNotFoundException unknown -> unknown(String.valueOf(unknown.getCommand()));
-            case IllegalArgumentException wrong
-            when String.valueOf(wrong.getMessage()).startsWith("Cannot coerce") ->
-                "wrong arguments: " + firstLine(wrong) + "; 'help COMMAND' shows the usage";
-            default -> firstLine(failure);
+            case CommandNotFoundException unknown ->
+                "command not found: " + unknown.getCommand() + "; 'help' lists the commands";
+            case InterruptedException _, InterruptedIOException _, CancellationException _ -> "interrupted";
+            case SyntaxError _, EOFException _ -> "syntax error: " + message(failure);
+            default -> {
+                FailureLog.write("a shell statement", failure);
+                yield message(failure);
+            }
         };
     }
 
-    static String unknown(String command) {
-        return "command not found: " + command + "; 'help' lists the commands";
-    }
-
-    private static String firstLine(Throwable failure) {
-        return String.valueOf(failure.getMessage())
-                .lines()
-                .findFirst()
-                .filter(line -> !line.isBlank() && failure.getMessage() != null)
-                .orElse(failure.getClass().getSimpleName());
+    /** Returns one line without Java's terms. */
+    static String message(Throwable failure) {
+        var message = failure.getMessage();
+        if (message == null
+                || message.isBlank()
+                || failure instanceof NullPointerException
+                || failure instanceof Error) {
+            return "the command failed; see the node's log";
+        }
+        if (message.startsWith("Cannot coerce ")) {
+            var name = message.replaceFirst("(?s)Cannot coerce _?([^(]*)\\(.*", "$1");
+            return "wrong arguments for " + name + "; 'help " + name + "' shows the usage";
+        }
+        return message.strip().lines().findFirst().orElse("");
     }
 }

@@ -6,6 +6,8 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.FrameType;
 
@@ -41,7 +43,24 @@ final class FrameOutput extends OutputStream {
     public void write(byte[] bytes, int offset, int length) throws IOException {
         Objects.checkFromIndexSize(offset, length, bytes.length);
         for (int done = 0; done < length; done += MAX_CHUNK_BYTES) {
-            channel.write(type, bytes, offset + done, Math.min(MAX_CHUNK_BYTES, length - done));
+            send(bytes, offset + done, Math.min(MAX_CHUNK_BYTES, length - done));
+        }
+    }
+
+    /** Writes on another thread, because an interrupt of the writer, as after Ctrl-C, closes a socket channel. */
+    private void send(byte[] bytes, int offset, int length) throws IOException {
+        var done = new CompletableFuture<Optional<Exception>>();
+        Thread.ofVirtual().name("shell-output").start(() -> {
+            try {
+                channel.write(type, bytes, offset, length);
+                done.complete(Optional.empty());
+            } catch (IOException | RuntimeException e) {
+                done.complete(Optional.of(e));
+            }
+        });
+        var failure = done.join();
+        if (failure.isPresent()) {
+            throw new IOException("the client disconnected", failure.get());
         }
     }
 }

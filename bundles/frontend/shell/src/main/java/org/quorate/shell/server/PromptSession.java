@@ -6,23 +6,16 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Optional;
-import org.apache.felix.service.command.CommandProcessor;
-import org.apache.felix.service.command.CommandSession;
-import org.apache.felix.service.command.Function;
-import org.jline.reader.LineReader;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.impl.LineDisciplineTerminal;
 import org.quorate.node.NodeHome;
-import org.quorate.shell.command.SessionCommands;
 import org.quorate.shell.result.ExitCodes;
 import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.FrameType;
 import org.quorate.shell.wire.Hello;
-import org.quorate.spi.command.CommandFailedException;
 
 /**
  * A prompt on the terminal of a client: the client's end is raw, the line discipline (echo, interrupt, end of file) is
@@ -33,44 +26,57 @@ final class PromptSession {
     private static final Size USUAL = new Size(80, 24);
 
     private final FrameChannel channel;
-    private final CommandProcessor processor;
+    private final NodeSession.Factory sessions;
+    private final String node;
     private final NodeHome home;
 
-    PromptSession(FrameChannel channel, CommandProcessor processor, NodeHome home) {
+    PromptSession(FrameChannel channel, NodeSession.Factory sessions, NodeHome home, String node) {
         this.channel = channel;
-        this.processor = processor;
+        this.sessions = sessions;
+        this.node = node;
         this.home = home;
     }
 
     int run(Hello hello) throws IOException {
-        var shell = new NodeShell(home, processor);
-        try (var terminal = new LineDisciplineTerminal(
-                        "quorate", hello.term(), FrameOutput.buffered(channel, FrameType.STDOUT), UTF_8);
-                CommandSession session =
-                        processor.createSession(terminal.input(), terminal.output(), terminal.output())) {
+        try (var terminal = new ClientTerminal(hello.term(), channel);
+                var session = sessions.open(hello, terminal.input(), terminal.output(), terminal.output())) {
             resize(terminal, hello.columns(), hello.rows());
-            session.put(".terminal", terminal);
-            Conversation.prepare(session, hello);
-            session.put(LineReader.HISTORY_FILE, home.run().resolve("shell.history"));
-            session.put(SessionCommands.LEAVE, (Runnable) shell::stop);
-            session.put("default", (Function) PromptSession::unknown); // what Gogo calls when it knows no such command
-            Thread.ofVirtual().name("shell-input").start(() -> pump(terminal, shell));
-            shell.gosh(session, new String[] {"--login", "--noshutdown", "--nohistory"});
+            var prompt = new Prompt(session, terminal, home, node);
+            Thread.ofVirtual().name("shell-input").start(() -> pump(terminal, prompt, session));
+            prompt.run();
             return ExitCodes.OK;
-        } catch (IOException e) {
-            throw e;
-        } catch (Exception e) { // gosh declares no less
-            LOG.log(Level.WARNING, "shell: a session ended: {0}", Failure.text(e));
-            return ExitCodes.FAILED;
         }
     }
 
-    private static Object unknown(CommandSession session, List<Object> words) throws CommandFailedException {
-        throw new CommandFailedException(Failure.unknown(String.valueOf(words.getFirst())));
+    /** A terminal whose input can end while its output continues. */
+    private static final class ClientTerminal extends LineDisciplineTerminal {
+        ClientTerminal(String type, FrameChannel channel) throws IOException {
+            super("quorate", type, FrameOutput.buffered(channel, FrameType.STDOUT), UTF_8);
+        }
+
+        /** As a tty does, Ctrl-C discards the unread input, which can be part of a password. */
+        @Override
+        public void raise(Signal signal) {
+            if (signal == Signal.INT) {
+                try {
+                    while (slaveInput.available() > 0 && slaveInput.read(1L) >= 0) {
+                        // discarded
+                    }
+                } catch (IOException _) {
+                    // the input has ended
+                }
+            }
+            super.raise(signal);
+        }
+
+        /** Readers get the pending input, and then the end. */
+        void endInput() throws IOException {
+            slaveInputPipe.close();
+        }
     }
 
-    /** Until the client is gone, which expires the session. */
-    private void pump(LineDisciplineTerminal terminal, NodeShell shell) {
+    /** Runs until the client disconnects, and then interrupts the commands of the session. */
+    private void pump(ClientTerminal terminal, Prompt prompt, NodeSession session) {
         try {
             for (Optional<Frame> frame = channel.read(); frame.isPresent(); frame = channel.read()) {
                 byte[] payload = frame.get().payload();
@@ -80,12 +86,15 @@ final class PromptSession {
                     terminal.raise(Terminal.Signal.WINCH);
                 } else if (frame.get().type() == FrameType.STDIN && payload.length > 0) {
                     terminal.processInputBytes(payload);
+                } else if (frame.get().type() == FrameType.STDIN) {
+                    terminal.endInput();
                 }
             }
         } catch (IOException _) {
             // the conversation was ended from this side
         }
-        shell.stop();
+        prompt.stop();
+        session.close();
         try {
             terminal.close(); // for whoever reads from it
         } catch (IOException e) {

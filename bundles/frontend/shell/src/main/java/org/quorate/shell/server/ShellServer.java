@@ -11,15 +11,23 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.felix.gogo.runtime.CommandProcessorImpl;
 import org.apache.felix.service.command.CommandProcessor;
+import org.apache.felix.service.command.Converter;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 import org.quorate.node.NodeHome;
+import org.quorate.node.NodeIdentity;
 import org.quorate.shell.audit.CommandAudit;
+import org.quorate.shell.guard.PluginConverters;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.threads.Supervised;
 
@@ -38,16 +46,23 @@ public final class ShellServer {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private final NodeHome home;
-    private final CommandProcessor processor;
+    private final NodeSession.Factory sessions;
     private final SocketPlace place;
     private final ServerSocketChannel server;
     private final Set<Conversation> conversations = ConcurrentHashMap.newKeySet();
+
+    @Reference(policy = ReferencePolicy.DYNAMIC)
+    volatile List<Converter> converters = List.of();
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable NodeIdentity identity;
 
     /** Listens from now on. */
     @Activate
     public ShellServer(@Reference NodeHome home, @Reference CommandProcessor processor) throws IOException {
         this.home = home;
-        this.processor = processor;
+        var gogo = (CommandProcessorImpl) processor;
+        this.sessions = new NodeSession.Factory(gogo, new PluginConverters(gogo, () -> converters));
         this.place = SocketPlace.in(home.run());
         this.server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         server.bind(UnixDomainSocketAddress.of(place.socket()));
@@ -62,13 +77,16 @@ public final class ShellServer {
         conversations.forEach(Conversation::end);
         place.remove();
         try {
+            long deadline = System.nanoTime() + PATIENCE.toNanos();
             for (Conversation conversation : conversations) {
-                if (!conversation.awaitEnd(PATIENCE)) {
+                if (!conversation.awaitEnd(Duration.ofNanos(deadline - System.nanoTime()))) {
                     LOG.log(Level.WARNING, "shell: stopped, but a command did not finish within {0}", PATIENCE);
                 }
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt(); // stopped by a command of one of its own clients
+        } finally {
+            sessions.converters().close();
         }
     }
 
@@ -76,7 +94,7 @@ public final class ShellServer {
         while (server.isOpen()) {
             try {
                 SocketChannel client = server.accept();
-                if (conversations.size() >= MAX_CONVERSATIONS) {
+                if (conversations.stream().filter(Conversation::isConnected).count() >= MAX_CONVERSATIONS) {
                     LOG.log(Level.WARNING, "shell: {0} clients are connected; rejected another one", MAX_CONVERSATIONS);
                     client.close();
                     continue;
@@ -91,7 +109,9 @@ public final class ShellServer {
     }
 
     private void serve(SocketChannel client) {
-        var conversation = new Conversation(new FrameChannel(client), processor, home);
+        var known = identity;
+        var node = known != null ? known.name() : home.name().orElse("localhost");
+        var conversation = new Conversation(new FrameChannel(client), sessions, home, node);
         conversations.add(conversation);
         if (!server.isOpen()) {
             conversation.end(); // it came while the others were ended

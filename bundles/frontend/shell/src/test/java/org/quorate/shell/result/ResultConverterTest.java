@@ -2,6 +2,7 @@ package org.quorate.shell.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.example.shell.FaultyPlugin;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -9,9 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.config.plan.Moment;
 import org.quorate.config.plan.Plan;
 import org.quorate.config.plan.Step;
+import org.quorate.containment.PluginFaults;
 import org.quorate.ring.LinkQuality;
 import org.quorate.ring.LinkStatus;
 import org.quorate.ring.RingId;
@@ -140,6 +144,21 @@ class ResultConverterTest {
                 result -> ResultRenderer.listOf(Duration.class, result).map(list -> list.size() + " durations\n"));
         assertThat(converter.format(List.of(Duration.ZERO), 0, converter)).isEqualTo("1 durations");
         assertThat(converter.format(List.of("a"), 0, converter)).isNull();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFaultyRendererIsRecordedAndSkipped(FaultyPlugin.Bug bug) {
+        PluginFaults.clear(FaultyPlugin.class.getName());
+        try (var plugin = new FaultyPlugin(bug)) {
+            var converter = new ResultConverter();
+            converter.renderers = List.of(plugin, _ -> Optional.of("next\n"));
+            assertThat(converter.format(1, 0, converter)).isEqualTo("next");
+            assertThat(PluginFaults.last(FaultyPlugin.class.getName())
+                            .orElseThrow()
+                            .description())
+                    .startsWith("ResultRenderer.render");
+        }
     }
 
     @Test

@@ -129,7 +129,9 @@ class ShellServerTest {
         assertThat(run("refuse")).isEqualTo(new Answer("", "not today; try tomorrow\n", 1));
         assertThat(run("nosuch"))
                 .isEqualTo(new Answer("", "command not found: nosuch; 'help' lists the commands\n", 1));
-        assertThat(run("greet").errors()).startsWith("wrong arguments: ").hasLineCount(1);
+        assertThat(run("greet").errors())
+                .startsWith("wrong arguments for greet")
+                .hasLineCount(1);
         assertThat(run("greet (").exitCode()).isEqualTo(1);
     }
 

@@ -1,8 +1,12 @@
 package org.quorate.shell.ssh;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +16,7 @@ import org.apache.sshd.server.Signal;
 import org.apache.sshd.server.channel.ChannelSession;
 import org.apache.sshd.server.command.Command;
 import org.jspecify.annotations.Nullable;
+import org.quorate.input.LimitedInput;
 import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.FrameType;
@@ -22,6 +27,7 @@ import org.quorate.shell.wire.ShellSocket;
 final class NodeCommand implements Command {
     private static final int CHUNK_BYTES = 32 * 1024;
     private static final int FAILED = 1;
+    private static final byte CTRL_C = 3;
 
     private final Path run;
     private final String command;
@@ -31,11 +37,14 @@ final class NodeCommand implements Command {
     private @Nullable ExitCallback exit;
     private @Nullable FrameChannel channel;
 
+    /** Whether a single command runs on a raw terminal, for which the node has no line discipline. */
+    private volatile boolean raw;
+
     /**
      * Not started.
      *
      * @param run the folder with the socket
-     * @param command empty: a prompt
+     * @param command empty: a prompt, or without a terminal the script on standard input
      */
     NodeCommand(Path run, String command) {
         this.run = run;
@@ -67,6 +76,13 @@ final class NodeCommand implements Command {
         var node = ShellSocket.connect(run);
         channel = node;
         var about = environment.getEnv();
+        var user = Users.withRealm(session.getSession().getUsername());
+        boolean terminal = about.containsKey(Environment.ENV_COLUMNS); // set by the request for a terminal
+        if (command.isEmpty() && !terminal) {
+            Thread.ofVirtual().name("ssh-script").start(() -> runScript(node, user));
+            return;
+        }
+        raw = terminal && !command.isEmpty();
         var hello = command.isEmpty()
                 ? new Hello(
                         true,
@@ -75,10 +91,35 @@ final class NodeCommand implements Command {
                         size(about, Environment.ENV_LINES),
                         "")
                 : Hello.command(command);
-        node.write(hello.by(Users.withRealm(session.getSession().getUsername())).frame());
+        node.write(hello.by(user).frame());
         environment.addSignalListener((_, _) -> resize(node, environment.getEnv()), Signal.WINCH);
         Thread.ofVirtual().name("ssh-input").start(() -> forward(node));
         Thread.ofVirtual().name("ssh-output").start(() -> answer(node));
+    }
+
+    /** Runs all of the input as one script, as {@code quorate shell} does. */
+    private void runScript(FrameChannel node, String user) {
+        try {
+            var script = new String(new LimitedInput(input).readAllBytes(), UTF_8);
+            var hello = Hello.command(script).by(user).frame();
+            if (hello.payload().length > Frame.MAX_PAYLOAD_BYTES) {
+                throw new LimitedInput.TooLargeException();
+            }
+            node.write(hello);
+            node.write(new Frame(FrameType.STDIN, new byte[0]));
+            answer(node);
+        } catch (LimitedInput.TooLargeException e) {
+            fail("the script on standard input is " + e.getMessage() + "; split it");
+        } catch (IOException e) {
+            fail("the script on standard input cannot be run: " + e.getMessage());
+        }
+    }
+
+    private void fail(String message) {
+        new PrintStream(errors, true, UTF_8).println(message);
+        if (exit != null) {
+            exit.onExit(FAILED);
+        }
     }
 
     private static int size(Map<String, String> about, String name) {
@@ -98,6 +139,11 @@ final class NodeCommand implements Command {
         byte[] chunk = new byte[CHUNK_BYTES];
         try {
             for (int length = input.read(chunk); length > 0; length = input.read(chunk)) {
+                for (int i = 0; raw && i < length; i++) {
+                    if (chunk[i] == CTRL_C) {
+                        node.close(); // interrupts the command
+                    }
+                }
                 node.write(FrameType.STDIN, chunk, 0, length);
             }
             node.write(FrameType.STDIN, chunk, 0, 0);
@@ -112,7 +158,10 @@ final class NodeCommand implements Command {
             Optional<Frame> frame = node.read();
             while (frame.isPresent() && frame.get().type() != FrameType.EXIT) {
                 var to = frame.get().type() == FrameType.STDERR ? errors : output;
-                to.write(frame.get().payload());
+                to.write(
+                        raw
+                                ? withCarriageReturns(frame.get().payload())
+                                : frame.get().payload());
                 to.flush();
                 frame = node.read();
             }
@@ -123,6 +172,10 @@ final class NodeCommand implements Command {
         if (exit != null) {
             exit.onExit(code);
         }
+    }
+
+    private static byte[] withCarriageReturns(byte[] text) {
+        return new String(text, ISO_8859_1).replace("\n", "\r\n").getBytes(ISO_8859_1);
     }
 
     /** The client is gone. */

@@ -1,0 +1,63 @@
+package org.quorate.shell.command;
+
+import java.util.Arrays;
+import java.util.List;
+import org.apache.felix.service.command.annotations.GogoCommand;
+import org.jspecify.annotations.Nullable;
+import org.osgi.framework.BundleContext;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+import org.osgi.service.component.annotations.ReferencePolicyOption;
+import org.quorate.config.KnownNodes;
+import org.quorate.ha.HighAvailability;
+
+/** Completes the parameters named {@code node}, {@code service} and {@code bundle} of any command. Each method gets the preceding arguments. */
+@Component(service = ArgumentValues.class)
+@GogoCommand(
+        scope = "complete",
+        function = {"__node", "__service", "__bundle"})
+public final class ArgumentValues {
+    private final BundleContext context;
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable KnownNodes nodes;
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable HighAvailability ha;
+
+    /** Called by the component runtime. */
+    @Activate
+    public ArgumentValues(BundleContext context) {
+        this.context = context;
+    }
+
+    /** Returns the names of the configured nodes. */
+    public List<String> __node(String[] before) {
+        var current = nodes;
+        return current == null
+                ? List.of()
+                : current.members().nodes().stream().map(node -> node.name()).toList();
+    }
+
+    /** Returns the IDs of the HA services. */
+    public List<String> __service(String[] before) {
+        var current = ha;
+        return current == null ? List.of() : List.copyOf(current.configuration().keySet());
+    }
+
+    /** Returns the symbolic names. */
+    public List<String> __bundle(String[] before) {
+        return Arrays.stream(context.getBundles())
+                .map(bundle -> String.valueOf(bundle.getSymbolicName()))
+                .toList();
+    }
+}

@@ -1,0 +1,88 @@
+package org.quorate.shell.command;
+
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleException;
+import org.quorate.shell.guard.FailureLog;
+import org.quorate.spi.command.CommandFailedException;
+
+/** Checks and performs the changes of {@code bundle:uninstall} and the {@code felix} commands. */
+record BundleChanges(BundleContext context, Path deploy) {
+    /** Without one of these, no shell is left in which the change could be undone. */
+    private static final Set<String> ESSENTIAL = Set.of(
+            "org.apache.felix.scr", "org.apache.felix.gogo.runtime", "org.quorate.node.runtime", "org.quorate.shell");
+
+    interface Change {
+        void apply() throws BundleException, InterruptedException;
+    }
+
+    /** Finds a bundle that is not the framework. */
+    Bundle find(String text) throws CommandFailedException {
+        var bundle = BundleNames.find(context, text);
+        if (bundle.getBundleId() == 0) {
+            throw new CommandFailedException("bundle 0 is the framework itself; node:stop stops the node");
+        }
+        return bundle;
+    }
+
+    Bundle stoppable(String text) throws CommandFailedException {
+        var bundle = find(text);
+        if (ESSENTIAL.contains(String.valueOf(bundle.getSymbolicName()))) {
+            throw new CommandFailedException(bundle.getSymbolicName()
+                    + " cannot be stopped, because the shell needs it; node:restart restarts all bundles");
+        }
+        return bundle;
+    }
+
+    Bundle removable(String text) throws CommandFailedException {
+        var bundle = find(text);
+        if (BundleSource.isBuiltIn(context, bundle)) {
+            throw new CommandFailedException(bundle.getSymbolicName() + " is part of the distribution and cannot be"
+                    + " uninstalled; bundle:stop stops it, and plugin:remove undoes a replacement");
+        }
+        return bundle;
+    }
+
+    /** Returns a line for the user. */
+    String uninstall(Bundle bundle) throws CommandFailedException, InterruptedException {
+        perform("uninstall " + bundle.getSymbolicName(), bundle::uninstall);
+        return "uninstalled " + bundle.getSymbolicName() + " on this node; " + permanently(bundle);
+    }
+
+    /** Explains when a stopped or uninstalled bundle returns. */
+    String permanently(Bundle bundle) {
+        var name = String.valueOf(bundle.getSymbolicName());
+        if (BundleSource.isBuiltIn(context, bundle)) {
+            return "it starts again with the node";
+        }
+        return BundleSource.file(deploy, name)
+                .map(file -> "it comes back when the node restarts, unless you delete " + file)
+                .orElse("if plugin:install installed it, it comes back unless you run plugin:remove " + name);
+    }
+
+    /** Runs the change on a thread of its own, so that Ctrl-C does not interrupt it, and so that what bundles print goes to the log. */
+    static void perform(String action, Change change) throws CommandFailedException, InterruptedException {
+        var task = new FutureTask<>(() -> {
+            change.apply();
+            return true;
+        });
+        Thread.ofPlatform()
+                .name("quorate-bundle-change")
+                .daemon()
+                .inheritInheritableThreadLocals(false)
+                .start(task);
+        try {
+            task.get();
+        } catch (ExecutionException e) {
+            var cause = Objects.requireNonNullElse(e.getCause(), e);
+            FailureLog.write(action, cause);
+            throw new CommandFailedException("cannot " + action + ": "
+                    + String.valueOf(cause.getMessage()).lines().findFirst().orElse("") + "; see bundle:diag");
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package org.quorate.shell.server;
+
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channel;
+import java.time.Duration;
+import java.util.function.Supplier;
+import org.apache.felix.gogo.runtime.CommandProcessorImpl;
+import org.apache.felix.gogo.runtime.CommandSessionImpl;
+import org.apache.felix.service.command.Converter;
+import org.jspecify.annotations.Nullable;
+import org.quorate.containment.PluginCalls;
+import org.quorate.shell.guard.PluginCode;
+import org.quorate.shell.guard.PluginConverters;
+import org.quorate.shell.wire.Hello;
+import org.quorate.spi.command.SessionVariables;
+
+/** A Gogo session whose streams survive an interrupted command, and which guards the plugin code that formats and converts values. */
+final class NodeSession extends CommandSessionImpl {
+    /** The search order for a command without a scope: the node's commands come before those of the shell language. */
+    private static final String SCOPES = "shell:pvecm:tree:gogo:bundle:felix:*";
+
+    /** Formatting a plugin's object can include the timeouts of converters and renderers. */
+    private static final Duration FORMAT_TIMEOUT = PluginCode.TIMEOUT.multipliedBy(3);
+
+    /** Creates the sessions of one server. */
+    record Factory(CommandProcessorImpl processor, PluginConverters converters) {
+        NodeSession open(Hello hello, InputStream in, OutputStream out, OutputStream err) {
+            var session = new NodeSession(this, in, out, err);
+            session.put("SCOPE", SCOPES);
+            session.put(SessionVariables.USER, hello.user().isEmpty() ? Hello.systemUser() : hello.user());
+            return session;
+        }
+    }
+
+    private final PluginConverters converters;
+    private volatile Supplier<InputStream> keyboard;
+
+    private NodeSession(Factory factory, InputStream in, OutputStream out, OutputStream err) {
+        super(factory.processor, in, out, err);
+        converters = factory.converters;
+        keyboard = () -> in;
+        var standard = new SessionChannels(in, out);
+        channels = new Channel[] {standard, standard, out.equals(err) ? standard : new SessionChannels(in, err)};
+    }
+
+    /** Sets the source of {@link #getKeyboard}, which is called on the thread of the command. */
+    void keyboard(Supplier<InputStream> source) {
+        keyboard = source;
+    }
+
+    @Override
+    public InputStream getKeyboard() {
+        return keyboard.get();
+    }
+
+    @Override
+    public @Nullable Object doConvert(Class<?> type, Object value) {
+        converters.install();
+        return super.doConvert(type, value);
+    }
+
+    @Override
+    public CharSequence format(@Nullable Object target, int level, Converter escape) throws Exception {
+        converters.install();
+        if (target == null || !PluginCode.isPlugin(target)) {
+            return super.format(target, level, escape);
+        }
+        return PluginCalls.call(target, "formatting of " + target.getClass().getName(), FORMAT_TIMEOUT, () -> {
+            var text = super.format(target, level, escape);
+            return text == null ? null : text.toString();
+        });
+    }
+
+    /** Throws if the result cannot be formatted. Gogo would call the result's {@code toString} again, without a guard. */
+    @Override
+    public CharSequence format(Object result, int level) {
+        try {
+            return format(result, level, this);
+        } catch (Exception e) {
+            throw new IllegalStateException("cannot print the result: " + Failure.message(e), e);
+        }
+    }
+}

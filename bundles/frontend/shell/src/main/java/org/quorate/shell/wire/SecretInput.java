@@ -1,0 +1,21 @@
+package org.quorate.shell.wire;
+
+import java.util.regex.Pattern;
+
+/** Identifies the commands that read a secret from their input. On a terminal, the node or the client reads that line without echo. */
+public final class SecretInput {
+    private static final Pattern COMMANDS =
+            Pattern.compile("\\s*((\\w+:)?passwd\\s+\\S+|settings:set\\s+\\S+\\s+\\S+)\\s*");
+
+    private SecretInput() {}
+
+    /** Returns whether a single statement reads a secret. */
+    public static boolean isReadBy(CharSequence statement) {
+        return COMMANDS.matcher(statement).matches();
+    }
+
+    /** Returns the prompt for such a statement. */
+    public static String prompt(CharSequence statement) {
+        return statement.toString().strip().startsWith("settings:") ? "Value: " : "New password: ";
+    }
+}
