@@ -25,6 +25,8 @@ class CommandAuditTest {
             fence:check fence:history fence:status ha:status inventory:list node:state plugin:list
             pvecm:apiver pvecm:config pvecm:explain pvecm:leavecheck pvecm:mtunnel pvecm:netcheck pvecm:nodes pvecm:status
             quorate:__bundles quorate:__commands quorate:__loggers quorate:__tree quorum:status rest:port ssh:port
+            bundle:diag complete:__bundle complete:__node complete:__service log:tail
+            settings:__key settings:__pid settings:__value settings:list settings:show
             ring:links ring:matrix ring:status shell:exit shell:help shell:json
             status:kv status:log status:write task:list task:log transport:list
             tree:cat tree:conflicts tree:diff tree:history tree:locks tree:ls tree:snapshots tree:stat tree:status tree:sync

@@ -108,6 +108,14 @@ class SshShellTest {
         assertThat(state.output()).contains("quorate=yes");
         assertThat(state.exitCode()).isZero();
         assertThat(ssh("ssh://" + first, "tree:cat nothing").exitCode()).isEqualTo(1);
+        var config = folder.resolve("ssh_config");
+        for (var terminal : List.of("-T", "-tt")) {
+            var piped = Command.of(
+                            "sh", "-c", "echo node:state | ssh -F " + config + " " + terminal + " ssh://" + first)
+                    .run();
+            assertThat(piped.output()).as(terminal).contains("quorate=yes");
+            assertThat(piped.exitCode()).as(terminal).isZero();
+        }
         var through = ssh("-J", first, "ssh://" + second, "status:log");
         assertThat(through.output())
                 .contains("login refused; rhost=127.0.0.1 user=root@pam", "logged in; rhost=127.0.0.1 user=root@pam");

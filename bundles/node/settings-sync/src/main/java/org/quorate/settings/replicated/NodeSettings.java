@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.service.cm.Configuration;
 import org.osgi.service.cm.ConfigurationAdmin;
@@ -33,6 +34,51 @@ record NodeSettings(ConfigurationAdmin admin, BundleDefaults defaults) {
             defaults.of(pid).forEach(settings::putIfAbsent);
             return settings;
         });
+    }
+
+    /** Returns the settings in use; empty if the PID has no configuration. */
+    Map<String, Object> active(String pid) throws IOException {
+        return existing("service.pid", pid).map(NodeSettings::properties).orElse(Map.of());
+    }
+
+    /** Returns the PIDs of the configurations of a factory. */
+    List<String> ofFactory(String pid) throws IOException {
+        return all("(service.factoryPid=" + pid + ")").stream()
+                .map(Configuration::getPid)
+                .sorted()
+                .toList();
+    }
+
+    /**
+     * Sets one of the node's own settings, or removes it if the value is null. A configuration without keys is deleted, so that it is absent
+     * as it will be after a restart.
+     *
+     * @return whether cluster-wide settings are in use, which {@link TreeSettings} then applies again on top
+     */
+    boolean setOwn(String pid, String key, @Nullable Object value) throws IOException {
+        var present = existing("service.pid", pid);
+        var kept =
+                present.isPresent() && isMarked(present.get()) ? existing(WHOSE, pid) : Optional.<Configuration>empty();
+        var target = kept.or(() -> present);
+        var settings = target.map(NodeSettings::properties).orElseGet(TreeMap::new);
+        settings.remove(key);
+        if (value != null) {
+            settings.put(key, value);
+        }
+        kept.ifPresent(_ -> settings.put(WHOSE, pid));
+        if (!settings.isEmpty()) {
+            (target.isPresent() ? target.get() : create(pid)).updateIfDifferent(new Hashtable<>(settings));
+        } else if (target.isPresent()) {
+            target.get().delete();
+        }
+        return kept.isPresent();
+    }
+
+    private Configuration create(String pid) throws IOException {
+        var parts = pid.split("~", 2);
+        return parts.length == 1
+                ? admin.getConfiguration(pid, ANYWHERE)
+                : admin.getFactoryConfiguration(parts[0], parts[1], ANYWHERE);
     }
 
     /** Uses these settings, and keeps what the node has by itself. Whether they are others than before. */

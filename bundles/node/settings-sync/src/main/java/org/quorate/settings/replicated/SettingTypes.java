@@ -1,0 +1,110 @@
+package org.quorate.settings.replicated;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.felix.metatype.AD;
+import org.apache.felix.metatype.Designate;
+import org.apache.felix.metatype.MetaData;
+import org.apache.felix.metatype.MetaDataReader;
+import org.apache.felix.metatype.OCD;
+import org.jspecify.annotations.Nullable;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.service.metatype.AttributeDefinition;
+import org.osgi.service.metatype.MetaTypeService;
+
+/**
+ * Reads the Metatype documents of the installed bundles. Felix's reader is used instead of the service, which does not reveal ranges and
+ * which would call into plugins.
+ */
+record SettingTypes(BundleContext context) {
+    private static final System.Logger LOG = System.getLogger(SettingTypes.class.getName());
+
+    /** The settings of one PID, or of all configurations of a factory PID. */
+    record Described(String name, String bundle, boolean factory, List<SettingType> keys) {}
+
+    /** Returns the descriptions by PID. */
+    SortedMap<String, Described> all() {
+        var all = new TreeMap<String, Described>();
+        for (var bundle : context.getBundles()) {
+            // The settings of Felix's own bundles belong to the node. Searching a bundle would resolve it.
+            if (bundle.getBundleId() == 0
+                    || bundle.getState() <= Bundle.INSTALLED
+                    || String.valueOf(bundle.getSymbolicName()).startsWith("org.apache.felix.")) {
+                continue;
+            }
+            var documents = bundle.findEntries(MetaTypeService.METATYPE_DOCUMENTS_LOCATION, "*.xml", false);
+            if (documents != null) {
+                for (var document : Collections.list(documents)) {
+                    try (var in = document.openStream()) {
+                        all.putAll(describe(String.valueOf(bundle.getSymbolicName()), new MetaDataReader().parse(in)));
+                    } catch (IOException | RuntimeException e) {
+                        LOG.log(
+                                Level.WARNING,
+                                "bundle " + bundle.getSymbolicName() + ": cannot read " + document.getPath(),
+                                e);
+                    }
+                }
+            }
+        }
+        return all;
+    }
+
+    private static Map<String, Described> describe(String bundle, @Nullable MetaData document) {
+        var described = new HashMap<String, Described>();
+        if (document == null || document.getDesignates() == null) {
+            return described;
+        }
+        for (var each : document.getDesignates()) {
+            var designate = (Designate) each;
+            if (document.getObjectClassDefinitions().get(designate.getObject().getOcdRef()) instanceof OCD definition) {
+                Map<?, ?> attributes =
+                        Objects.requireNonNullElse((Map<?, ?>) definition.getAttributeDefinitions(), Map.of());
+                boolean factory = designate.getFactoryPid() != null;
+                var keys = attributes.values().stream()
+                        .map(attribute -> type((AD) attribute))
+                        .toList();
+                described.put(
+                        factory ? designate.getFactoryPid() : designate.getPid(),
+                        new Described(Objects.requireNonNullElse(definition.getName(), ""), bundle, factory, keys));
+            }
+        }
+        return described;
+    }
+
+    private static SettingType type(AD attribute) {
+        Class<?> type = switch (attribute.getType()) {
+            case AttributeDefinition.LONG -> Long.class;
+            case AttributeDefinition.INTEGER -> Integer.class;
+            case AttributeDefinition.SHORT -> Short.class;
+            case AttributeDefinition.BYTE -> Byte.class;
+            case AttributeDefinition.DOUBLE -> Double.class;
+            case AttributeDefinition.FLOAT -> Float.class;
+            case AttributeDefinition.BOOLEAN -> Boolean.class;
+            case AttributeDefinition.CHARACTER -> Character.class;
+            default -> String.class;
+        };
+        return new SettingType(
+                attribute.getID(),
+                Objects.requireNonNullElse(attribute.getDescription(), ""),
+                type,
+                attribute.getCardinality() != 0,
+                list(attribute.getDefaultValue()),
+                list(attribute.getOptionValues()),
+                attribute.getMin(),
+                attribute.getMax(),
+                attribute.getType() == AttributeDefinition.PASSWORD);
+    }
+
+    private static List<String> list(String @Nullable [] values) {
+        return values == null ? List.of() : Arrays.asList(values);
+    }
+}
