@@ -11,6 +11,8 @@ import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +33,7 @@ class RolloutTest {
         var broken = agent("2.0.0", "n1");
         var third = agent("3.0.0", "none");
         var knet = NewerBundle.of(KNET, directory.resolve("knet.jar"));
-        try (var cluster = TestCluster.start(directory.resolve("cluster"))) {
+        try (var cluster = startWithKnet()) {
             var ring = cluster.status(1, "Ring ID");
             try (var load = new WriteLoad(cluster)) {
                 assertThat(succeed(cluster, "plugin:install " + first))
@@ -94,7 +96,7 @@ class RolloutTest {
             Files.write(jar.getPath("padding"), padding);
         }
         var second = agent("2.0.0", "none");
-        try (var cluster = TestCluster.start(directory.resolve("cluster"))) {
+        try (var cluster = startWithKnet()) {
             var ring = cluster.status(1, "Ring ID");
             try (var load = new WriteLoad(cluster)) {
                 long start = System.nanoTime();
@@ -115,6 +117,25 @@ class RolloutTest {
             cluster.restart(3);
             awaitActive(cluster, AGENT, "1.0.0");
         }
+    }
+
+    private TestCluster startWithKnet() throws IOException, InterruptedException {
+        var network = "127.126." + ProcessHandle.current().pid() % 200;
+        var nodes = IntStream.rangeClosed(1, 3)
+                .mapToObj(node -> "node {\nname: n%1$d\nnodeid: %1$d\nring0_addr: %2$s.%1$d\n}\n".formatted(node, network))
+                .collect(Collectors.joining());
+        return TestCluster.start(directory.resolve("cluster"), """
+                totem {
+                  version: 2
+                  cluster_name: rollout
+                  transport: knet
+                }
+                nodelist {
+                %s}
+                quorum {
+                  provider: corosync_votequorum
+                }
+                """.formatted(nodes), new byte[0]);
     }
 
     private Path agent(String version, String brokenOn) throws Exception {
