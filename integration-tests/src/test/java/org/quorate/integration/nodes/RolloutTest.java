@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -78,7 +79,7 @@ class RolloutTest {
             assertThat(node.shell("plugin:install " + second)).contains("2.0.0 is active");
             assertThat(node.shell("plugin:rollback " + AGENT)).contains("1.0.0 is active");
             assertThat(node.shell("plugin:rollback " + AGENT)).contains("already rolled back");
-            assertThat(node.shell("json plugin:list")).containsPattern("\"version\": *\"1.0.0\"");
+            assertThat(node.shell("json (plugin:list)")).containsPattern("\"version\": *\"1.0.0\"");
             var store = NewerBundle.of("org.quorate.clusterfs.sqlite", directory.resolve("store.jar"));
             assertThat(node.shell("plugin:install " + store)).contains("cannot be rolled out");
             assertThat(node.shell("plugin:remove " + AGENT)).contains("was removed from 1 node");
@@ -100,7 +101,19 @@ class RolloutTest {
             var ring = cluster.status(1, "Ring ID");
             try (var load = new WriteLoad(cluster)) {
                 long start = System.nanoTime();
-                var output = succeed(cluster, "plugin:install " + large);
+                var printed = directory.resolve("install.log");
+                var command = Program.ofDistribution()
+                        .start(printed, "shell", "--home", cluster.home(1).toString(), "-c", "plugin:install " + large);
+                try {
+                    Await.within(Duration.ofMinutes(10), "the rollout has ended", () -> !command.isAlive());
+                } finally {
+                    command.destroyForcibly();
+                }
+                assertThat(command.waitFor()).as(Files.readString(printed)).isZero();
+                var output = cluster.log(1)
+                        .lines()
+                        .filter(line -> line.contains("plugin rollout"))
+                        .collect(Collectors.joining("\n", "", "\n"));
                 System.out.printf(
                         "%s64 MiB in %d ms; %d writes, the slowest in %d ms%n",
                         output, (System.nanoTime() - start) / 1_000_000, load.writes.get(), load.slowestMillis.get());
@@ -122,7 +135,8 @@ class RolloutTest {
     private TestCluster startWithKnet() throws IOException, InterruptedException {
         var network = "127.126." + ProcessHandle.current().pid() % 200;
         var nodes = IntStream.rangeClosed(1, 3)
-                .mapToObj(node -> "node {\nname: n%1$d\nnodeid: %1$d\nring0_addr: %2$s.%1$d\n}\n".formatted(node, network))
+                .mapToObj(node ->
+                        "node {\nname: n%1$d\nnodeid: %1$d\nring0_addr: %2$s.%1$d\n}\n".formatted(node, network))
                 .collect(Collectors.joining());
         return TestCluster.start(directory.resolve("cluster"), """
                 totem {
