@@ -95,7 +95,8 @@ final class RunningCluster {
             var bundles = node.shell("bundle:list");
             for (var plugin : expected) {
                 if (!plugin.isActiveIn(bundles)) {
-                    throw new AssertionError(plugin + " is not active; the node's log gives the reason");
+                    throw new AssertionError(
+                            plugin + " is not active; see the node's log. A plugin with REST routes needs withRest()");
                 }
             }
         });
