@@ -62,21 +62,23 @@ final class FenceRun {
         }
         process.after(world.chance.between(100, 1500), () -> {
             boolean fails = world.now() < victim.deviceFailsUntil[escalation.level()];
-            switching.answered(fails && !world.chance.oneIn(3) ? fail(action.get()) : carryOut(action.get()));
+            switching.answered(call(action.get(), fails && !world.chance.oneIn(3)));
             nextCall(switching);
         });
+    }
+
+    private AgentAnswer call(AgentAction action, boolean fails) {
+        if (world.fenceAgent != null) {
+            return world.fenceAgent.run(process.machine, victim, action, fails);
+        }
+        return fails ? fail(action) : carryOut(action);
     }
 
     private AgentAnswer carryOut(AgentAction action) {
         if (action == AgentAction.STATUS) {
             return new AgentAnswer.Power(victim.isOn());
         }
-        if (action == AgentAction.OFF) {
-            victim.powerOff("fenced by " + process.machine);
-        } else if (!victim.isOn()) {
-            world.checks.rebooted(victim, process.machine);
-            victim.powerOn();
-        }
+        victim.switchPower(action == AgentAction.ON, process.machine);
         return new AgentAnswer.Done();
     }
 

@@ -36,6 +36,10 @@ final class HaChecks {
         }
     }
 
+    void pluginFailed(String text) {
+        check(HaInvariant.NO_DEFECT, false, () -> text);
+    }
+
     void started(Machine machine, String service) {
         var hosts = world.machines.stream()
                 .filter(each -> each.services.containsKey(service))

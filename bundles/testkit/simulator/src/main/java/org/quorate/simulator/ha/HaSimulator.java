@@ -11,7 +11,11 @@ public final class HaSimulator {
 
     /** Starts the cluster, injects the plan's faults, ends them, and checks that the services recover. */
     public static HaOutcome run(HaPlan plan) {
-        var world = new HaWorld(plan);
+        return run(new HaWorld(plan));
+    }
+
+    static HaOutcome run(HaWorld world) {
+        var plan = world.plan;
         var nemesis = new HaNemesis(world);
         world.machines.forEach(Machine::powerOn);
         world.runFor(WARM_UP_MILLIS);

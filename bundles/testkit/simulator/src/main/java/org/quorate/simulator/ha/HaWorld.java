@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.quorate.ha.control.Ports;
 import org.quorate.simulator.world.Chance;
 
 /** The machines, the time and the pending events of one run. Times are milliseconds. Confined to one thread. */
@@ -18,6 +21,13 @@ final class HaWorld {
     final List<Machine> machines = new ArrayList<>();
     final Membership membership = new Membership(this);
     final HaChecks checks = new HaChecks(this);
+
+    /** The plugin that replaces the model of the fence agents, if any. Set before the run. */
+    @Nullable
+    PluginAgent fenceAgent;
+
+    /** Creates the resource agents of a process. Set before the run. */
+    Function<NodeProcess, Ports.Agents> runtimes = process -> new SimulatedAgents(this, process);
 
     private final PriorityQueue<Event> events =
             new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::number));

@@ -92,6 +92,16 @@ final class Machine implements Ports.WatchdogDevice {
         }
     }
 
+    /** Performs the command of a fence device. */
+    void switchPower(boolean wanted, Machine by) {
+        if (!wanted) {
+            powerOff("fenced by " + by);
+        } else if (!on) {
+            world.checks.rebooted(this, by);
+            powerOn();
+        }
+    }
+
     void startProcessAfter(long millis) {
         int during = boot;
         world.after(millis, () -> {

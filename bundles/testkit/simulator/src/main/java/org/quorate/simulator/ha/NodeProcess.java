@@ -52,7 +52,7 @@ final class NodeProcess implements Ports.Host {
         this.controller = new Controller(
                 new Place(machine.name, "boot" + machine.boot()),
                 SETTINGS,
-                new Ports(this, store, new SimulatedAgents(world, this), new SimulatedDevices(world, this), watchdog));
+                new Ports(this, store, world.runtimes.apply(this), new SimulatedDevices(world, this), watchdog));
         after(TICK_MILLIS, this::tick);
     }
 
