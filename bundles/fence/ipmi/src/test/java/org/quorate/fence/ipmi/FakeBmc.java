@@ -42,6 +42,8 @@ final class FakeBmc implements AutoCloseable {
 
     volatile boolean poweredOn = true;
     volatile int privilege;
+    volatile boolean silent;
+    volatile boolean stuck;
 
     private byte[] consoleId = {};
     private byte[] consoleRandom = {};
@@ -72,7 +74,7 @@ final class FakeBmc implements AutoCloseable {
             while (true) {
                 var request = new DatagramPacket(new byte[1500], 1500);
                 socket.receive(request);
-                var reply = reply(Arrays.copyOf(request.getData(), request.getLength()));
+                var reply = silent ? bytes() : reply(Arrays.copyOf(request.getData(), request.getLength()));
                 if (reply.length > 0) {
                     socket.send(new DatagramPacket(reply, reply.length, request.getSocketAddress()));
                 }
@@ -155,7 +157,7 @@ final class FakeBmc implements AutoCloseable {
         var result = switch (function << 8 | request[5]) {
             case 0x001 -> bytes(0, poweredOn ? 1 : 0, 0, 0);
             case 0x002 -> {
-                poweredOn = request[6] != 0;
+                poweredOn = stuck ? poweredOn : request[6] != 0;
                 yield bytes(0);
             }
             case 0x638 ->
