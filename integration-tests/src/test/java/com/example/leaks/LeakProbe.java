@@ -1,0 +1,135 @@
+package com.example.leaks;
+
+import java.lang.management.ManagementFactory;
+import java.lang.ref.WeakReference;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Collectors;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.namespace.PackageNamespace;
+import org.osgi.framework.wiring.BundleWiring;
+import org.osgi.framework.wiring.FrameworkWiring;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TreeException;
+
+/** Shell commands that update bundles, and report what remains of the old revisions. */
+@Component(
+        service = LeakProbe.class,
+        immediate = true,
+        property = {
+            "osgi.command.scope=leak",
+            "osgi.command.function=providers",
+            "osgi.command.function=replace",
+            "osgi.command.function=settle",
+            "osgi.command.function=measure"
+        })
+public final class LeakProbe {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    private record Replaced(String bundle, WeakReference<ClassLoader> loader) {}
+
+    private final BundleContext context;
+    private final List<Replaced> replaced = new ArrayList<>();
+
+    @Activate
+    public LeakProbe(BundleContext context) {
+        this.context = context;
+    }
+
+    /** Returns the names of Quorate's bundles that no other bundle imports from. */
+    public String providers() {
+        return Arrays.stream(context.getBundles())
+                .filter(bundle -> bundle.getSymbolicName().startsWith("org.quorate."))
+                .filter(bundle -> wiring(bundle)
+                        .getProvidedWires(PackageNamespace.PACKAGE_NAMESPACE)
+                        .isEmpty())
+                .map(Bundle::getSymbolicName)
+                .collect(Collectors.joining(" "));
+    }
+
+    /** Updates a bundle from its location, and waits until the file system accepts a write. Refreshes the importers, if it has any. */
+    public void replace(String name) throws Exception {
+        var bundle = Arrays.stream(context.getBundles())
+                .filter(one -> one.getSymbolicName().equals(name))
+                .findFirst()
+                .orElseThrow();
+        outsideTheSession(() -> {
+            var framework = context.getBundle(0).adapt(FrameworkWiring.class);
+            framework.resolveBundles(List.of(bundle));
+            replaced.add(new Replaced(name, new WeakReference<>(wiring(bundle).getClassLoader())));
+            bundle.update();
+            if (framework.getRemovalPendingBundles().contains(bundle)) {
+                var refreshed = new CountDownLatch(1);
+                framework.refreshBundles(List.of(bundle), _ -> refreshed.countDown());
+                refreshed.await();
+            }
+            return bundle;
+        });
+        settle();
+    }
+
+    /** Threads inherit the streams of a shell session, and would keep it. */
+    private static void outsideTheSession(Callable<?> action) throws Exception {
+        var task = new FutureTask<>(action);
+        Thread.ofPlatform().inheritInheritableThreadLocals(false).start(task).join();
+        task.get();
+    }
+
+    /** Waits until the file system accepts a write. */
+    public void settle() throws Exception {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        while (!write()) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new IllegalStateException("the file system accepts no write");
+            }
+            Thread.sleep(10);
+        }
+    }
+
+    private boolean write() throws InterruptedException {
+        var reference = context.getServiceReference(ClusterTree.class);
+        var tree = reference == null ? null : context.getService(reference);
+        if (tree == null) {
+            return false;
+        }
+        try {
+            ClusterTree.await(tree.put("leak-probe", new byte[1]));
+            return true;
+        } catch (TreeException _) {
+            return false;
+        } finally {
+            context.ungetService(reference);
+        }
+    }
+
+    /** Collects garbage, and returns lines: the old class loaders by bundle, the live heap in bytes, and each platform thread. */
+    public String measure() {
+        System.gc();
+        System.gc(); // for what cleaners have released since the first collection
+        long heap = ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(pool -> pool.getCollectionUsage() != null)
+                .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+                .sum();
+        replaced.removeIf(one -> one.loader.refersTo(null));
+        var loaders =
+                replaced.stream().collect(Collectors.groupingBy(Replaced::bundle, TreeMap::new, Collectors.counting()));
+        var threads = Thread.getAllStackTraces().keySet().stream()
+                .map(Thread::getName)
+                .sorted()
+                .collect(Collectors.joining("\n"));
+        return loaders + "\n" + heap + "\n" + threads;
+    }
+
+    private static BundleWiring wiring(Bundle bundle) {
+        return bundle.adapt(BundleWiring.class);
+    }
+}
