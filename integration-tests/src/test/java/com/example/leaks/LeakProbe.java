@@ -35,6 +35,9 @@ import org.quorate.tree.TreeException;
 public final class LeakProbe {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
+    /** The serial collector removes all garbage only in every fourth full collection. */
+    private static final int COLLECTIONS = 5;
+
     private record Replaced(String bundle, WeakReference<ClassLoader> loader) {}
 
     private final BundleContext context;
@@ -113,12 +116,11 @@ public final class LeakProbe {
 
     /** Collects garbage, and returns lines: the old class loaders by bundle, the live heap in bytes, and each platform thread. */
     public String measure() {
-        System.gc();
-        System.gc(); // for what cleaners have released since the first collection
-        long heap = ManagementFactory.getMemoryPoolMXBeans().stream()
-                .filter(pool -> pool.getCollectionUsage() != null)
-                .mapToLong(pool -> pool.getCollectionUsage().getUsed())
-                .sum();
+        long heap = Long.MAX_VALUE;
+        for (int i = 0; i < COLLECTIONS; i++) {
+            System.gc();
+            heap = Math.min(heap, heapAfterCollection());
+        }
         replaced.removeIf(one -> one.loader.refersTo(null));
         var loaders =
                 replaced.stream().collect(Collectors.groupingBy(Replaced::bundle, TreeMap::new, Collectors.counting()));
@@ -127,6 +129,13 @@ public final class LeakProbe {
                 .sorted()
                 .collect(Collectors.joining("\n"));
         return loaders + "\n" + heap + "\n" + threads;
+    }
+
+    private static long heapAfterCollection() {
+        return ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(pool -> pool.getCollectionUsage() != null)
+                .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+                .sum();
     }
 
     private static BundleWiring wiring(Bundle bundle) {

@@ -9,8 +9,8 @@ import org.osgi.annotation.versioning.ConsumerType;
 @ConsumerType
 public interface QuorumListener {
     /**
-     * Reports a changed vote tally. The first call runs on the registering thread and later calls run on the ring
-     * thread. Must not block.
+     * Reports a changed vote tally. Must not block. A plugin's listener is called in order on a thread of its own; a
+     * built-in one may be called on the ring thread.
      */
     void quorumChanged(QuorumStatus status);
 }

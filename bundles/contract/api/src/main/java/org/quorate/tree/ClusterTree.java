@@ -13,6 +13,8 @@ import org.osgi.annotation.versioning.ProviderType;
  *
  * <p>A change returns a future that completes on an internal thread, either with the file system version after the
  * change or with a {@link TreeException}. It always completes within a bounded time. Dependent actions must not block.
+ *
+ * <p>When a bundle stops, the locks and watches that it has not closed are closed.
  */
 @ProviderType
 public interface ClusterTree {

@@ -7,7 +7,8 @@ import java.util.function.Supplier;
  * handles the ring's token, which saves a thread switch. A callback that blocks there stalls the cluster and can cause
  * token loss, so it should only record the event or hand it to another thread.
  *
- * @deprecated A scheduling hint for the built-in bundles. Plugins use {@link ClusterTree#watch} and the plain methods.
+ * @deprecated A scheduling hint for the built-in bundles. Plugins use {@link ClusterTree#watch} and the plain methods;
+ *     their callbacks never run on that thread.
  */
 @Deprecated(since = "0.2.0")
 public final class Prompt {

@@ -5,7 +5,7 @@ import org.osgi.annotation.versioning.ConsumerType;
 /**
  * A whiteboard service that is notified of every changed entry, for example to invalidate a cache. To follow one path,
  * use {@link ClusterTree#watch} instead. Methods are called on an internal thread, in the order of the changes, and
- * must not block.
+ * must not block. A plugin's listener has a thread of its own, and may be called after the change is acknowledged.
  */
 @ConsumerType
 public interface TreeListener {

@@ -17,8 +17,8 @@ public interface RealmPasswords {
     String SECRET = "bind_password";
 
     /**
-     * Returns whether the password is correct. Called on the thread of the login request; should return within ten
-     * seconds.
+     * Returns whether the password is correct. Must be thread safe and should return within ten seconds. Of several
+     * services for a type, only the one with the highest ranking is called.
      *
      * @param user user name without the realm
      * @throws RealmException if the realm is currently unavailable

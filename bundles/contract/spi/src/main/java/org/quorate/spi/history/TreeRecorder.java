@@ -7,7 +7,10 @@ import org.osgi.annotation.versioning.ConsumerType;
  */
 @ConsumerType
 public interface TreeRecorder {
-    /** Receives a step. Called in order on the apply thread; must not block. */
+    /**
+     * Receives a step. Called in order; must not block. A plugin's recorder has a thread of its own. If it falls too far
+     * behind, it misses steps and then receives another {@link TreeStep.Found}.
+     */
     void recorded(TreeStep step);
 
     /**

@@ -5,7 +5,7 @@ import org.quorate.ring.RingId;
 
 /**
  * Accepts the votes of a QDevice on this node. The quorum provider registers this service. Call it only on threads that
- * may block.
+ * may block. The votes of a bundle are withdrawn when it releases the service.
  */
 @ProviderType
 public interface DeviceVotes {
