@@ -49,7 +49,8 @@ class LeakTest {
     private static final Pattern POOLED =
             Pattern.compile("ForkJoinPool.*|FelixResolver.*|PromiseFactory.*|.*Poller|process reaper|job controller.*");
 
-    private static final long HEAP_TOLERANCE_BYTES = 512 << 10;
+    /** Measurements of one node differ by up to 1.6 MiB. Class loaders and threads are counted exactly. */
+    private static final long HEAP_TOLERANCE_BYTES = 2 << 20;
 
     private static LoneNode node;
 
