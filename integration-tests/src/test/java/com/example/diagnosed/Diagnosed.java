@@ -10,7 +10,7 @@ import org.osgi.service.metatype.annotations.AttributeType;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
-/** A plugin with settings, a faulty command, a component that fails and one that waits. */
+/** A plugin with settings and a faulty command. */
 @Component(service = Diagnosed.class, immediate = true, configurationPid = "example")
 @GogoCommand(
         scope = "example",
@@ -40,20 +40,5 @@ public final class Diagnosed {
 
     public void crash() {
         throw new AssertionError("out of order");
-    }
-
-    @Component(service = Failing.class, immediate = true)
-    @GogoCommand(scope = "example", function = "never")
-    public static final class Failing {
-        @Activate
-        public Failing() {
-            throw new IllegalStateException("no licence");
-        }
-    }
-
-    @Component
-    public static final class Waiting {
-        @Activate
-        public Waiting(@Reference(target = "(vendor=none)") Runnable missing) {}
     }
 }

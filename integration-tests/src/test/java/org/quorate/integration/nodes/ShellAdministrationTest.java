@@ -3,6 +3,7 @@ package org.quorate.integration.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.example.diagnosed.Diagnosed;
+import com.example.diagnosed.Inactive;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
@@ -36,9 +37,10 @@ class ShellAdministrationTest {
     }
 
     @AfterAll
-    static void stop() {
+    static void stop() throws Exception {
         if (node != null) {
             node.close();
+            System.out.println(log());
         }
     }
 
@@ -83,9 +85,12 @@ class ShellAdministrationTest {
         var jar = TestPlugin.of("com.example.unresolved", "1.0.0")
                 .header("Import-Package", "com.example.absent, org.quorate.tree;version=\"[7,8)\"")
                 .write(directory.resolve("unresolved.jar"));
-        succeeds("felix:install " + jar.toUri());
+        // The plugin manager would refuse these two.
+        var inactive =
+                TestPlugin.of("com.example.inactive", "1.0.0", Inactive.class).write(directory.resolve("inactive.jar"));
+        succeeds("felix:install " + jar.toUri() + "; felix:start " + inactive.toUri());
         assertThat(fails("example:crash")).contains("failed in plugin " + PLUGIN, "out of order");
-        assertThat(fails("example:never")).contains("bundle:diag " + PLUGIN);
+        assertThat(fails("example:never")).contains("bundle:diag com.example.inactive");
         assertThat(succeeds("bundle:diag"))
                 .contains(
                         "failed to activate: java.lang.IllegalStateException: no licence",
@@ -94,7 +99,8 @@ class ShellAdministrationTest {
                         "needs package com.example.absent, which no bundle provides",
                         "needs package org.quorate.tree version 7.0.0 or later, below 8.0.0, but only finds version 1.");
         assertThat(succeeds("log:tail -n 500")).contains("at com.example.diagnosed.Diagnosed.crash");
-        assertThat(log()).containsPattern("ERROR .*Failing.*no licence").doesNotContain("ServiceEvent");
+        Await.match("ERROR .*Failing.*no licence", ShellAdministrationTest::log);
+        assertThat(log()).doesNotContain("ServiceEvent");
     }
 
     @Test
