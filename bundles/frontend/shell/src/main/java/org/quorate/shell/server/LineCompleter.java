@@ -72,8 +72,9 @@ record LineCompleter(CommandSession session) implements Completer, Completers.Co
     }
 
     private List<String> values(GuardedCommand command, Argument argument, List<String> before) {
-        if (CHOICES.matcher(argument.description()).matches()) {
-            return List.of(argument.description().split(",? or |, ", -1));
+        var description = argument.description().replace("'", "");
+        if (CHOICES.matcher(description).matches()) {
+            return List.of(description.split(",? or |, ", -1));
         }
         var function = ":__" + (argument.description().startsWith("node name") ? "node" : argument.name());
         return command(command.scope() + function)

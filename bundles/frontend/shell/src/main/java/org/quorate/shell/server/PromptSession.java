@@ -96,9 +96,9 @@ final class PromptSession {
         prompt.stop();
         session.close();
         try {
-            terminal.close(); // for whoever reads from it
+            terminal.endInput(); // ends the prompt, whose thread then closes the terminal
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "shell: cannot close a terminal: {0}", e.getMessage());
+            LOG.log(Level.DEBUG, "shell: cannot end the input of a terminal: {0}", e.getMessage());
         }
     }
 

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.logging.Logger;
 import org.apache.felix.gogo.runtime.CommandProcessorImpl;
@@ -35,6 +36,7 @@ import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.FrameType;
 import org.quorate.shell.wire.Hello;
 import org.quorate.shell.wire.ShellSocket;
+import org.quorate.threads.Supervised;
 
 /** A session stays usable after mistakes of the user and faults of plugins. */
 @Timeout(60)
@@ -244,6 +246,25 @@ class SessionFaultsTest {
                 frame = client.channel.read().orElseThrow();
             }
             assertThat(frame.reader().getInt()).isZero();
+        }
+    }
+
+    @Test
+    void aDisconnectAtThePromptIsNotAnError() throws Exception {
+        var errors = new CopyOnWriteArrayList<String>();
+        var log = Logger.getLogger(Supervised.class.getName());
+        log.setFilter(entry -> errors.add(entry.getMessage()));
+        try {
+            for (int i = 0; i < 5; i++) {
+                try (var client = prompt()) {
+                    client.type("greet x");
+                    client.until("x");
+                }
+            }
+            server.close(); // waits for the sessions
+            assertThat(errors).isEmpty();
+        } finally {
+            log.setFilter(null);
         }
     }
 
