@@ -69,6 +69,16 @@ final class ApiClient implements AutoCloseable {
         return client.send(request.build(), handler);
     }
 
+    HttpResponse<String> upload(String path, byte[] file) throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder(URI.create(server + "/api2/json/" + path))
+                .POST(HttpRequest.BodyPublishers.ofByteArray(file))
+                .header("Content-Type", "application/octet-stream");
+        if (headers.length > 0) {
+            request.headers(headers);
+        }
+        return client.send(request.build(), BodyHandlers.ofString());
+    }
+
     /** What the server has beside the API; nobody needs to be known for it. */
     HttpResponse<String> file(String method, String path) throws IOException, InterruptedException {
         var request = HttpRequest.newBuilder(URI.create(server + path))

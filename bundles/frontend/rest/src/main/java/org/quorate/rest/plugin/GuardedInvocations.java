@@ -5,6 +5,7 @@ import jakarta.ws.rs.core.Feature;
 import jakarta.ws.rs.core.FeatureContext;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -13,8 +14,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.glassfish.jersey.InjectionManagerProvider;
+import org.glassfish.jersey.internal.inject.AbstractBinder;
 import org.glassfish.jersey.internal.inject.InjectionManager;
 import org.glassfish.jersey.process.internal.RequestScope;
+import org.glassfish.jersey.server.model.Invocable;
 import org.glassfish.jersey.server.spi.internal.ResourceMethodInvocationHandlerProvider;
 import org.glassfish.jersey.spi.ExceptionMappers;
 import org.jspecify.annotations.Nullable;
@@ -42,12 +45,25 @@ public final class GuardedInvocations implements Feature {
     @Override
     public boolean configure(FeatureContext context) {
         var injection = InjectionManagerProvider.getInjectionManager(context);
-        ResourceMethodInvocationHandlerProvider provider =
-                _ -> (resource, method, arguments) -> PluginOrigin.of(resource).builtIn()
+        InvocationHandler handler =
+                (resource, method, arguments) -> PluginOrigin.of(resource).builtIn()
                         ? method.invoke(resource, arguments)
                         : invoke(injection, resource, method, arguments);
-        context.register(provider, ResourceMethodInvocationHandlerProvider.class);
+        context.register(new AbstractBinder() {
+            @Override
+            protected void configure() {
+                bind(new Handlers(handler)).to(ResourceMethodInvocationHandlerProvider.class);
+            }
+        });
         return true;
+    }
+
+    /** Leaves methods that return an OSGi promise to the whiteboard's own handler. */
+    private record Handlers(InvocationHandler handler) implements ResourceMethodInvocationHandlerProvider {
+        @Override
+        public @Nullable InvocationHandler create(Invocable method) {
+            return method.getRawResponseType().getName().equals("org.osgi.util.promise.Promise") ? null : handler;
+        }
     }
 
     /** Jersey expects every failure of the method inside an {@link InvocationTargetException}. */
@@ -98,9 +114,10 @@ public final class GuardedInvocations implements Feature {
 
     /** A plugin reports an error to the client with a {@link WebApplicationException}, or one for which it has a mapper. */
     private static boolean isExpected(InjectionManager injection, Throwable failure) {
-        Object mapper = injection.getInstance(ExceptionMappers.class).findMapping(failure);
+        var mappers = injection.getInstance(ExceptionMappers.class);
         return failure instanceof WebApplicationException
-                || mapper != null && !PluginOrigin.of(mapper).builtIn();
+                || mappers.findMapping(failure).getClass()
+                        != mappers.find(Throwable.class).getClass();
     }
 
     /** The client may be anonymous, so the details stay in the log. */
