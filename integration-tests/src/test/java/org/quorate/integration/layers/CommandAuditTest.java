@@ -22,7 +22,7 @@ class CommandAuditTest {
     private static final Set<String> EXEMPT = Set.of("""
             bench:await bench:latency bench:listen bench:throughput
             bundle:list config:plan config:status config:warnings
-            fence:check fence:history fence:status ha:status inventory:list node:state plugin:list
+            fence:agent fence:agents fence:check fence:history fence:status ha:status ha:types inventory:list node:state plugin:list
             pvecm:apiver pvecm:config pvecm:explain pvecm:leavecheck pvecm:mtunnel pvecm:netcheck pvecm:nodes pvecm:status
             quorate:__bundles quorate:__commands quorate:__loggers quorate:__tree quorum:status rest:port ssh:port
             bundle:diag complete:__bundle complete:__node complete:__service log:tail
