@@ -20,6 +20,7 @@ import org.osgi.framework.Constants;
 import org.osgi.framework.FrameworkEvent;
 import org.osgi.framework.startlevel.BundleStartLevel;
 import org.osgi.framework.wiring.FrameworkWiring;
+import org.quorate.threads.Supervised;
 
 /** The framework with the bundles of the distribution. */
 final class NodeFramework {
@@ -212,7 +213,7 @@ final class NodeFramework {
             return Thread.ofPlatform()
                     .name("quorate-await-stop")
                     .daemon()
-                    .start(this::awaitStop)
+                    .start(Supervised.logged(this::awaitStop))
                     .join(bound);
         } catch (BundleException e) {
             LOG.log(Level.SEVERE, "the OSGi framework failed to stop", e);

@@ -11,6 +11,7 @@ import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleException;
 import org.osgi.framework.Constants;
 import org.osgi.framework.startlevel.BundleStartLevel;
+import org.quorate.threads.Supervised;
 
 /**
  * Completes a shutdown that a plugin blocks. The framework waits forever for a bundle whose activator does not return, and would never stop
@@ -80,7 +81,7 @@ final class ShutdownGuard {
             if (!Thread.ofPlatform()
                     .name("quorate-shutdown")
                     .daemon()
-                    .start(() -> stop(bundle))
+                    .start(Supervised.logged(() -> stop(bundle)))
                     .join(stopGrace(bundle))) {
                 report(bundle);
             }

@@ -52,7 +52,7 @@ record Inventory(
         boolean runs =
                 bundle != null && Bundles.sha256(bundle).equals(first.jar().sha256());
         if (bundle != null && (runs || (Bundles.isManaged(bundle) && problem == null))) {
-            return running(bundle, "");
+            return running(bundle, unused(first));
         }
         if (bundle != null && problem != null && first.source() != Source.CLUSTER) {
             return running(
@@ -67,6 +67,14 @@ record Inventory(
                 problem == null ? "stopped" : "failed",
                 first.source().label(),
                 problem == null ? idle : problem);
+    }
+
+    /** Names the files in the deploy directory that lose to another JAR of the same bundle. */
+    private String unused(Candidate first) {
+        return candidates.getOrDefault(first.name(), List.of()).stream()
+                .filter(other -> other.source() == Source.DEPLOY && !other.equals(first))
+                .map(other -> other.origin().path().getFileName() + " is not used")
+                .collect(Collectors.joining("; "));
     }
 
     private Installed running(Bundle bundle, String note) {

@@ -60,7 +60,12 @@ final class WiringRules implements ResolverHook {
     }
 
     @Override
-    public void filterResolvable(Collection<BundleRevision> candidates) {}
+    public void filterResolvable(Collection<BundleRevision> candidates) {
+        // A fragment that is being removed would otherwise attach to its refreshed host again.
+        candidates.removeIf(revision -> Bundles.isFragment(revision.getBundle())
+                && bundles.isHidden(revision.getBundle())
+                && !trial.contains(revision.getBundle()));
+    }
 
     @Override
     public void filterSingletonCollisions(BundleCapability singleton, Collection<BundleCapability> collisions) {

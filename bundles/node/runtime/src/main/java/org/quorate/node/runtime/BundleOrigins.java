@@ -51,8 +51,15 @@ final class BundleOrigins implements SynchronousBundleListener {
 
     @Override
     public void bundleChanged(BundleEvent event) {
-        if (event.getType() == BundleEvent.STARTING || event.getType() == BundleEvent.UNINSTALLED) {
-            PluginFaults.clear(String.valueOf(event.getBundle().getSymbolicName()));
+        var bundle = event.getBundle();
+        var name = String.valueOf(bundle.getSymbolicName());
+        // Another version of the same name is uninstalled after each check and each replacement.
+        boolean ownFault = PluginFaults.last(name)
+                .filter(fault ->
+                        fault.origin().version().equals(bundle.getVersion().toString()))
+                .isPresent();
+        if (event.getType() == BundleEvent.STARTING || (event.getType() == BundleEvent.UNINSTALLED && ownFault)) {
+            PluginFaults.clear(name);
         }
     }
 }
