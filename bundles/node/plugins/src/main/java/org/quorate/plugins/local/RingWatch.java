@@ -53,9 +53,11 @@ final class RingWatch {
         while (status(context)
                 .filter(ring -> ring.members().containsAll(members) && tokens(ring) != before)
                 .isEmpty()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new PluginException(
-                        "the ring did not reach all of its members within " + TIMEOUT.toSeconds() + " s");
+            boolean lostMembers = status(context)
+                    .filter(ring -> !ring.members().containsAll(members))
+                    .isPresent();
+            if (lostMembers || System.nanoTime() - deadline > 0) {
+                throw new PluginException("the ring did not reach all of its members with the new transport");
             }
             Thread.sleep(POLL);
         }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -85,6 +86,15 @@ final class Wiring {
     }
 
     private Stream<Bundle> providers(BundleRequirement requirement) {
+        if (requirement.getNamespace().equals(HostNamespace.HOST_NAMESPACE)) {
+            // The framework does not offer hosts that are already resolved.
+            return bundles.all().stream()
+                    .map(bundle -> bundle.adapt(BundleRevision.class))
+                    .filter(Objects::nonNull)
+                    .flatMap(revision -> revision.getDeclaredCapabilities(HostNamespace.HOST_NAMESPACE).stream())
+                    .filter(requirement::matches)
+                    .map(capability -> capability.getRevision().getBundle());
+        }
         return framework.findProviders(requirement).stream()
                 .map(capability -> capability.getRevision().getBundle());
     }

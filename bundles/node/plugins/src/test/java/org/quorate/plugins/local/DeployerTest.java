@@ -77,11 +77,11 @@ class DeployerTest {
 
     @Test
     void aVersionThatLosesAServiceIsRolledBack() throws Exception {
-        builtIn("org.quorate.spi", "1", "Export-Package: java.lang"); // makes Runnable a contract
+        builtIn("org.quorate.spi", "1", "Export-Package: org.quorate.plugins.local"); // makes the service a contract
         var node = start();
         node.deploy("a.jar", "a", "1", "Script: serve");
         node.deploy("a.jar", "a", "2");
-        assertThat(node.list()).startsWith("a 1.0.0 active").contains("java.lang.Runnable did not return");
+        assertThat(node.list()).startsWith("a 1.0.0 active").contains("ScriptedActivator did not return");
     }
 
     @Test

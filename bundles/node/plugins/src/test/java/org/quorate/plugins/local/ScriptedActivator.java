@@ -20,7 +20,7 @@ public final class ScriptedActivator implements BundleActivator {
             case "throw" -> throw new AssertionError("scripted failure");
             case "block" -> UNBLOCK.acquireUninterruptibly();
             case "fault" -> PluginFaults.report(Lifecycle.origin(bundle), "scripted fault", null);
-            case "serve" -> context.registerService(Runnable.class, () -> {}, null);
+            case "serve" -> context.registerService(ScriptedActivator.class, this, null);
             default -> {}
         }
     }
