@@ -45,6 +45,9 @@ final class WiringRules implements ResolverHook {
         if (successors.contains(requirer)) {
             return successors.stream().noneMatch(successor -> isSameName(successor, provider));
         }
+        if (bundles.isHidden(requirer)) {
+            return false; // a fragment that is being removed would attach to its refreshed host again
+        }
         // A built-in bundle that picked up a plugin would have to restart when the plugin is removed.
         return Bundles.isManaged(requirer) || !Bundles.isManaged(provider) || !isOptional(requirement);
     }
@@ -60,12 +63,7 @@ final class WiringRules implements ResolverHook {
     }
 
     @Override
-    public void filterResolvable(Collection<BundleRevision> candidates) {
-        // A fragment that is being removed would otherwise attach to its refreshed host again.
-        candidates.removeIf(revision -> Bundles.isFragment(revision.getBundle())
-                && bundles.isHidden(revision.getBundle())
-                && !trial.contains(revision.getBundle()));
-    }
+    public void filterResolvable(Collection<BundleRevision> candidates) {}
 
     @Override
     public void filterSingletonCollisions(BundleCapability singleton, Collection<BundleCapability> collisions) {
