@@ -269,6 +269,7 @@ class LayeringTest {
         checkProgram(
                 "launcher",
                 "node..",
+                "threads..",
                 "input..",
                 "config",
                 "provisioning",

@@ -17,7 +17,7 @@ public final class NewerBundle {
     /** Writes it there. */
     public static Path of(String symbolicName, Path newer) throws IOException {
         var system = Program.ofDistribution().path().resolveSibling("../system").normalize();
-        try (var jars = Files.newDirectoryStream(system, symbolicName + "*.jar");
+        try (var jars = Files.newDirectoryStream(system, symbolicName + "-*.jar");
                 var old = new JarFile(jars.iterator().next().toFile())) {
             var manifest = old.getManifest();
             manifest.getMainAttributes().putValue("Bundle-Version", VERSION);
