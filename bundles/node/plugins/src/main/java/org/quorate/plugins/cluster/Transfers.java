@@ -66,6 +66,7 @@ final class Transfers {
     private final Sender sender;
     private final Map<String, Download> downloads = new HashMap<>();
     private final Map<ChunkId, Long> sent = new HashMap<>();
+    private final Map<String, Long> verified = new HashMap<>();
     private final Map<String, Integer> percent = new ConcurrentHashMap<>();
     private final Map<String, String> problems = new ConcurrentHashMap<>();
 
@@ -111,8 +112,10 @@ final class Transfers {
         if (!store.has(chunk.sha256()) || sent.putIfAbsent(chunk, now) != null) {
             return;
         }
-        try (var in = Files.newInputStream(
-                chunk.index() == 0 ? store.verified(chunk.sha256()) : store.path(chunk.sha256()))) {
+        // Hashing a large JAR can outlast the retry interval, so repeated requests must not each hash it again.
+        verified.values().removeIf(time -> now - time >= FAILURE_DELAY_MILLIS);
+        boolean verify = chunk.index() == 0 && verified.putIfAbsent(chunk.sha256(), now) == null;
+        try (var in = Files.newInputStream(verify ? store.verified(chunk.sha256()) : store.path(chunk.sha256()))) {
             in.skipNBytes((long) chunk.index() * CHUNK_BYTES);
             sender.chunk(chunk, in.readNBytes(CHUNK_BYTES));
         } catch (IOException e) {
