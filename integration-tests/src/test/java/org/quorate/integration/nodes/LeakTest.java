@@ -91,7 +91,6 @@ class LeakTest {
         for (var callback : List.of("QuorumListener.quorumChanged", "TreeListener", "ClusterTree.watch callback")) {
             Await.match("plugin com.example.forgetful 1.0.0: " + callback + " did not return", LeakTest::log);
         }
-        run("leak:replace com.example.forgetful; leak:replace com.example.forgetful");
         Files.delete(jar);
         Await.until("the lock is released", () -> !run("tree:locks").contains("forgotten"));
         assertThat(log())
