@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DocumentedExamplesTest {
     private static final Path DOCS = Path.of("../docs/plugins");
     private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```java *\\n(\\s*package .*?)^ *```");
+    private static final Pattern TABLE_LINK = Pattern.compile("(?m)\\]\\(([\\w-]+\\.md)\\) \\|$");
 
     @AutoClose
     private static final StandardJavaFileManager FILES =
@@ -46,6 +47,19 @@ class DocumentedExamplesTest {
     @MethodSource("pagesWithExamples")
     void theExamplesCompile(String page) {
         assertThat(errors(page, read(page))).isEmpty();
+    }
+
+    @Test
+    void everyExtensionPointHasAnExample() throws IOException {
+        var pages = TABLE_LINK
+                .matcher(read("README.md"))
+                .results()
+                .map(link -> link.group(1))
+                .toList();
+        assertThat(pages).as("the pages in the table of extension points").isNotEmpty();
+        assertThat(pagesWithExamples())
+                .as("the pages with a Java block that starts with 'package'")
+                .containsAll(pages);
     }
 
     @Test

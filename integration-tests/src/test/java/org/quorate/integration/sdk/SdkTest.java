@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,9 @@ class SdkTest {
     @TempDir
     static Path directory;
 
+    @AutoClose
     private static VendorMaven maven;
+
     private static String buildLog;
     private static ClusterNode node;
 
@@ -82,7 +85,7 @@ class SdkTest {
         node.tryShell("tree:mkdir ha"); // the HA manager may have created it
         node.shell("tree:put ha/fence.cfg 'device pdu fence_acmefence plug=2\nconnect pdu node=n1'");
         Await.untilAsserted(
-                () -> assertThat(node.tryShell("fence:check n1").toString()).contains("url"));
+                () -> assertThat(node.tryShell("fence:check n1").toString()).contains("required parameter 'url'"));
     }
 
     @Test

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  * Runs Maven outside the checkout, with the user's settings. Its local repository links to the user's for everything except
  * {@code org.quorate}. Libraries are therefore not downloaded again, and the SDK neither comes from that repository nor stays in it.
  */
-final class VendorMaven {
+final class VendorMaven implements AutoCloseable {
     private static final long TIMEOUT_MINUTES = 6;
 
     private final Path repository;
@@ -40,6 +40,20 @@ final class VendorMaven {
         return repository;
     }
 
+    private static String fromFirstError(String output) {
+        return output.substring(Math.max(0, output.indexOf("[ERROR]")));
+    }
+
+    /** Removes the links, each of which would cause a warning when JUnit deletes the directory. */
+    @Override
+    public void close() throws IOException {
+        try (var files = Files.walk(repository, 2)) {
+            for (var link : files.filter(Files::isSymbolicLink).toList()) {
+                Files.delete(link);
+            }
+        }
+    }
+
     /** Runs a build that must succeed, and returns its output. */
     String run(Path project, String... arguments) throws IOException, InterruptedException {
         var launcher = Path.of("../mvnw").toAbsolutePath().toString(); // only finds Maven and JDK 25
@@ -55,7 +69,7 @@ final class VendorMaven {
             boolean ended = process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES);
             var output = Files.readString(log);
             assertThat(ended && process.exitValue() == 0)
-                    .withFailMessage("Maven failed or timed out in %s:%n%s", project, output)
+                    .withFailMessage("Maven failed or timed out in %s:%n%s", project, fromFirstError(output))
                     .isTrue();
             return output;
         } finally {
