@@ -40,7 +40,7 @@ public final class Controller {
     private volatile boolean departed;
     private volatile boolean exitAnnounced;
 
-    /** The ring in which {@link #gate} found every absent node accounted for. */
+    /** The ring in which {@link #gate} found every absent node accounted for, while the quorum was not exclusive. */
     private volatile long accountedRing = NO_RING;
 
     // Of the polling thread.
@@ -71,7 +71,7 @@ public final class Controller {
         this.wanted = new Wanted(ports);
         this.fences = new Fences(ports);
         this.ownership = new Ownership(ports);
-        this.startup = new StartupFencing(self, ports);
+        this.startup = new StartupFencing(self, ports, fences);
         this.master = new Master(self.node(), ports, wanted, fences, ownership, settings.delays());
         var services = new LocalServices(self, ports, settings.monitor());
         this.local = services;
@@ -97,6 +97,9 @@ public final class Controller {
                 accountedRing = NO_RING;
                 gate = StartGate.OPEN;
                 master.pause();
+                if (hasOutlastedLease(host.nanos())) {
+                    startup.expire(partition);
+                }
                 departed = departing && !local.end(store.claims());
             } else if (!store.areUsed()) {
                 startup.idle(partition);
@@ -118,9 +121,10 @@ public final class Controller {
     /** Catches up when the ring has changed or the lease is over, because others may have gone on without this node. */
     private void enter(Partition partition) throws TreeException, InterruptedException {
         long began = host.nanos();
-        if (selfFence.isPresent() && began - quorateNanos >= silence.toNanos()) {
+        if (hasOutlastedLease(began)) {
             startup.reset();
         }
+        startup.recount(partition);
         if (partition.ring() != ring) {
             startup.enter(partition);
             store.catchUp();
@@ -133,6 +137,10 @@ public final class Controller {
             renewLease(began, partition);
         }
         quorateNanos = began;
+    }
+
+    private boolean hasOutlastedLease(long nanos) {
+        return selfFence.isPresent() && nanos - quorateNanos >= silence.toNanos();
     }
 
     private void follow(Partition partition) throws TreeException, InterruptedException {
@@ -189,7 +197,7 @@ public final class Controller {
             host.log(Level.WARNING, next.hold());
         }
         gate = next;
-        accountedRing = next.hold().isEmpty() ? partition.ring() : NO_RING;
+        accountedRing = next.hold().isEmpty() && !partition.isExclusive() ? partition.ring() : NO_RING;
     }
 
     /** Publishes the status first, so that this node is asked about its services, then releases the claims of earlier boots. */

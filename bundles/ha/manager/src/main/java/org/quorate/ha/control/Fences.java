@@ -17,6 +17,9 @@ final class Fences {
     private final Ports.Host host;
     private final Map<String, Attempt> attempts = new ConcurrentHashMap<>();
 
+    /** By node: the version of the last proof that this process recorded after waiting for the node's watchdog. */
+    private final Map<String, Long> byWatchdog = new ConcurrentHashMap<>();
+
     /**
      * An attempt.
      *
@@ -61,9 +64,15 @@ final class Fences {
         }
         long version = store.catchUp();
         if (hasEnded(node, exclusiveFor)) { // the node's status may have changed
+            byWatchdog.put(node.name(), version);
             devices.selfFenced(node.name(), version);
         }
         return true;
+    }
+
+    /** Returns whether this process recorded the proof after waiting for the watchdog. The node may then still be powered on. */
+    boolean isByWatchdog(String node, Proof proof) {
+        return byWatchdog.getOrDefault(node, -1L) == proof.version();
     }
 
     private boolean hasEnded(Partition.Node node, Duration exclusiveFor) {

@@ -25,6 +25,7 @@ import org.quorate.ha.manager.Place;
 final class StartupFencing {
     private final Place self;
     private final Ports ports;
+    private final Fences fences;
     private final Set<String> seen = new TreeSet<>();
     private final Set<String> down = new TreeSet<>();
 
@@ -34,9 +35,15 @@ final class StartupFencing {
     /** By node: the version of its status when it last took part together with this node. */
     private final Map<String, Long> lastStatus = new HashMap<>();
 
-    StartupFencing(Place self, Ports ports) {
+    /** By node: the version of a status whose sets are too old to be adopted. */
+    private final Map<String, Long> expired = new HashMap<>();
+
+    private boolean forced;
+
+    StartupFencing(Place self, Ports ports, Fences fences) {
         this.self = self;
         this.ports = ports;
+        this.fences = fences;
         ports.host().partition().nodes().forEach(node -> isNewlyFenced(node.name()));
     }
 
@@ -47,11 +54,26 @@ final class StartupFencing {
         lastStatus.clear();
     }
 
+    /** Marks the members' sets as too old after a lease without quorum. The quorum can return in the same ring, where they look current. */
+    void expire(Partition partition) {
+        for (var node : partition.names()) {
+            expired.put(node, ports.store().statusVersion(node));
+            isNewlyFenced(node); // a proof that was recorded just before the quorum was lost is too old as well
+        }
+    }
+
     /** Takes in a new ring. With lowered expected votes, nodes that were down may have returned and be quorate elsewhere. */
     void enter(Partition partition) {
-        if (partition.isForced()) {
+        forced = false;
+        recount(partition);
+    }
+
+    /** Takes in the current votes. A partition with lowered expected votes becomes forced in the same ring if it loses the device's vote. */
+    void recount(Partition partition) {
+        if (partition.isForced() && !forced) {
             reset();
         }
+        forced = partition.isForced();
     }
 
     /** Replaces {@link #update} while there are no services, when nodes write no status. */
@@ -98,7 +120,9 @@ final class StartupFencing {
         var before = outdated.put(node, proof);
         return before != null
                 && !proof.equals(before)
-                && proof.filter(last -> last.by().equals(self.node())).isPresent();
+                && proof.filter(last -> last.by().equals(self.node()))
+                        .filter(last -> !forced || !fences.isByWatchdog(node, last))
+                        .isPresent();
     }
 
     private boolean hasLeft(String node, NodeDocument status) {
@@ -114,13 +138,35 @@ final class StartupFencing {
         } else {
             seen.add(node);
         }
+        if (expired.getOrDefault(node, -1L) == ports.store().statusVersion(node)) {
+            return;
+        }
         for (var absent : partition.nodes()) {
-            if (!absent.member() && status.startup().down().contains(absent.name())) {
-                down.add(absent.name());
+            if (!absent.member()) {
+                share(node, absent.name(), status.startup().down().contains(absent.name()));
             }
             if (!absent.member() && status.startup().seen().contains(absent.name())) {
                 seen.add(absent.name());
             }
+        }
+    }
+
+    /**
+     * Takes in whether a member considers an absent node down. A forced partition follows only the author of the proof, also when it
+     * retracts. Otherwise the members would restore from each other's status what they have just discarded.
+     */
+    private void share(String member, String absent, boolean isDown) {
+        if (forced
+                && ports.devices()
+                        .proof(absent)
+                        .filter(last -> last.by().equals(member))
+                        .isEmpty()) {
+            return;
+        }
+        if (isDown) {
+            down.add(absent);
+        } else if (forced) {
+            down.remove(absent);
         }
     }
 

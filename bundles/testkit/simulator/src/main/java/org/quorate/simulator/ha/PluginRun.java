@@ -1,7 +1,6 @@
 package org.quorate.simulator.ha;
 
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
@@ -38,12 +37,6 @@ public final class PluginRun {
         var plan = HaPlan.of(seed, SECONDS);
         if (subject instanceof Agent && plan.layout().hasWatchdogs()) {
             plan = plan.with(plan.layout().hasQuorumDevice() ? Layout.QDEVICE : Layout.MAJORITY);
-        }
-        if (plan.layout().hasWatchdogs()) {
-            // With this fault, a run can fail whatever the plugin does; see docs/design/simulation.md.
-            var faults = new HashSet<>(plan.faults());
-            faults.remove(HaFault.EXPECTED_VOTES);
-            plan = plan.with(faults);
         }
         var world = new HaWorld(plan);
         var guard = new PluginGuard(world, timeouts);

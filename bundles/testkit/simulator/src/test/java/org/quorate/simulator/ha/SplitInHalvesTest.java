@@ -1,0 +1,99 @@
+package org.quorate.simulator.ha;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A cluster with watchdogs splits in halves, whose quorum then changes without a new ring. */
+class SplitInHalvesTest {
+    private static final long SETTLE_MILLIS = 90_000;
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 4})
+    void theForcedHalfStopsItsServicesWhenItLosesTheVoteOfTheDevice(int nodes) {
+        var world = splitAndForce(Layout.QDEVICE_WATCHDOG, nodes);
+        voteFor(world, nodes - 1);
+        assertThat(services(half(world, 1))).contains("sim:b", "sim:c");
+
+        voteFor(world, 0);
+        assertThat(world.checks.failure()).isEmpty();
+        assertThat(services(half(world, 1))).isEmpty();
+        assertThat(services(half(world, 0))).contains("sim:b", "sim:c");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 4})
+    void aHalfThatRegainsTheVoteOfTheDeviceWaitsForTheOtherHalf(int nodes) {
+        var world = split(Layout.QDEVICE_WATCHDOG, nodes);
+        for (int half : List.of(1, 0, 1)) {
+            voteFor(world, half * (nodes - 1));
+            assertThat(world.checks.failure()).isEmpty();
+            assertThat(services(half(world, half))).contains("sim:b", "sim:c");
+        }
+    }
+
+    @Test
+    void theForcedHalfStartsServicesAfterAnAcknowledgementOnAMemberThatIsNotTheMaster() {
+        var world = splitAndForce(Layout.WATCHDOG, 4);
+        assertThat(services(half(world, 1))).isEmpty();
+
+        var witness = world.machines.getLast().process().orElseThrow();
+        for (var machine : half(world, 0)) {
+            machine.powerOff("switched off by the operator");
+            new SimulatedDevices(world, witness).acknowledge(machine);
+        }
+        world.runFor(SETTLE_MILLIS);
+        assertThat(world.checks.failure()).isEmpty();
+        assertThat(services(half(world, 1))).contains("sim:b", "sim:c");
+    }
+
+    /** Runs {@code pvecm expected} in the half with the higher node IDs. */
+    private static HaWorld splitAndForce(Layout layout, int nodes) {
+        var world = split(layout, nodes);
+        half(world, 1).forEach(machine -> machine.expected = nodes / 2);
+        voteFor(world, 0);
+        return world;
+    }
+
+    private static HaWorld split(Layout layout, int nodes) {
+        var world = world(layout, nodes);
+        world.machines.forEach(Machine::powerOn);
+        world.runFor(SETTLE_MILLIS);
+        world.machines.subList(nodes / 2, nodes).forEach(machine -> machine.segment = 1);
+        world.membership.changed();
+        world.runFor(SETTLE_MILLIS);
+        return world;
+    }
+
+    private static HaWorld world(Layout layout, int nodes) {
+        return LongStream.rangeClosed(1, 100)
+                .mapToObj(seed -> new HaWorld(new HaPlan(seed, 0, layout, Set.of())))
+                .filter(world -> world.machines.size() == nodes)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static void voteFor(HaWorld world, int index) {
+        world.membership.favour(index);
+        world.membership.count();
+        world.runFor(SETTLE_MILLIS);
+    }
+
+    private static List<Machine> half(HaWorld world, int segment) {
+        return world.machines.stream()
+                .filter(machine -> machine.segment == segment)
+                .toList();
+    }
+
+    private static List<String> services(List<Machine> machines) {
+        return machines.stream()
+                .flatMap(machine -> machine.services.keySet().stream())
+                .sorted()
+                .toList();
+    }
+}
