@@ -310,6 +310,7 @@ public final class ResourceManager implements HighAvailability {
             return; // only until these services have been registered for the first time
         }
         try {
+            watchdogDevice.ifPresent(SelectedWatchdog::retryStop);
             controller.poll();
             if (controller.hasDeparted()) {
                 departed.complete(true);

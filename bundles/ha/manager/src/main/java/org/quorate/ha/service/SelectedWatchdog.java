@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.quorate.containment.PluginCalls;
@@ -25,6 +26,9 @@ final class SelectedWatchdog implements Ports.WatchdogDevice {
     /** How long a call waits for one that was abandoned or interrupted. */
     private static final Duration EARLIER_CALL = Duration.ofMillis(500);
 
+    /** Reserved by every call to the device that is in use. */
+    private static final String DEVICE_KEY = "watchdog";
+
     private static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
 
@@ -39,6 +43,9 @@ final class SelectedWatchdog implements Ports.WatchdogDevice {
 
     /** The timeout on which the other nodes rely while the device runs. */
     private Duration reported = Duration.ZERO;
+
+    private volatile boolean running;
+    private volatile boolean stopPending;
 
     private record Handle(WatchdogProvider provider, Watchdog watchdog) {}
 
@@ -80,7 +87,16 @@ final class SelectedWatchdog implements Ports.WatchdogDevice {
                 ? known
                 : new Handle(
                         provider,
-                        call(provider, "WatchdogProvider.watchdog", () -> provider.watchdog(device, defaultTimeout)));
+                        call(
+                                provider,
+                                queryKey(provider),
+                                "WatchdogProvider.watchdog",
+                                () -> provider.watchdog(device, defaultTimeout)));
+    }
+
+    /** Returns the key for queries to a provider that is not in use yet. If they block, the device can still be fed. */
+    private static String queryKey(WatchdogProvider provider) {
+        return DEVICE_KEY + ".query." + System.identityHashCode(provider);
     }
 
     private Handle adopt() throws IOException {
@@ -91,12 +107,12 @@ final class SelectedWatchdog implements Ports.WatchdogDevice {
 
     @Override
     public Duration timeout() throws IOException {
-        reported = timeout(adopt());
+        reported = timeout(adopt(), DEVICE_KEY);
         return reported;
     }
 
-    private Duration timeout(Handle of) throws IOException {
-        var timeout = call(of.provider(), "Watchdog.timeout", of.watchdog()::timeout);
+    private Duration timeout(Handle of, String key) throws IOException {
+        var timeout = call(of.provider(), key, "Watchdog.timeout", of.watchdog()::timeout);
         if (timeout.compareTo(MIN_TIMEOUT) < 0 || timeout.compareTo(MAX_TIMEOUT) > 0) {
             throw new IOException("the watchdog " + type + ":" + device + " reports the timeout " + timeout
                     + "; it must be between one second and one day");
@@ -106,29 +122,70 @@ final class SelectedWatchdog implements Ports.WatchdogDevice {
 
     @Override
     public void start() throws IOException {
+        stopPending = false;
         var known = handle;
         var used = known == null ? adopt() : known; // the handle whose timeout was reported
         run(used, "Watchdog.start", used.watchdog()::start);
+        running = true;
     }
 
+    /** If a new provider cannot take over, feeds through the old one and still reports the failure. */
     @Override
     public void feed() throws IOException {
-        var current = current();
-        if (current == handle) {
-            run(current, "Watchdog.feed", current.watchdog()::feed);
-            return;
+        var known = Objects.requireNonNull(handle, "not started");
+        try {
+            if (takeOver(known)) {
+                return;
+            }
+        } catch (IOException e) {
+            run(known, "Watchdog.feed", known.watchdog()::feed);
+            throw e;
         }
-        if (timeout(current).compareTo(reported) > 0) {
+        run(known, "Watchdog.feed", known.watchdog()::feed);
+    }
+
+    /** Starts the device through a new provider, and returns whether there is one. */
+    private boolean takeOver(Handle known) throws IOException {
+        var current = current();
+        if (current == known) {
+            return false;
+        }
+        if (timeout(current, queryKey(current.provider())).compareTo(reported) > 0) {
             throw new IOException("the new provider of the watchdog has a longer timeout than other nodes rely on");
         }
         run(current, "Watchdog.start", current.watchdog()::start);
         handle = current;
+        return true;
     }
 
+    /** Uses the handle that started the device and, if that fails, a newer provider. */
     @Override
     public void stop() throws IOException {
-        var current = adopt();
-        run(current, "Watchdog.stop", current.watchdog()::stop);
+        stopPending = running;
+        var known = handle;
+        var used = known == null ? adopt() : known;
+        try {
+            run(used, "Watchdog.stop", used.watchdog()::stop);
+        } catch (IOException e) {
+            var current = adopt();
+            if (current == used) {
+                throw e;
+            }
+            run(current, "Watchdog.stop", current.watchdog()::stop);
+        }
+        running = false;
+        stopPending = false;
+    }
+
+    /** Repeats a stop that failed, because the device is no longer fed. Called on the thread that calls {@link #start}. */
+    void retryStop() {
+        try {
+            if (stopPending) {
+                stop();
+            }
+        } catch (IOException _) {
+            // The first failure has been logged, and the next poll tries again.
+        }
     }
 
     private interface Query<T> {
@@ -140,19 +197,19 @@ final class SelectedWatchdog implements Ports.WatchdogDevice {
     }
 
     private void run(Handle on, String operation, Action action) throws IOException {
-        call(on.provider(), operation, () -> {
+        call(on.provider(), DEVICE_KEY, operation, () -> {
             action.run();
             return true;
         });
     }
 
-    /** No call begins while another is under way: a late stop would disarm a device that was started again. */
-    private <T> T call(WatchdogProvider provider, String operation, Query<T> query) throws IOException {
+    /** No call begins while another with the same key is under way: a late stop would disarm a device that was started again. */
+    private <T> T call(WatchdogProvider provider, String key, String operation, Query<T> query) throws IOException {
         if (provider == BUILT_IN) {
             return query.get();
         }
         boolean interrupted = Thread.interrupted(); // the device must still be stopped during a shutdown
-        try (var reservation = memory.reserve("watchdog", EARLIER_CALL).orElse(null)) {
+        try (var reservation = memory.reserve(key, EARLIER_CALL).orElse(null)) {
             if (reservation == null) {
                 throw new IOException("an earlier call to the watchdog has not returned");
             }

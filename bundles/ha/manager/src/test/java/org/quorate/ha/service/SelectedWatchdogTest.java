@@ -147,6 +147,40 @@ class SelectedWatchdogTest {
         assertThat(calls).containsOnlyOnce("v1 start");
     }
 
+    @ParameterizedTest
+    @CsvSource({"watchdog, error", "watchdog, block", "timeout, null", "timeout, block", "start, error"})
+    void aFaultyUpdateDoesNotStarveTheDevice(String method, String fault) throws IOException {
+        var first = add(new Vendor("v1", TIMEOUT, "", ""));
+        selected.timeout();
+        selected.start();
+        providers.remove(first);
+        add(new Vendor("v2", TIMEOUT, method, fault));
+        assertThatIOException().isThrownBy(selected::feed).withMessageContaining("." + method + " ");
+        assertThat(calls).endsWith("v1 feed");
+        selected.stop();
+        assertThat(calls.getLast()).endsWith(" stop");
+    }
+
+    @Test
+    void aFailedStopIsRepeatedUntilItSucceeds() throws IOException {
+        add(new Vendor("v1", TIMEOUT, "stop", "error"));
+        assertThatIOException().isThrownBy(() -> use(selected));
+        selected.retryStop();
+        add(new Vendor("v2", TIMEOUT, "", ""));
+        selected.retryStop();
+        selected.retryStop();
+        assertThat(calls).endsWith("v1 stop", "v1 stop", "v2 watchdog", "v2 stop");
+    }
+
+    @Test
+    void aFailedStopIsNotRepeatedAfterTheNextStart() throws IOException {
+        add(new Vendor("v1", TIMEOUT, "stop", "error"));
+        assertThatIOException().isThrownBy(() -> use(selected));
+        selected.start();
+        selected.retryStop();
+        assertThat(calls).endsWith("v1 stop", "v1 start");
+    }
+
     @Test
     void aNewProviderTakesOverUnlessItsTimeoutIsLonger() throws IOException {
         var first = add(new Vendor("v1", TIMEOUT, "", ""));
