@@ -31,7 +31,10 @@ final class FenceDevices implements Ports.Devices {
 
     private final Providers<Fencing> services = new Providers<>(TYPE);
 
-    /** The most recent service. Its queries only read the cluster file system, so they still work after it has been unregistered. */
+    /**
+     * The most recent service. Its queries and {@link Fencing#selfFenced} need no lock and no agent, so they still work after its bundle has
+     * stopped.
+     */
     private volatile @Nullable Fencing reader;
 
     void add(Fencing fencing) {
@@ -135,7 +138,7 @@ final class FenceDevices implements Ports.Devices {
 
     @Override
     public void selfFenced(String node, long version) throws InterruptedException {
-        var fencing = services.of(TYPE).orElse(null);
+        var fencing = reader;
         if (fencing == null) {
             return; // the next poll tries again
         }
