@@ -61,16 +61,22 @@ class HaBundleUpdateTest {
     }
 
     @Test
-    void theShellDescribesAgentsAndRuntimesAndRefusesInvalidOptions() throws Exception {
+    void theShellDescribesAgentsAndRuntimesAndReportsInvalidOptions() throws Exception {
         assertThat(cluster.shell(1, "fence:agents").output()).contains("fence_dummy");
         assertThat(cluster.shell(1, "fence:agent fence_ipmilan").output())
                 .containsPattern("ip +yes +no +- +address of the BMC")
                 .containsPattern("password +no +yes ");
         assertThat(cluster.shell(1, "ha:types").output()).containsPattern("agent +yes +- +PROVIDER:TYPE");
-        var refused = cluster.shell(1, "ha:add ocf:d");
-        assertThat(refused.exitCode()).isNotZero();
-        assertThat(refused.output()).contains("ocf:d: the required option 'agent' is missing");
-        assertThat(cluster.shell(1, "ha:set ocf:a agent=File").output()).contains("agent must be PROVIDER:TYPE");
+        assertThat(cluster.shell(1, "ha:add ocf:d state=ignored port=80").exitCode())
+                .isZero();
+        Await.match(
+                "the required option 'agent' is missing",
+                () -> cluster.shell(1, "ha:status").output());
+        assertThat(cluster.shell(1, "ha:set ocf:d agent=File").exitCode()).isZero();
+        Await.match(
+                "agent must be PROVIDER:TYPE",
+                () -> cluster.shell(1, "ha:status").output());
+        assertThat(cluster.shell(1, "ha:remove ocf:d").exitCode()).isZero();
     }
 
     @Test

@@ -20,6 +20,12 @@ public interface ResourceRuntime {
      */
     String TYPE = "ha.type";
 
+    /**
+     * Service property that is {@code true} if commands accept invalid and missing options, which the log and
+     * {@code ha:status} then report. It keeps existing scripts working when a released runtime begins to validate.
+     */
+    String WARN_ONLY = "ha.options.warn.only";
+
     /** Describes the runtime and its options. Must return within five seconds. The default accepts all options. */
     default RuntimeMetadata metadata() {
         return RuntimeMetadata.UNDECLARED;

@@ -32,6 +32,7 @@ final class GuardedRuntime {
 
     private final ResourceRuntime runtime;
     private final PluginOrigin origin;
+    private final boolean warnsOnly;
     private final ProcessMemory memory;
     private final String id = UUID.randomUUID().toString();
     private volatile @Nullable RuntimeMetadata metadata;
@@ -43,10 +44,16 @@ final class GuardedRuntime {
      */
     record Problem(String key, String message) {}
 
-    GuardedRuntime(ResourceRuntime runtime, ProcessMemory memory) {
+    GuardedRuntime(ResourceRuntime runtime, boolean warnsOnly, ProcessMemory memory) {
         this.runtime = runtime;
+        this.warnsOnly = warnsOnly;
         this.origin = PluginOrigin.of(runtime);
         this.memory = memory;
+    }
+
+    /** Returns whether the runtime has the property {@link ResourceRuntime#WARN_ONLY}. */
+    boolean warnsOnly() {
+        return warnsOnly;
     }
 
     private RuntimeMetadata metadata() throws PluginFaultException, InterruptedException {

@@ -20,8 +20,8 @@ import org.quorate.ha.config.ResourcesFile;
 import org.quorate.ha.service.GuardedRuntime.Problem;
 
 /**
- * Validates the runtime options of services. A command with invalid options is refused. Those in the file are only reported, so that a
- * stricter runtime does not stop a running service.
+ * Validates the runtime options of services. A command with invalid options is refused, unless the runtime only warns. Those in
+ * the file are only reported, so that a stricter runtime does not stop a running service.
  */
 final class OptionCheck {
     private final Runtimes runtimes;
@@ -44,6 +44,9 @@ final class OptionCheck {
 
     /** Refuses a change that adds a problem. An invalid service can thus be stopped, or repaired step by step. */
     void checkChange(@Nullable ResourceConfig before, ResourceConfig after) throws HaRefusedException {
+        if (runtimes.warnsOnly(after.type())) {
+            return;
+        }
         boolean activated = before != null
                 && before.requested() == RequestedState.IGNORED
                 && before.options().isEmpty();

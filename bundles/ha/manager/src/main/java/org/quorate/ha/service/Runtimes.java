@@ -31,7 +31,8 @@ final class Runtimes implements Ports.Agents {
     }
 
     void add(ResourceRuntime runtime, Map<String, ?> properties) {
-        runtimes.add(runtime, new GuardedRuntime(runtime, memory), properties);
+        boolean warnsOnly = Boolean.parseBoolean(String.valueOf(properties.get(ResourceRuntime.WARN_ONLY)));
+        runtimes.add(runtime, new GuardedRuntime(runtime, warnsOnly, memory), properties);
     }
 
     void remove(ResourceRuntime runtime) {
@@ -56,6 +57,11 @@ final class Runtimes implements Ports.Agents {
             }
         }
         return types;
+    }
+
+    /** Returns whether commands accept invalid options for a type. */
+    boolean warnsOnly(String type) {
+        return runtimes.of(type).filter(GuardedRuntime::warnsOnly).isPresent();
     }
 
     /** Returns the invalid options of a service. There are none if this node lacks the runtime, which other nodes may have. */

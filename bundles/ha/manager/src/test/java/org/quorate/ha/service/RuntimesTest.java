@@ -205,6 +205,20 @@ class RuntimesTest {
                 .hasMessageContaining("'image'");
     }
 
+    @Test
+    void aRuntimeThatOnlyWarnsIsConfiguredStepByStep() throws Exception {
+        runtimes.add(new Vendor("", ""), Map.of(ResourceRuntime.TYPE, "vm", ResourceRuntime.WARN_ONLY, "true"));
+        var invalid = service(Map.of("image", "a", "cores", "x"));
+        options.checkChange(null, service(Map.of()));
+        options.checkChange(service(RequestedState.IGNORED, Map.of()), service(Map.of()));
+        options.checkChange(service(Map.of()), invalid);
+        options.checkChange(invalid, service(Map.of()));
+
+        options.poll("vm: 1\n");
+        options.poll("vm: 1\n");
+        assertThat(log).singleElement().asString().contains("the required option 'image' is missing");
+    }
+
     @ParameterizedTest
     @CsvSource({"validate, error", "validate, null", "validate, block", "metadata, block"})
     void aFaultyValidationRefusesTheChange(String method, String fault) {

@@ -26,7 +26,8 @@ import org.quorate.spi.ha.RuntimeMetadata;
 @Component(
         name = "org.quorate.ha.ocf",
         configurationPolicy = ConfigurationPolicy.REQUIRE,
-        property = ResourceRuntime.TYPE + "=ocf")
+        // Release 0.1.0 allows adding a service first and setting its agent afterwards.
+        property = {ResourceRuntime.TYPE + "=ocf", ResourceRuntime.WARN_ONLY + "=true"})
 @Designate(ocd = OcfRuntime.Config.class)
 public final class OcfRuntime implements ResourceRuntime {
     private static final String MONITOR = "monitor";
