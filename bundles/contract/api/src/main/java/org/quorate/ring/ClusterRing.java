@@ -13,4 +13,9 @@ public interface ClusterRing {
     default Map<Integer, String> linkProblems() {
         return Map.of();
     }
+
+    /** Returns how the ring uses the transports of a bundle. Waits a few seconds at most for the ring's thread. */
+    default TransportUse transportUse(long bundleId) {
+        return TransportUse.UNUSED;
+    }
 }

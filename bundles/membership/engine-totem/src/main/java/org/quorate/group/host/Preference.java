@@ -6,15 +6,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.ServiceReference;
-import org.osgi.framework.Version;
 
 /** Which of several services is used. */
 final class Preference {
     private Preference() {}
 
     /**
-     * The highest ranked, else the one that was there first; but if its bundle is installed in several versions, that of the
-     * highest version.
+     * The highest ranked, else the one that was there first; but if its bundle is installed more than once, that of the
+     * bundle that was installed last, which is about to replace the others.
      */
     static <S> Optional<ServiceReference<S>> best(Stream<ServiceReference<S>> services) {
         var all = services.toList();
@@ -24,7 +23,7 @@ final class Preference {
     private static <S> ServiceReference<S> newest(ServiceReference<S> first, List<ServiceReference<S>> all) {
         return all.stream()
                 .filter(other -> isOfSameBundle(first, other))
-                .max(Comparator.<ServiceReference<S>, Version>comparing(Preference::version)
+                .max(Comparator.<ServiceReference<S>>comparingLong(Preference::bundleId)
                         .thenComparing(Comparator.naturalOrder()))
                 .orElse(first);
     }
@@ -42,8 +41,8 @@ final class Preference {
         return reference.getProperty("service.ranking") instanceof Integer ranking ? ranking : 0;
     }
 
-    private static Version version(ServiceReference<?> reference) {
+    private static long bundleId(ServiceReference<?> reference) {
         Bundle bundle = reference.getBundle();
-        return bundle == null ? Version.emptyVersion : bundle.getVersion();
+        return bundle == null ? -1 : bundle.getBundleId();
     }
 }

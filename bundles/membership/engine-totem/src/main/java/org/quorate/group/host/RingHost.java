@@ -27,6 +27,7 @@ import org.quorate.group.host.Counters.Counter;
 import org.quorate.ring.LinkStatus;
 import org.quorate.ring.RingPhase;
 import org.quorate.ring.RingStatus;
+import org.quorate.ring.TransportUse;
 import org.quorate.spi.engine.ServiceEngine;
 import org.quorate.spi.transport.Transport;
 import org.quorate.threads.Supervised;
@@ -283,6 +284,14 @@ final class RingHost implements Executive.Host {
     /** Another transport of the same name is preferred to the one in use, which is still there; returns at once. */
     void replace(Transport preferred) {
         execute(() -> replacement.by(preferred));
+    }
+
+    /** Returns the state of a transport once all earlier requests have been applied. */
+    TransportUse useOf(Transport transport) {
+        var use = new CompletableFuture<TransportUse>();
+        execute(() -> use.complete(replacement.useOf(transport)));
+        var unknown = new TransportUse(TransportUse.State.ON_TRIAL, "the ring does not respond");
+        return use.completeOnTimeout(unknown, 5, TimeUnit.SECONDS).join();
     }
 
     /** A transport goes; returns when no session of it is open. */
@@ -572,7 +581,8 @@ final class RingHost implements Executive.Host {
                     case Report _ -> Counter.REPORTS;
                     case Relayed _ -> Counter.RELAYED;
                 });
-        if (frame instanceof Token || frame instanceof Relayed relayed && relayed.frame() instanceof Token) {
+        if ((frame instanceof Relayed relayed ? relayed.frame() : frame) instanceof Token token) {
+            replacement.tokenReceived(token.tokenSeq());
             intake.take();
         }
         event(new RingEvent.FrameReceived(frame));

@@ -34,6 +34,7 @@ import org.quorate.ring.ClusterReload;
 import org.quorate.ring.ClusterRing;
 import org.quorate.ring.RingControl;
 import org.quorate.ring.RingStatus;
+import org.quorate.ring.TransportUse;
 import org.quorate.spi.engine.ServiceEngine;
 import org.quorate.spi.transport.Transport;
 import org.quorate.totem.service.Cfg;
@@ -339,6 +340,24 @@ public final class TotemGroups
     @Override
     public Map<Integer, String> linkProblems() {
         return host.linkProblems();
+    }
+
+    @Override
+    public TransportUse transportUse(long bundleId) {
+        var result = TransportUse.UNUSED;
+        for (var entry : transports.entrySet()) {
+            var bundle = entry.getKey().getBundle();
+            if (bundle != null && bundle.getBundleId() == bundleId) {
+                var use = host.useOf(entry.getValue());
+                if (use.state() != TransportUse.State.UNUSED) {
+                    return use;
+                }
+                if (failed.contains(entry.getKey())) {
+                    result = new TransportUse(TransportUse.State.REFUSED, "it has failed; see the node's log");
+                }
+            }
+        }
+        return result;
     }
 
     @Override

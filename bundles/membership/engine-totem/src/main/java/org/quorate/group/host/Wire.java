@@ -205,6 +205,15 @@ final class Wire {
         return name;
     }
 
+    @Nullable
+    Transport transport() {
+        return transport;
+    }
+
+    int tokenMillis() {
+        return settings.tokenMillis();
+    }
+
     /** Whether this one is used, or will be once it can be opened. */
     boolean uses(Transport other) {
         return transport == other;

@@ -79,12 +79,16 @@ final class Exchange {
         var others = keepServices && old.stream().anyMatch(Lifecycle::isOwn)
                 ? health.services(bundles.all())
                 : Set.<String>of();
-        var ring = new RingWatch(framework.context(), old);
+        var ring = new RingWatch(framework.context(), old, health.timeout());
         try {
             if (ring.isAffected() && dependents.isEmpty()) {
-                // The ring switches to the new session without a pause if both are open for a moment.
+                // The old transport keeps running until the ring no longer needs it as a way back.
                 startSuccessors();
-                ring.overlap();
+                checkSuccessors();
+                health.awaitServices(successors, own);
+                for (var successor : successors) {
+                    awaitSwitch(ring, successor);
+                }
             }
             stop(dependents);
             stop(old);
@@ -130,6 +134,17 @@ final class Exchange {
                 startOrLog(List.of(dependent));
             }
         }
+    }
+
+    /** A recorded fault explains more than the ring's refusal. */
+    private void awaitSwitch(RingWatch ring, Bundle successor) throws PluginException, InterruptedException {
+        try {
+            ring.awaitSwitch(successor);
+        } catch (PluginException e) {
+            checkSuccessors();
+            throw e;
+        }
+        checkSuccessors();
     }
 
     private void startSuccessors() throws PluginException, InterruptedException {

@@ -39,6 +39,10 @@ final class Health {
         this.timeout = timeout;
     }
 
+    Duration timeout() {
+        return timeout;
+    }
+
     /**
      * Returns the interfaces of the node's API and SPI that have a service now. A bundle's own types are left out, because a new version
      * may rename them.

@@ -2,59 +2,69 @@ package org.quorate.plugins.local;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.quorate.plugin.PluginException;
 import org.quorate.ring.ClusterRing;
 import org.quorate.ring.RingStatus;
+import org.quorate.ring.TransportUse;
+import org.quorate.ring.TransportUse.State;
 
-/** Verifies that the ring works after a transport bundle has been exchanged. Does nothing for other bundles. */
+/** Follows the ring while the bundle of its transport is exchanged. Does nothing for other bundles. */
 final class RingWatch {
-    private static final String TRANSPORT = "org.quorate.spi.transport.Transport";
     private static final String TOKENS = "orf_token_rx";
-
-    /** The ring does not publish which bundle it uses. If it has not switched by then, it does so when the old bundle stops. */
-    private static final Duration OVERLAP = Duration.ofSeconds(2);
-
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(50);
 
     private final BundleContext context;
-    private final boolean transport;
+    private final Duration timeout;
+    private final boolean affected;
     private final List<Integer> members;
 
     /** Records the members before the old bundles are stopped. */
-    RingWatch(BundleContext context, List<Bundle> old) {
+    RingWatch(BundleContext context, List<Bundle> old, Duration timeout) {
         this.context = context;
-        this.transport =
-                old.stream().flatMap(Health::registered).flatMap(Health::types).anyMatch(TRANSPORT::equals);
-        this.members = transport ? status(context).map(RingStatus::members).orElse(List.of()) : List.of();
+        this.timeout = timeout;
+        this.affected = old.stream().anyMatch(bundle -> use(bundle).state() == State.IN_USE);
+        this.members = affected ? status().map(RingStatus::members).orElse(List.of()) : List.of();
     }
 
-    /** Returns whether the ring may depend on the old bundles. */
+    /** Returns whether the ring runs on a transport of the old bundles. */
     boolean isAffected() {
-        return transport && members.size() > 1;
+        return affected;
     }
 
-    /** Gives the ring time to switch to the new session while the old one is still open. */
-    void overlap() throws InterruptedException {
-        Thread.sleep(OVERLAP);
+    /**
+     * Waits until the ring has switched to a started successor. Returns at once if the ring does not try the successor, which happens if
+     * its transport has another name or a lower ranking.
+     */
+    void awaitSwitch(Bundle successor) throws PluginException, InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        var use = use(successor);
+        while (use.state() == State.ON_TRIAL) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new PluginException("the ring did not switch to the new transport within " + timeout.toSeconds()
+                        + " s (" + use.detail() + ")");
+            }
+            Thread.sleep(POLL);
+            use = use(successor);
+        }
+        if (use.state() == State.REFUSED) {
+            throw new PluginException("the ring refused the new transport (" + use.detail() + ")");
+        }
     }
 
     /** Waits until the token has arrived again in a ring of the same members. */
     void check() throws PluginException, InterruptedException {
-        if (!isAffected()) {
+        if (members.size() <= 1) {
             return;
         }
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        long before = status(context).map(RingWatch::tokens).orElse(0L);
-        while (status(context)
-                .filter(ring -> ring.members().containsAll(members) && tokens(ring) != before)
+        long deadline = System.nanoTime() + timeout.toNanos();
+        long before = status().map(RingWatch::tokens).orElse(0L);
+        while (status().filter(ring -> ring.members().containsAll(members) && tokens(ring) != before)
                 .isEmpty()) {
-            boolean lostMembers = status(context)
-                    .filter(ring -> !ring.members().containsAll(members))
+            boolean lostMembers = status().filter(ring -> !ring.members().containsAll(members))
                     .isPresent();
             if (lostMembers || System.nanoTime() - deadline > 0) {
                 throw new PluginException("the ring did not reach all of its members with the new transport");
@@ -67,17 +77,23 @@ final class RingWatch {
         return ring.counters().getOrDefault(TOKENS, 0L);
     }
 
-    /** Empty if the node has no ring of its own. */
-    private static Optional<RingStatus> status(BundleContext context) {
+    private TransportUse use(Bundle bundle) {
+        return ask(ring -> ring.transportUse(bundle.getBundleId())).orElse(TransportUse.UNUSED);
+    }
+
+    private Optional<RingStatus> status() {
+        return ask(ClusterRing::status);
+    }
+
+    /** Returns an empty result if the node has no ring. */
+    private <T> Optional<T> ask(Function<ClusterRing, T> question) {
         var reference = context.getServiceReference(ClusterRing.class);
         var ring = reference == null ? null : context.getService(reference);
-        if (ring == null
-                || !Objects.requireNonNullElse(context.getProperty("quorate.engine"), "totem")
-                        .equals("totem")) {
+        if (ring == null) {
             return Optional.empty();
         }
         try {
-            return Optional.of(ring.status());
+            return Optional.of(question.apply(ring));
         } finally {
             context.ungetService(reference);
         }
