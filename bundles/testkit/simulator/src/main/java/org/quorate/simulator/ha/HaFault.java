@@ -32,5 +32,7 @@ public enum HaFault {
      * All processes stop in order, one after another, and start again without a reboot. The last one returns late and behind a broken
      * link, after the operator has stopped its services by hand and acknowledged it as fenced.
      */
-    STAGGERED_RESTART
+    STAGGERED_RESTART,
+    /** The quorum device may change sides while the rings stay the same. */
+    DEVICE_VOTE
 }

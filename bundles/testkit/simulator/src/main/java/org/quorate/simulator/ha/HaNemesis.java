@@ -102,7 +102,15 @@ final class HaNemesis {
             case EXPECTED_VOTES -> lowerExpectedVotes(machine);
             case SEPARATE -> !rescue && !isAnySeparated() && exit(machine, false, () -> separate(machine, chance));
             case STAGGERED_RESTART -> !rescue && !isAnySeparated() && restartAll(machine, chance);
+            case DEVICE_VOTE -> world.plan.layout().hasQuorumDevice() && moveDeviceVote(machine);
         };
+    }
+
+    private boolean moveDeviceVote(Machine machine) {
+        world.machines.forEach(each -> each.rebootChain = 0); // the network to the device has changed
+        world.membership.favour(world.machines.indexOf(machine));
+        world.membership.count();
+        return true;
     }
 
     private boolean restartAll(Machine last, Chance chance) {
