@@ -2,6 +2,7 @@ package org.quorate.integration.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.example.ring.BrokenUpdate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class PluginExchangeTest {
     private static final String TRANSPORT = "org.quorate.transport.udpu";
+    private static final String EXAMPLE = "org.quorate.example.transport";
     private static final String TREE = "org.quorate.clusterfs";
     private static final String MOUNT = "org.quorate.clusterfs.fuse";
 
@@ -105,7 +107,73 @@ class PluginExchangeTest {
                     "the plugin is gone",
                     () -> !cluster.shell(2, "bundle:list").output().contains("org.quorate.example.transport"));
             cluster.awaitMembers(1, 3);
+
+            rollsBackABrokenUpdate(cluster, TRANSPORT);
+            swapsToTheExample(cluster, jar);
+            rollsBackABrokenUpdate(cluster, EXAMPLE);
+            reloadsTheExample(cluster);
+            assertThat(cluster.status(2, "Ring ID")).isEqualTo(ring);
+
+            restartsAndJoins(cluster, 2);
+            var rollout = cluster.shell(3, "plugin:install " + jar.toAbsolutePath());
+            assertThat(rollout.exitCode()).as(rollout.output()).isZero();
+            Files.delete(cluster.home(3).resolve("deploy/example.jar"));
+            restartsAndJoins(cluster, 3);
         }
+    }
+
+    private static void swapsToTheExample(TestCluster cluster, Path jar) throws Exception {
+        var nodes = List.of(1, 2, 3);
+        for (int node : nodes) {
+            Files.copy(jar, cluster.home(node).resolve("deploy/example.jar"));
+        }
+        for (int node : nodes) {
+            Await.until(
+                    "n" + node + " has the example",
+                    () -> cluster.shell(node, "transport:list").output().contains(EXAMPLE));
+        }
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var swaps = nodes.stream()
+                    .map(node -> threads.submit(() -> cluster.shell(node, "transport:swap example")))
+                    .toList();
+            for (var swap : swaps) {
+                assertThat(swap.get().exitCode()).as(swap.get().output()).isZero();
+            }
+        }
+        Await.until("udpu is closed", () -> {
+            var log = cluster.log(2);
+            return log.lastIndexOf("transport udpu: closed") > log.lastIndexOf("transport example: open");
+        });
+    }
+
+    private void rollsBackABrokenUpdate(TestCluster cluster, String name) throws Exception {
+        var jar = TestPlugin.of(name, "99.0.0", BrokenUpdate.class).write(folder.resolve("broken.jar"));
+        var before = cluster.log(2).length();
+        var update = cluster.shell(2, "bundle:update " + name + " " + jar);
+        assertThat(update.exitCode()).as(update.output()).isOne();
+        assertThat(update.output()).contains("the previous version was restored");
+        assertThat(cluster.log(2).substring(before))
+                .contains("com/example/Missing")
+                .doesNotContain(": closed");
+    }
+
+    /** The example cannot bind its port twice. */
+    private static void reloadsTheExample(TestCluster cluster) throws Exception {
+        for (var command : List.of("bundle:update ", "felix:update ")) {
+            var before = cluster.log(2).length();
+            var update = cluster.shell(2, command + EXAMPLE);
+            assertThat(update.exitCode()).as(update.output()).isZero();
+            assertThat(cluster.log(2).substring(before)).contains("switched to the transport of another bundle");
+        }
+    }
+
+    private static void restartsAndJoins(TestCluster cluster, int node) throws Exception {
+        assertThat(cluster.configuration(node)).content().contains("transport: example");
+        cluster.end(node);
+        cluster.restart(node);
+        cluster.awaitVotes(node, 3);
+        Files.writeString(cluster.file(1, "restarted"), "n" + node);
+        cluster.awaitContent(node, "restarted", "n" + node);
     }
 
     /** The nodes are updated one after another, each by a file in its folder, while one of them writes. */

@@ -6,6 +6,7 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -94,12 +95,7 @@ final class Deployer {
         boolean stable = listed.equals(lastListed);
         lastListed = listed;
         if (stable && !listed.equals(loaded)) {
-            loaded = listed;
-            for (var added : store.load(listed)) {
-                if (added.source() == Source.DEPLOY && !safeMode && supersedesCommand(added)) {
-                    store.delete(Source.COMMAND, added.name());
-                }
-            }
+            loadChanges(listed);
             reconcile();
         } else if (!bundles.all().equals(lastBundles)) {
             lastBundles.stream()
@@ -112,10 +108,11 @@ final class Deployer {
         }
     }
 
-    private boolean supersedesCommand(Candidate deployed) {
-        return store.candidates().getOrDefault(deployed.name(), List.of()).stream()
-                .anyMatch(other -> other.source() == Source.COMMAND
-                        && other.jar().version().compareTo(deployed.jar().version()) <= 0);
+    private void loadChanges(Set<JarStore.StoredFile> listed) throws IOException {
+        store.load(listed).stream()
+                .filter(added -> added.source() == Source.DEPLOY)
+                .forEach(store::promote);
+        loaded = listed;
     }
 
     private void reconcile() throws IOException, InterruptedException {
@@ -198,7 +195,7 @@ final class Deployer {
     void reload(Bundle bundle) throws PluginException, IOException, InterruptedException {
         var name = Bundles.name(bundle);
         try {
-            if (store.delete(Source.COMMAND, name)) {
+            if (store.delete(Source.COMMAND, name) || applyChangedFile(name)) {
                 return;
             }
             var running = store.candidates().getOrDefault(name, List.of()).stream()
@@ -216,6 +213,27 @@ final class Deployer {
         } finally {
             reconcile();
         }
+    }
+
+    /** Reads the deploy directory without waiting for the next poll, and returns whether it had a change for this bundle. */
+    private boolean applyChangedFile(String name) throws PluginException, IOException, InterruptedException {
+        var before = first(name);
+        loadChanges(store.list(Source.DEPLOY));
+        var after = first(name);
+        if (after.equals(before)) {
+            return false;
+        }
+        reconcile();
+        var path = before.map(candidate -> candidate.origin().path());
+        var problem = store.refused().entrySet().stream()
+                .filter(file -> path.equals(Optional.of(file.getKey().path())))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .or(() -> after.map(reconciler.problems()::get));
+        if (problem.isPresent()) {
+            throw new PluginException("the changed file in the deploy directory was refused: " + problem.get());
+        }
+        return true;
     }
 
     private Optional<Candidate> first(String name) {

@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import org.quorate.plugin.PluginException;
 import org.quorate.plugins.local.jar.JarChecks;
@@ -30,9 +29,6 @@ import org.quorate.plugins.local.jar.PluginJar;
 /** The JAR files of all sources. Each is copied and checked once per change. Confined to the manager's thread. */
 final class JarStore {
     private static final Logger LOG = System.getLogger(JarStore.class.getName());
-    private static final Comparator<Candidate> PRECEDENCE = Comparator.comparing(Candidate::source)
-            .thenComparing(candidate -> candidate.jar().version(), Comparator.reverseOrder())
-            .thenComparing(candidate -> candidate.origin().path());
 
     /** One state of a file; the stamp changes when the file is written or replaced. */
     record StoredFile(Source source, Path path, String stamp) {}
@@ -42,6 +38,15 @@ final class JarStore {
     private final LocalSettings settings;
     private final Map<StoredFile, Candidate> accepted = new HashMap<>();
     private final Map<StoredFile, String> refused = new HashMap<>();
+
+    /** Files of the deploy directory that are tried before the JAR of {@code bundle:update}. */
+    private final Set<Candidate> promoted = new HashSet<>();
+
+    private final Comparator<Candidate> precedence = Comparator.<Candidate, Source>comparing(
+                    candidate -> promoted.contains(candidate) ? Source.COMMAND : candidate.source())
+            .thenComparing(candidate -> !promoted.contains(candidate))
+            .thenComparing(candidate -> candidate.jar().version(), Comparator.reverseOrder())
+            .thenComparing(candidate -> candidate.origin().path());
 
     /** Keeps the private copies in {@code copies}, which it empties. */
     JarStore(Path home, Path copies, LocalSettings settings) throws IOException {
@@ -56,7 +61,7 @@ final class JarStore {
         var files = new HashSet<StoredFile>();
         try (var paths = Files.newDirectoryStream(source.directory(home))) {
             for (var path : paths) {
-                if (isBundle(path)) {
+                if (isBundle(source, path)) {
                     stat(source, path).ifPresent(files::add);
                 }
             }
@@ -68,21 +73,30 @@ final class JarStore {
         return files;
     }
 
-    private static boolean isBundle(Path path) {
+    /** The last healthy copy of an exploded bundle has the name of its directory. */
+    private static boolean isBundle(Source source, Path path) {
         var name = path.getFileName().toString();
         return !name.startsWith(".")
-                && (name.toLowerCase(Locale.ROOT).endsWith(".jar")
-                        || Files.exists(path.resolve(JarFile.MANIFEST_NAME)));
+                && (source == Source.LAST_HEALTHY
+                        || name.toLowerCase(Locale.ROOT).endsWith(".jar")
+                        || ExplodedBundle.isOne(path));
     }
 
-    private static Optional<StoredFile> stat(Source source, Path path) throws IOException {
+    private static Optional<StoredFile> stat(Source source, Path path) {
         try {
-            var file = Files.readAttributes(path, BasicFileAttributes.class);
-            return Optional.of(
-                    new StoredFile(source, path, file.size() + " " + file.lastModifiedTime() + " " + file.fileKey()));
-        } catch (NoSuchFileException _) {
-            return Optional.empty();
+            var stamp = ExplodedBundle.isOne(path) ? ExplodedBundle.stamp(path) : stamp(path);
+            return Optional.of(new StoredFile(source, path, stamp));
+        } catch (IOException e) {
+            // An unreadable file is refused when it is loaded, and must not keep the others from being listed.
+            return e instanceof NoSuchFileException && !Files.exists(path)
+                    ? Optional.empty()
+                    : Optional.of(new StoredFile(source, path, e.toString()));
         }
+    }
+
+    static String stamp(Path path) throws IOException {
+        var file = Files.readAttributes(path, BasicFileAttributes.class);
+        return file.size() + " " + file.lastModifiedTime() + " " + file.fileKey();
     }
 
     /** Loads the stored JARs and these files of the deploy directory. Returns the new candidates. */
@@ -100,6 +114,7 @@ final class JarStore {
         }
         accepted.keySet().retainAll(files);
         refused.keySet().retainAll(files);
+        promoted.retainAll(accepted.values());
         var added = new ArrayList<Candidate>();
         for (var file : files) {
             if (!accepted.containsKey(file) && !refused.containsKey(file)) {
@@ -128,11 +143,15 @@ final class JarStore {
         if (!settings.error().isEmpty()) {
             throw new PluginException(settings.error());
         }
-        if (!Files.isRegularFile(file)) {
-            throw new PluginException("it is not a regular file; provide the bundle as a JAR file");
+        boolean exploded = ExplodedBundle.isOne(file);
+        if (!exploded && !Files.isRegularFile(file)) {
+            throw new PluginException(
+                    "it is neither a regular file nor a directory with META-INF/MANIFEST.MF; provide the bundle as a JAR file");
         }
         try {
-            return JarChecks.read(Files.copy(file, copies.resolve(UUID.randomUUID() + ".jar")), settings.trustStore());
+            var copy = copies.resolve(UUID.randomUUID() + ".jar");
+            return JarChecks.read(
+                    exploded ? ExplodedBundle.pack(file, copy) : Files.copy(file, copy), settings.trustStore());
         } catch (IOException e) {
             throw new PluginException("the file cannot be copied to " + copies + " (" + e
                     + "); check its permissions and the free disk space");
@@ -142,6 +161,27 @@ final class JarStore {
     /** Stores a JAR durably, in place of the source's JAR of the same name. */
     void save(Source source, PluginJar jar) throws IOException {
         save(source, jar.name() + ".jar", jar);
+        if (source == Source.COMMAND) {
+            demote(jar.name());
+        }
+    }
+
+    /** Lets a new file of the deploy directory precede a JAR of {@code bundle:update} with the same or a lower version. */
+    void promote(Candidate deployed) {
+        if (accepted.values().stream()
+                .anyMatch(other -> other.source() == Source.COMMAND
+                        && other.name().equals(deployed.name())
+                        && other.jar().version().compareTo(deployed.jar().version()) <= 0)) {
+            promoted.add(deployed);
+        }
+    }
+
+    List<Candidate> promoted() {
+        return List.copyOf(promoted);
+    }
+
+    private void demote(String name) {
+        promoted.removeIf(candidate -> candidate.name().equals(name));
     }
 
     /** Records that the content of a file in the deploy directory is healthy. */
@@ -173,6 +213,9 @@ final class JarStore {
                 Files.delete(file.path());
                 fsync(source.directory(home));
                 forget(file.path());
+                if (source == Source.COMMAND) {
+                    demote(name);
+                }
                 return true;
             }
         }
@@ -205,7 +248,7 @@ final class JarStore {
     Map<String, List<Candidate>> candidates() {
         var digests = new HashSet<String>();
         var byName = new TreeMap<String, List<Candidate>>();
-        for (var candidate : accepted.values().stream().sorted(PRECEDENCE).toList()) {
+        for (var candidate : accepted.values().stream().sorted(precedence).toList()) {
             if (digests.add(candidate.jar().sha256())) {
                 byName.computeIfAbsent(candidate.name(), _ -> new ArrayList<>()).add(candidate);
             }

@@ -79,6 +79,20 @@ final class Reconciler {
 
     /** Brings all names up to date. */
     void run() throws InterruptedException, IOException {
+        Map<String, List<Candidate>> before;
+        do {
+            before = store.candidates();
+            apply();
+            for (var candidate : store.promoted()) {
+                if (isRunning(candidate) && !failed.containsKey(candidate)) {
+                    store.delete(Source.COMMAND, candidate.name());
+                }
+            }
+        } while (!store.candidates()
+                .equals(before)); // a discarded copy may have been running, or preceded another candidate
+    }
+
+    private void apply() throws InterruptedException, IOException {
         var all = store.candidates().values().stream().flatMap(List::stream).toList();
         failed.keySet().retainAll(all);
         logged.retainAll(all);

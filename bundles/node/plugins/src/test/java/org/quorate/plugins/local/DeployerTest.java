@@ -249,6 +249,86 @@ class DeployerTest {
         assertThat(node.active()).containsExactly("a 1.0.0");
     }
 
+    @ParameterizedTest
+    @CsvSource({"Script: throw", "Import-Package: missing"})
+    void onlyAWorkingFileDiscardsAnUpdateByCommand(String header) throws Exception {
+        builtIn("a", "1");
+        var node = start();
+        node.deployer().update("a", EmbeddedNode.bundle(home.resolve("new.jar"), "a", "2"));
+        node.deploy("a.jar", "a", "3", header);
+        assertThat(node.list()).startsWith("a 2.0.0 active").contains("version 3.0.0 in a.jar was refused");
+        assertThat(home.resolve("state/local-plugins/command/a.jar")).exists();
+        node.deploy("a.jar", "a", "3");
+        assertThat(node.list()).isEqualTo("a 3.0.0 active deploy");
+        assertThat(start().active()).containsExactly("a 3.0.0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a", "a;singleton:=true"})
+    void aPluginIsReloadedFromItsFile(String name) throws Exception {
+        var node = start();
+        node.deploy("a.jar", name, "1", "Export-Package: a", "Import-Package: a");
+        node.deploy("b.jar", "b", "1", "Import-Package: a");
+        CALLS.clear();
+        reload(node, "a");
+        assertThat(CALLS).containsExactly("stop b 1.0.0", "stop a 1.0.0", "start a 1.0.0", "start b 1.0.0");
+
+        var file = EmbeddedNode.bundle(home.resolve("deploy/a.jar"), name, "2", "Export-Package: a");
+        reload(node, "a");
+        assertThat(node.active()).containsExactly("a 2.0.0", "b 1.0.0");
+        Files.writeString(file, "not a JAR");
+        assertThatThrownBy(() -> reload(node, "a")).hasMessageContaining("truncated");
+        assertThat(node.active()).containsExactly("a 2.0.0", "b 1.0.0");
+    }
+
+    private static void reload(EmbeddedNode node, String name) throws Exception {
+        node.deployer()
+                .reload(node.bundles().stream()
+                        .filter(bundle -> Bundles.name(bundle).equals(name))
+                        .findFirst()
+                        .orElseThrow());
+    }
+
+    @Test
+    void anExplodedBundleIsInstalledUpdatedAndRemoved() throws Exception {
+        var manifest =
+                Files.createDirectories(home.resolve("deploy/a/META-INF")).resolve("MANIFEST.MF");
+        var headers = "Bundle-ManifestVersion: 2\nBundle-SymbolicName: a\nBundle-Version: ";
+        Files.writeString(manifest, headers + "1\n");
+        var node = start();
+        assertThat(node.list()).isEqualTo("a 1.0.0 active deploy");
+        Files.writeString(manifest.resolveSibling("note"), "added");
+        node.poll();
+        try (var in = node.bundles().getFirst().getEntry("META-INF/note").openStream()) {
+            assertThat(in).hasContent("added");
+        }
+
+        Files.writeString(manifest, headers + "invalid\n");
+        node = start();
+        assertThat(node.active()).containsExactly("a 1.0.0");
+        Files.move(home.resolve("deploy/a"), home.resolve("removed"));
+        node.poll();
+        assertThat(node.bundles()).isEmpty();
+        assertThat(home.resolve("state/local-plugins/deploy")).isEmptyDirectory();
+    }
+
+    @Test
+    void aFileThatIsOverwrittenWithAnotherBundleRemovesTheFirst() throws Exception {
+        var node = start();
+        node.deploy("plugin.jar", "a", "1");
+        node.deploy("plugin.jar", "b", "1");
+        assertThat(node.active()).containsExactly("b 1.0.0");
+    }
+
+    @Test
+    void anUnreadableFileDoesNotBlockTheOthers() throws Exception {
+        var loop = Files.createDirectories(home.resolve("deploy")).resolve("loop.jar");
+        Files.createSymbolicLink(loop, loop);
+        var node = start();
+        node.deploy("a.jar", "a", "1");
+        assertThat(node.list()).contains("a 1.0.0 active", "loop.jar  failed");
+    }
+
     @Test
     void uninstallingAReplacementRestoresTheBuiltInBundle() throws Exception {
         builtIn("a", "1");

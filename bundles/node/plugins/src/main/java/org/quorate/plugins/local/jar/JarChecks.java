@@ -66,6 +66,11 @@ public final class JarChecks {
             }
             try (var in = new CheckedInputStream(jar.getInputStream(entry), new CRC32())) {
                 for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
+                    if (length > 0 && entry.isDirectory()) {
+                        // No signature covers it, but a class loader would find it under the name without the slash.
+                        throw new PluginException(
+                                "the directory entry " + entry.getName() + " has content; rebuild the JAR");
+                    }
                     total += length;
                     if (total > MAX_EXPANDED_BYTES) {
                         throw new PluginException(

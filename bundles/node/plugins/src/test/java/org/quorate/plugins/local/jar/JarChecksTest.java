@@ -109,6 +109,13 @@ class JarChecksTest {
     }
 
     @Test
+    void refusesContentInADirectoryEntry() throws Exception {
+        var entries = entries(signed);
+        entries.put("c.txt/", bytes("added"));
+        assertRefused(write(entries), trust("vendor"), "c.txt/ has content");
+    }
+
+    @Test
     void aTrustStoreAcceptsListedSignersAndCodeSignersOfAListedCa() throws Exception {
         assertThat(JarChecks.read(signed, trust("vendor")).name()).isEqualTo("com.example.a");
         assertThat(JarChecks.read(signed, trust("ca")).name()).isEqualTo("com.example.a");
