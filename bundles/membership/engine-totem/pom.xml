@@ -29,5 +29,10 @@
       <artifactId>org.osgi.framework</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.transport.session</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

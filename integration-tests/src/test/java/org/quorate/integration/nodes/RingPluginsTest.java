@@ -3,6 +3,7 @@ package org.quorate.integration.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.example.ring.RingPlugins;
+import com.example.ring.SharedPortTransport;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -29,11 +30,14 @@ class RingPluginsTest {
                     .write(cluster.home(1).resolve("deploy/ring.jar"));
             for (int node : NODES) {
                 deployExample(cluster.home(node));
+                TestPlugin.of("com.example.shared", "1.0.0", SharedPortTransport.class)
+                        .write(cluster.home(node).resolve("deploy/shared.jar"));
             }
             Await.until("the fault is logged", () -> cluster.log(1).contains(PLUGIN + " 1.0.0: Transport.open threw"));
             refusesATransportWhosePortIsInUse(cluster);
             releasesTheGroupOfAStoppedBundle(cluster);
-            swapsToTheExample(cluster);
+            swaps(cluster, "udpu", "sharedport", "com.example.shared");
+            swaps(cluster, "sharedport", "example", "org.quorate.example.transport");
             Files.writeString(cluster.file(1, "carried"), "by the plugin");
             cluster.awaitContent(3, "carried", "by the plugin");
             assertThat(cluster.status(1, "Ring ID")).isEqualTo(ring);
@@ -81,19 +85,19 @@ class RingPluginsTest {
                         == count);
     }
 
-    private static void swapsToTheExample(TestCluster cluster) throws Exception {
-        NODES.forEach(node -> awaitTransport(cluster, node, "org.quorate.example.transport"));
+    private static void swaps(TestCluster cluster, String from, String to, String bundle) throws Exception {
+        NODES.forEach(node -> awaitTransport(cluster, node, bundle));
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var swaps = NODES.stream()
-                    .map(node -> threads.submit(() -> cluster.shell(node, "transport:swap example")))
+                    .map(node -> threads.submit(() -> cluster.shell(node, "transport:swap " + to)))
                     .toList();
             for (var swap : swaps) {
                 assertThat(swap.get().exitCode()).as(swap.get().output()).isZero();
             }
         }
         for (int node : NODES) {
-            Await.until("udpu is closed", () -> cluster.log(node).contains("transport udpu: closed"));
+            Await.until(from + " is closed", () -> cluster.log(node).contains("transport " + from + ": closed"));
         }
-        assertThat(cluster.shell(1, "transport:swap example").output()).contains("example is in use");
+        assertThat(cluster.shell(1, "transport:swap " + to).output()).contains(to + " is in use");
     }
 }

@@ -5,24 +5,30 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+import org.quorate.spi.transport.SharedSockets;
 
 /** Waits for datagrams of several ports. Belongs to the thread that made it, but for {@link #wakeup()}. */
 public final class DatagramLoop implements AutoCloseable {
     private final Sockets sockets;
     private final List<DatagramPort> ports = new ArrayList<>();
+    private final @Nullable Executor guard;
     private boolean closed;
 
     /** A loop that shares nothing. */
     public DatagramLoop() {
-        this(new Object());
+        sockets = Sockets.of(new Object());
+        guard = null;
     }
 
     /**
      * A loop that shares its sockets with the others of that owner on this thread: two ports at one address hear the same
-     * there, and each of the loops waits for all.
+     * there, and each of the loops waits for all. A plugin that creates such a loop in {@code Transport.open} runs on the ring thread.
      */
     public DatagramLoop(Object owner) {
         sockets = Sockets.of(owner);
+        guard = SharedSockets.announce().orElse(null);
     }
 
     /**
@@ -35,7 +41,7 @@ public final class DatagramLoop implements AutoCloseable {
         if (ports.stream().anyMatch(port -> port.address().equals(address))) {
             throw new IOException("already in use by this node");
         }
-        return added(sockets.bind(address, options, listener));
+        return added(sockets.bind(address, options, guarded(listener)));
     }
 
     /**
@@ -48,7 +54,11 @@ public final class DatagramLoop implements AutoCloseable {
     public DatagramPort join(
             InetSocketAddress group, InetAddress local, DatagramOptions options, DatagramListener listener)
             throws IOException {
-        return added(sockets.join(group, local, options, listener));
+        return added(sockets.join(group, local, options, guarded(listener)));
+    }
+
+    private DatagramListener guarded(DatagramListener listener) {
+        return guard == null ? listener : new GuardedListener(listener, guard);
     }
 
     private DatagramPort added(DatagramPort port) {

@@ -3,7 +3,8 @@
  * unordered and unreliable.
  *
  * <p>A session is confined to one I/O thread, except for the methods that state otherwise. For a built-in transport that
- * is the ring thread; each session of a plugin has a thread of its own. {@code totem.transport}
+ * is the ring thread; a session of a plugin has a thread of its own unless it uses {@link
+ * org.quorate.spi.transport.SharedSockets shared sockets}. {@code totem.transport}
  * selects the transport: the highest-ranked service whose property {@value org.quorate.spi.transport.Transport#NAME}
  * has that value is used.
  */

@@ -58,11 +58,26 @@ public final class TransportCommands {
     private volatile @Nullable RingControl control;
 
     private final BundleContext context;
+    private Duration timeout = TIMEOUT;
 
     /** Looks at the services of the framework it is in. */
     @Activate
     public TransportCommands(BundleContext context) {
         this.context = context;
+    }
+
+    /** Uses the given services, and waits for a switch for the given time. */
+    TransportCommands(
+            BundleContext context,
+            ClusterRing ring,
+            RingControl control,
+            ActiveConfiguration configuration,
+            Duration timeout) {
+        this(context);
+        this.ring = ring;
+        this.control = control;
+        this.configuration = configuration;
+        this.timeout = timeout;
     }
 
     /** Ordered by name. */
@@ -112,7 +127,7 @@ public final class TransportCommands {
         if (!name.equals(before)) { // a second version on this node alone would not match that of the other nodes
             write(name, "nothing was changed");
         }
-        for (long left = TIMEOUT.toMillis(); left > 0 && !name.equals(used()); left -= POLL.toMillis()) {
+        for (long left = timeout.toMillis(); left > 0 && !name.equals(used()); left -= POLL.toMillis()) {
             pause();
         }
         if (name.equals(used())) {

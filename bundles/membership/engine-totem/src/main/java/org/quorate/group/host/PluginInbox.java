@@ -51,6 +51,10 @@ final class PluginInbox implements FrameReceiver {
         }
     }
 
+    boolean isEmpty() {
+        return events.isEmpty();
+    }
+
     void wakeup() {
         if (!woken.getAndSet(true)) {
             events.add(new Event(0, () -> woken.set(false)));

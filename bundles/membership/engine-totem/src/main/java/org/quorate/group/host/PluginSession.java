@@ -6,11 +6,11 @@ import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -26,6 +26,7 @@ import org.quorate.containment.PluginOrigin;
 import org.quorate.containment.PluginWatch;
 import org.quorate.ring.LinkStatus;
 import org.quorate.spi.transport.FrameReceiver;
+import org.quorate.spi.transport.SharedSockets;
 import org.quorate.spi.transport.Transport;
 import org.quorate.spi.transport.TransportSession;
 import org.quorate.spi.transport.TransportSettings;
@@ -37,7 +38,7 @@ import org.quorate.totem.frame.FrameCodec;
  * thread exchanges frames with the session through bounded queues, and waits only to open, reconfigure or close it. The first fault ends
  * the session.
  */
-final class PluginSession implements TransportSession {
+final class PluginSession implements GuardedSession {
     /** Frames beyond this are dropped, as by a full socket buffer. */
     private static final int MAX_QUEUED_BYTES = 8 << 20;
 
@@ -74,9 +75,9 @@ final class PluginSession implements TransportSession {
 
     private final CompletableFuture<String> fault = new CompletableFuture<>();
     private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
+    private final PluginLinks links = new PluginLinks();
     private volatile boolean ending;
-    private volatile List<LinkStatus> links = List.of();
-    private volatile Map<Integer, String> linkProblems = Map.of();
+    private volatile boolean sharesSockets;
     private boolean unflushed;
 
     /**
@@ -104,7 +105,8 @@ final class PluginSession implements TransportSession {
 
     // ---- on the ring thread
 
-    void open() throws IOException {
+    @Override
+    public void open() throws IOException {
         io.start();
         waker.start();
         var declined = await("Transport.open", opened).orElseGet(() -> Optional.of(fault.join()));
@@ -114,12 +116,18 @@ final class PluginSession implements TransportSession {
         }
     }
 
-    boolean hasFailed() {
+    /** Returns whether {@link #open} has failed because the plugin needs a {@link RingThreadSession}. */
+    boolean needsRingThread() {
+        return sharesSockets && !hasFailed();
+    }
+
+    @Override
+    public boolean hasFailed() {
         return fault.isDone();
     }
 
-    /** Returns whether a thread of this session still exists. */
-    boolean isAlive() {
+    @Override
+    public boolean isAlive() {
         return io.isAlive() || waker.isAlive();
     }
 
@@ -207,12 +215,12 @@ final class PluginSession implements TransportSession {
 
     @Override
     public List<LinkStatus> links() {
-        return links;
+        return links.links();
     }
 
     @Override
     public Map<Integer, String> linkProblems() {
-        return linkProblems;
+        return links.problems();
     }
 
     /** Sends the queued frames first. */
@@ -271,9 +279,13 @@ final class PluginSession implements TransportSession {
 
     private void runIo(Transport transport, TransportSettings settings) {
         try {
-            ioWatch.run("Transport.open", () -> openPlugin(transport, settings));
+            ioWatch.run(
+                    "Transport.open",
+                    () -> SharedSockets.observe(this::sharing, () -> openPlugin(transport, settings)));
             var plugin = session.get();
-            if (plugin != null) {
+            if (sharesSockets) {
+                opened.complete(Optional.of("the transport shares sockets"));
+            } else if (plugin != null) {
                 serve(plugin);
             }
         } finally {
@@ -286,6 +298,11 @@ final class PluginSession implements TransportSession {
             wakeupWatch.close();
             wakeups.release();
         }
+    }
+
+    private Executor sharing() {
+        sharesSockets = true;
+        return Runnable::run; // the session is closed as soon as it is open
     }
 
     private void openPlugin(Transport transport, TransportSettings settings) {
@@ -324,22 +341,8 @@ final class PluginSession implements TransportSession {
         }
     }
 
-    /** Copies the results, because a collection can be plugin code and can contain null. */
     private boolean readLinks(TransportSession plugin) {
-        var status = plugin.links();
-        var problems = plugin.linkProblems();
-        if (status == null || problems == null) {
-            returnedNull(status == null ? "TransportSession.links" : "TransportSession.linkProblems");
-            return false;
-        }
-        var copy = List.copyOf(status);
-        for (var link : copy) {
-            Objects.requireNonNull(link.address(), "the address of a link is null");
-            Objects.requireNonNull(link.quality(), "the quality of a link is null");
-        }
-        links = copy;
-        linkProblems = Map.copyOf(problems);
-        return true;
+        return links.read(plugin, this::returnedNull);
     }
 
     private void runWaker() {

@@ -54,7 +54,7 @@ final class ProbedSession implements FrameReceiver {
     }
 
     boolean hasFailed() {
-        return session instanceof PluginSession plugin && plugin.hasFailed();
+        return session instanceof GuardedSession plugin && plugin.hasFailed();
     }
 
     Transport transport() {

@@ -83,7 +83,7 @@ final class RingHost implements Executive.Host {
     private final Intake intake;
     private final Reception reception;
     private final Transports transports;
-    private final SessionOpener opener = new SessionOpener(transport -> execute(() -> failed(transport)));
+    private final SessionOpener opener;
     private final Duration pluginTimeout;
     private final Wire wire;
     private final Engines engines;
@@ -110,6 +110,7 @@ final class RingHost implements Executive.Host {
             RemovedNodes removed) {
         this.self = settings.nodeId();
         this.reception = new Reception(this, counters, removed, settings);
+        this.opener = new SessionOpener(transport -> execute(() -> failed(transport)), fatal);
         this.wire = new Wire(settings.links(), reception, opener);
         this.transports = transports;
         this.pluginTimeout = SessionOpener.pluginTimeout(settings.links());
@@ -322,7 +323,7 @@ final class RingHost implements Executive.Host {
         } catch (IOException e) {
             return Optional.of(
                     "it cannot be opened alongside " + wire.name() + ": " + e.getMessage()
-                            + "\ntwo transports need different ports unless both are built in; otherwise edit corosync.conf and restart all nodes");
+                            + "\na transport with its own sockets needs its own port; otherwise edit corosync.conf and restart all nodes");
         }
     }
 

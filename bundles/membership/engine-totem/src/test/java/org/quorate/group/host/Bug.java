@@ -24,18 +24,17 @@ enum Bug {
      *
      * @param release ends a blocked call
      */
-    <T> T in(Class<T> type, T target, Predicate<String> methods, CompletableFuture<?> release) {
-        return type.cast(Proxy.newProxyInstance(
-                Bug.class.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
-                    if (method.getDeclaringClass() == Object.class) {
-                        throw new AssertionError(method.getName() + " is plugin code too");
-                    }
-                    try {
-                        return methods.test(method.getName()) ? strike(release) : method.invoke(target, arguments);
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
-                }));
+    <T> T in(ClassLoader loader, Class<T> type, T target, Predicate<String> methods, CompletableFuture<?> release) {
+        return type.cast(Proxy.newProxyInstance(loader, new Class<?>[] {type}, (_, method, arguments) -> {
+            if (method.getDeclaringClass() == Object.class) {
+                throw new AssertionError(method.getName() + " is plugin code too");
+            }
+            try {
+                return methods.test(method.getName()) ? strike(release) : method.invoke(target, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        }));
     }
 
     @Nullable

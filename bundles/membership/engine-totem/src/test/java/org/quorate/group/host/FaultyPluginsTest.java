@@ -2,6 +2,7 @@ package org.quorate.group.host;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -14,27 +15,20 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
-import java.util.logging.Handler;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.containment.PluginFaults;
-import org.quorate.containment.PluginOrigin;
 import org.quorate.group.GroupListener;
 import org.quorate.group.GroupMember;
 import org.quorate.spi.engine.ServiceEngine;
@@ -43,7 +37,10 @@ import org.quorate.spi.transport.TransportSession;
 import org.quorate.spi.transport.TransportSettings;
 import org.quorate.totem.RingSettings;
 
-/** Two nodes, of which the first has a faulty plugin. The fault is logged, and the ring keeps delivering. */
+/**
+ * Two nodes, of which the first has a faulty plugin. The fault is logged, and the ring keeps delivering. The cases mostly wait for
+ * deadlines, so they run concurrently; annotating the class would also overlap them with other classes.
+ */
 class FaultyPluginsTest {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
@@ -57,20 +54,7 @@ class FaultyPluginsTest {
     private final Map<String, Transport> providers = new ConcurrentHashMap<>(Map.of("memory", network));
     private final CompletableFuture<Boolean> release = new CompletableFuture<>();
     private final Set<String> threads = ConcurrentHashMap.newKeySet();
-    private final BlockingQueue<String> faults = new LinkedBlockingQueue<>();
-    private final Logger logger = Logger.getLogger(PluginFaults.class.getName());
-    private final Handler handler = new Handler() {
-        @Override
-        public void publish(LogRecord logged) {
-            faults.add(logged.getMessage());
-        }
-
-        @Override
-        public void flush() {}
-
-        @Override
-        public void close() {}
-    };
+    private final FaultLog faults = new FaultLog();
     private int sent;
 
     private static NodeSettings settings(int id, long version) {
@@ -86,7 +70,6 @@ class FaultyPluginsTest {
 
     @BeforeEach
     void start() throws IOException, InterruptedException {
-        logger.addHandler(handler);
         for (int id = 1; id <= 2; id++) {
             var host = new RingHost(
                     settings(id, 1),
@@ -114,7 +97,7 @@ class FaultyPluginsTest {
         release.complete(true);
         processes.forEach(LocalProcess::close);
         hosts.forEach(RingHost::stop);
-        logger.removeHandler(handler);
+        faults.close();
         assertThat(threads).doesNotContain("quorate-ring");
     }
 
@@ -127,6 +110,7 @@ class FaultyPluginsTest {
 
     private <T> T plugin(Class<T> type, T target, Bug bug, Predicate<String> methods) {
         var plugin = bug.in(
+                faults.loader,
                 type,
                 target,
                 method -> {
@@ -134,8 +118,7 @@ class FaultyPluginsTest {
                     return methods.test(method);
                 },
                 release);
-        PluginFaults.clear(PluginOrigin.of(plugin).name());
-        return plugin;
+        return faults.watch(plugin);
     }
 
     private Transport transport(Bug bug, Predicate<String> methods) {
@@ -145,7 +128,7 @@ class FaultyPluginsTest {
     }
 
     private void assertFault(String text) throws InterruptedException {
-        assertThat(faults.poll(DEADLINE.toSeconds(), TimeUnit.SECONDS)).contains("$Proxy", text);
+        faults.assertNext(text);
     }
 
     private void assertRingDelivers() throws Exception {
@@ -161,6 +144,7 @@ class FaultyPluginsTest {
     // ---- group listeners
 
     @ParameterizedTest
+    @Execution(CONCURRENT)
     @CsvSource({"delivered,ERROR", "membershipChanged,ERROR", "delivered,BLOCK"})
     void aFaultyListenerAffectsOnlyItsGroup(String method, Bug bug) throws Exception {
         var ring = hosts.getFirst().status().ring();
@@ -172,6 +156,7 @@ class FaultyPluginsTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void theTasksOfAListenerRunOnItsOwnThread() throws Exception {
         var failing = new CompletableFuture<LocalProcess>();
         var listener = plugin(GroupListener.class, new Recorder(), Bug.NULL, method -> {
@@ -193,6 +178,7 @@ class FaultyPluginsTest {
     // ---- transports
 
     @Test
+    @Execution(CONCURRENT)
     void aHealthyTransportCarriesTheRingAndIsReconfigured() throws Exception {
         hosts.getFirst().use(transport(Bug.ERROR, _ -> false), "memory");
         hosts.getFirst().use(settings(1, 2));
@@ -201,10 +187,11 @@ class FaultyPluginsTest {
         }
         assertThat(network.updates).contains(settings(1, 2).links());
         assertThat(threads).contains("quorate-transport-io");
-        assertThat(faults).isEmpty();
+        faults.assertNone();
     }
 
     @ParameterizedTest
+    @Execution(CONCURRENT)
     @CsvSource({
         "open,ERROR", "open,NULL", "open,BLOCK", "receive,ERROR", "receive,BLOCK", "send,ERROR", "send,BLOCK",
         "broadcast,ERROR", "flush,ERROR", "wakeup,ERROR", "wakeup,BLOCK", "links,ERROR", "links,NULL", "links,BLOCK",
@@ -219,6 +206,7 @@ class FaultyPluginsTest {
     }
 
     @ParameterizedTest
+    @Execution(CONCURRENT)
     @CsvSource({"canUpdate,ERROR", "update,ERROR", "update,BLOCK"})
     void aTransportThatFailsToReconfigureIsReplaced(String method, Bug bug) throws Exception {
         hosts.getFirst().use(transport(bug, method::equals), "memory");
@@ -228,6 +216,7 @@ class FaultyPluginsTest {
     }
 
     @ParameterizedTest
+    @Execution(CONCURRENT)
     @CsvSource({"handOver,ERROR", "handOver,NULL", "handOver,BLOCK", "close,ERROR", "close,BLOCK"})
     void aFaultyTransportDoesNotPreventItsReplacement(String method, Bug bug) throws Exception {
         hosts.getFirst().use(transport(bug, method::equals), "memory");
@@ -238,6 +227,7 @@ class FaultyPluginsTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void aFaultySuccessorLeavesTheActiveTransportInUse() throws Exception {
         hosts.getFirst().replace(transport(Bug.ERROR, "takeOver"::equals));
         assertFault("takeOver " + Bug.ERROR.symptom);
@@ -246,6 +236,7 @@ class FaultyPluginsTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void theOnlyProviderIsOpenedAgain() throws Exception {
         var first = new AtomicBoolean(true);
         var only = transport(Bug.ERROR, method -> method.equals("send") && first.getAndSet(false));
@@ -256,6 +247,7 @@ class FaultyPluginsTest {
     }
 
     @ParameterizedTest
+    @Execution(CONCURRENT)
     @EnumSource
     void theCheckOfATransportReportsAFault(Bug bug) throws Exception {
         assertThat(hosts.getFirst().check(transport(bug, "open"::equals), "other"))
@@ -264,6 +256,7 @@ class FaultyPluginsTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void theCheckOfATransportReportsAPortInUseAndLeavesNothingOpen() throws Exception {
         Transport busy = (_, _) -> {
             throw new IOException("port 5405 is in use");
@@ -273,12 +266,13 @@ class FaultyPluginsTest {
         assertThat(hosts.getFirst().check(transport(Bug.ERROR, _ -> false), "other"))
                 .isEmpty();
         assertThat(network.sessions()).isEqualTo(2);
-        assertThat(faults).isEmpty();
+        faults.assertNone();
     }
 
     // ---- service engines
 
     @Test
+    @Execution(CONCURRENT)
     void aHealthyEngineSynchronizesAndSendsItsLastMessage() throws Exception {
         var other = new TalkativeEngine();
         var own = new TalkativeEngine();
@@ -289,10 +283,11 @@ class FaultyPluginsTest {
         assertRingDelivers();
         hosts.getFirst().detach(engine);
         other.await("goodbye of 1");
-        assertThat(faults).isEmpty();
+        faults.assertNone();
     }
 
     @ParameterizedTest
+    @Execution(CONCURRENT)
     @CsvSource({
         "serviceId,ERROR",
         "serviceId,BLOCK",
@@ -324,6 +319,7 @@ class FaultyPluginsTest {
     }
 
     @ParameterizedTest
+    @Execution(CONCURRENT)
     @ValueSource(ints = {-1, 2, 5, 65536})
     void anEngineCannotTakeTheIdOfAnotherService(int id) throws Exception {
         hosts.getFirst().attach(new TalkativeEngine());

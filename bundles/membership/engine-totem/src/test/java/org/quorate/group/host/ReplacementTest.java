@@ -39,7 +39,7 @@ class ReplacementTest {
                 @Override
                 public void dropped(Drop reason) {}
             },
-            new SessionOpener(_ -> {}));
+            new SessionOpener(_ -> {}, _ -> {}));
     private final Fake old = new Fake("old");
     private final Fake newer = new Fake("newer");
 
