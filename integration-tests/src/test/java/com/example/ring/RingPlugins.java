@@ -29,15 +29,6 @@ public final class RingPlugins {
         }
     }
 
-    /** Outranks the built-in transport, and lacks a class. */
-    @Component(property = {Transport.NAME + "=udpu", "service.ranking:Integer=100"})
-    public static final class Broken implements Transport {
-        @Override
-        public TransportSession open(TransportSettings settings, FrameReceiver receiver) {
-            throw new NoClassDefFoundError("com/example/Missing");
-        }
-    }
-
     /** Never closes its group. */
     @Component(service = {})
     public static final class Member implements GroupListener {

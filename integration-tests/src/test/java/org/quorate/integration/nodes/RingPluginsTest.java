@@ -2,6 +2,7 @@ package org.quorate.integration.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.example.ring.BrokenTransport;
 import com.example.ring.RingPlugins;
 import com.example.ring.SharedPortTransport;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ class RingPluginsTest {
     void faultyPluginsChangeNothingAndAHealthyTransportTakesOver() throws Exception {
         try (var cluster = TestCluster.start(directory, 10_000)) {
             var ring = cluster.status(1, "Ring ID");
+            survivesABrokenTransport(cluster);
             TestPlugin.of(PLUGIN, "1.0.0", RingPlugins.class)
                     .write(cluster.home(1).resolve("deploy/ring.jar"));
             for (int node : NODES) {
@@ -33,7 +35,6 @@ class RingPluginsTest {
                 TestPlugin.of("com.example.shared", "1.0.0", SharedPortTransport.class)
                         .write(cluster.home(node).resolve("deploy/shared.jar"));
             }
-            Await.until("the fault is logged", () -> cluster.log(1).contains(PLUGIN + " 1.0.0: Transport.open threw"));
             refusesATransportWhosePortIsInUse(cluster);
             releasesTheGroupOfAStoppedBundle(cluster);
             swaps(cluster, "udpu", "sharedport", "com.example.shared");
@@ -42,6 +43,14 @@ class RingPluginsTest {
             cluster.awaitContent(3, "carried", "by the plugin");
             assertThat(cluster.status(1, "Ring ID")).isEqualTo(ring);
         }
+    }
+
+    /** The transport has a bundle of its own, because the node rolls back a bundle that has a fault when it starts. */
+    private static void survivesABrokenTransport(TestCluster cluster) throws Exception {
+        TestPlugin.of("com.example.broken", "1.0.0", BrokenTransport.class)
+                .write(cluster.home(1).resolve("deploy/broken.jar"));
+        Await.until(
+                "the fault is logged", () -> cluster.log(1).contains("com.example.broken 1.0.0: Transport.open threw"));
     }
 
     private static void deployExample(Path home) throws Exception {
