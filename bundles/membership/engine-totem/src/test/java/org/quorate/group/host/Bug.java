@@ -24,6 +24,11 @@ enum Bug {
      *
      * @param release ends a blocked call
      */
+    <T> T in(Class<T> type, T target, Predicate<String> methods, CompletableFuture<?> release) {
+        return in(Bug.class.getClassLoader(), type, target, methods, release);
+    }
+
+    /** Defines the plugin's class in the given loader. */
     <T> T in(ClassLoader loader, Class<T> type, T target, Predicate<String> methods, CompletableFuture<?> release) {
         return type.cast(Proxy.newProxyInstance(loader, new Class<?>[] {type}, (_, method, arguments) -> {
             if (method.getDeclaringClass() == Object.class) {
