@@ -22,6 +22,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.datagram.DatagramLoop;
 import org.quorate.datagram.DatagramOptions;
+import org.quorate.group.GroupException;
 import org.quorate.group.GroupMember;
 import org.quorate.spi.transport.Transport;
 import org.quorate.spi.transport.TransportSession;
@@ -123,13 +125,24 @@ class SharedPortTest {
         return faults.watch(bug.in(faults.loader, Transport.class, sessions, methods, release));
     }
 
+    /** Repeats each message: a session that starts without its predecessor's state can split the ring for a moment. */
     private void assertRingDelivers() throws Exception {
         for (var process : processes) {
             var text = "message " + sent++;
-            process.send(DEADLINE, ByteBuffer.wrap(text.getBytes(UTF_8)));
-            for (var recorder : recorders) {
-                recorder.awaitMessage(text);
+            try (var sender = Executors.newSingleThreadScheduledExecutor()) {
+                var _ = sender.scheduleWithFixedDelay(() -> send(process, text), 0, 200, TimeUnit.MILLISECONDS);
+                for (var recorder : recorders) {
+                    recorder.awaitMessage(text);
+                }
             }
+        }
+    }
+
+    private static void send(LocalProcess process, String text) {
+        try {
+            process.send(DEADLINE, ByteBuffer.wrap(text.getBytes(UTF_8)));
+        } catch (GroupException | InterruptedException e) {
+            throw new AssertionError(e);
         }
     }
 
