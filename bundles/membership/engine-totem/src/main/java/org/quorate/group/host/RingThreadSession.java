@@ -81,7 +81,7 @@ final class RingThreadSession implements GuardedSession {
         watch.run(
                 "Transport.open",
                 () -> SharedSockets.observe(() -> this::callListener, () -> openPlugin(declined::set)));
-        poll(0);
+        readLinks(); // without receive: a session that is only opened for a test must not contact other nodes
         if (hasFailed() || session == null) {
             close();
             throw new IOException(hasFailed() ? fault.join() : declined.get());
