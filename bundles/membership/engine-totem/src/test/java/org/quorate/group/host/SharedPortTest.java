@@ -160,11 +160,13 @@ class SharedPortTest {
 
     @Test
     @Execution(CONCURRENT)
-    void theRingSwapsToThePluginAndBack() throws Exception {
+    void theRingSwapsToThePluginAndOnToABuiltInTransport() throws Exception {
         var ring = hosts.getFirst().status().ring();
         providers.put("plugin", plugin(overLinks('p'), Bug.ERROR, _ -> false));
         swap(2, "plugin");
-        swap(3, "builtin");
+        assertThat(hosts.getFirst().status().ring()).as("after the first swap").isEqualTo(ring);
+        providers.put("other", overLinks('o'));
+        swap(3, "other");
         assertThat(hosts.getFirst().status().ring()).isEqualTo(ring);
         faults.assertNone();
     }
