@@ -2,6 +2,7 @@ package org.quorate.containment;
 
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Identifies the bundle that implements an extension point.
@@ -12,10 +13,17 @@ import java.util.function.Function;
  */
 public record PluginOrigin(String name, String version, boolean builtIn) {
     private static volatile Function<Class<?>, Optional<PluginOrigin>> resolver = _ -> Optional.empty();
+    private static volatile Predicate<String> builtInBundles = name -> name.startsWith("org.quorate.");
 
-    /** Sets how classes are mapped to bundles. Called by the node runtime when it starts. */
-    public static void resolveWith(Function<Class<?>, Optional<PluginOrigin>> bundles) {
+    /** Sets how classes are mapped to bundles, and which symbolic names are built in. Called by the node runtime when it starts. */
+    public static void resolveWith(Function<Class<?>, Optional<PluginOrigin>> bundles, Predicate<String> builtIn) {
+        builtInBundles = builtIn;
         resolver = bundles;
+    }
+
+    /** Returns the origin of a bundle, for a caller that has no object of it. */
+    public static PluginOrigin ofBundle(String symbolicName, String version) {
+        return new PluginOrigin(symbolicName, version, builtInBundles.test(symbolicName));
     }
 
     /**

@@ -1,6 +1,5 @@
 package org.quorate.clusterfs.service;
 
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -9,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
-import org.osgi.framework.wiring.BundleWiring;
 import org.osgi.service.component.ComponentContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -46,10 +44,9 @@ public final class BundleTree implements ClusterTree {
         this.results = user.builtIn() ? null : new PluginResults(user);
     }
 
-    /** An origin is found by class, so this defines an empty class in the bundle's class loader. */
     private static PluginOrigin origin(Bundle bundle) {
-        var loader = bundle.adapt(BundleWiring.class).getClassLoader();
-        return PluginOrigin.of(Proxy.newProxyInstance(loader, new Class<?>[0], (_, _, _) -> null));
+        return PluginOrigin.ofBundle(
+                String.valueOf(bundle.getSymbolicName()), bundle.getVersion().toString());
     }
 
     @Override

@@ -42,6 +42,10 @@ final class BundleOrigins implements SynchronousBundleListener {
         return names;
     }
 
+    boolean isBuiltIn(String symbolicName) {
+        return builtIn.test(symbolicName);
+    }
+
     Optional<PluginOrigin> of(Class<?> type) {
         return Optional.ofNullable(FrameworkUtil.getBundle(type)).map(bundle -> {
             var name = String.valueOf(bundle.getSymbolicName());

@@ -31,7 +31,7 @@ public final class NodeRuntime implements BundleActivator {
         var exit = new NodeExit(framework);
         Supervised.stopNodeWith(exit);
         var origins = new BundleOrigins(context.getProperty("quorate.distribution"));
-        PluginOrigin.resolveWith(origins::of);
+        PluginOrigin.resolveWith(origins::of, origins::isBuiltIn);
         context.addBundleListener(origins);
         context.registerService(FatalErrors.class, exit, null);
         context.registerService(NodeProcess.class, new LaunchedProcess(context), null);
