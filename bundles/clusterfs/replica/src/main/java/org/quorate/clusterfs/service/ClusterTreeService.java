@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +14,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceReference;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -43,7 +43,6 @@ import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumStatus;
 import org.quorate.spi.history.PastTrees;
 import org.quorate.spi.history.TreeRecorder;
-import org.quorate.spi.store.StoreException;
 import org.quorate.spi.store.TreeStore;
 import org.quorate.status.ClusterLog;
 import org.quorate.status.ClusterStatus;
@@ -117,6 +116,7 @@ public final class ClusterTreeService implements ClusterTree {
     private final Truncations truncations = new Truncations();
     private final Health health = new Health();
     private final ReplicaHost host;
+    private final Runnable releaseStore;
     private final Subscriptions subscriptions;
     private final UnusedStores unusedStores = new UnusedStores();
     private final HealthMonitor monitor;
@@ -127,50 +127,35 @@ public final class ClusterTreeService implements ClusterTree {
     private volatile @Nullable Quorum quorum;
     private volatile RingVotes votes = RingVotes.NONE;
 
-    /** The reason is reported already, in one line; the framework need not add a trace. */
-    private static final class UnusableException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        UnusableException(String message) {
-            super(message, null, false, false);
-        }
-    }
-
     /** Loads the tree. The group is joined when there is one. */
     @Activate
     public ClusterTreeService(
             Config config,
-            @Reference TreeStore store,
+            BundleContext context,
+            @Reference ServiceReference<TreeStore> store,
+            @Reference StoreAccess access,
             @Reference FatalErrors errors,
             @Reference VersionMark mark,
             @Reference QuorumEvents quorumEvents) {
+        this(config, access.load(StoreAccess.Source.of(context, store)), errors, mark, quorumEvents);
+    }
+
+    ClusterTreeService(
+            Config config, StoreAccess.Loaded loaded, FatalErrors errors, VersionMark mark, QuorumEvents quorumEvents) {
         admission = new Admission(
                 Math.min(config.max_entries(), Tree.MAX_ENTRIES),
                 config.max_bytes(),
                 Math.min(config.max_file_bytes(), Tree.MAX_FILE_BYTES));
         deadlineNanos = TimeUnit.MILLISECONDS.toNanos(config.deadline_ms());
-        var guarded = GuardedStore.of(store);
-        Tree tree;
-        StoreException damage = null;
-        try {
-            tree = Rows.load(guarded);
-        } catch (StoreException e) {
-            if (!e.isDamage()) {
-                var message = Objects.toString(e.getMessage());
-                errors.stopNode(message, 1);
-                throw new UnusableException(message);
-            }
-            damage = e;
-            tree = Tree.empty();
-        }
+        releaseStore = loaded.release();
         timer = Supervised.executor(
                 Thread.ofPlatform().name("quorate-clusterfs-timer").daemon().factory());
         timer.setRemoveOnCancelPolicy(true);
         deadlines = new Deadlines(timer);
         host = new ReplicaHost(
-                guarded,
-                tree,
-                damage,
+                loaded.store(),
+                loaded.tree(),
+                loaded.damage(),
                 mark,
                 new CapacityWarning(admission),
                 health,
@@ -196,6 +181,7 @@ public final class ClusterTreeService implements ClusterTree {
         host.membership().leave("the service is stopping");
         timer.shutdownNow();
         host.close();
+        releaseStore.run();
     }
 
     // ---- services that come and go

@@ -16,7 +16,6 @@ import org.quorate.spi.store.TreeStore;
 
 /** Calls a plugin's store with a deadline, and turns each fault into a {@link StoreException}. */
 final class GuardedStore implements TreeStore {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration EXAMINE_TIMEOUT = Duration.ofMinutes(30);
 
     /** How many times longer a call may take that handles all rows. */
@@ -29,15 +28,10 @@ final class GuardedStore implements TreeStore {
     /** Stays set while an abandoned call runs, because its rows could overwrite those of a later commit. */
     private final AtomicBoolean inUse = new AtomicBoolean();
 
-    GuardedStore(TreeStore plugin, Duration timeout) {
+    GuardedStore(TreeStore plugin, PluginOrigin origin, Duration timeout) {
         this.plugin = plugin;
-        this.origin = PluginOrigin.of(plugin);
+        this.origin = origin;
         this.timeout = timeout;
-    }
-
-    /** Returns a built-in store as it is. */
-    static TreeStore of(TreeStore store) {
-        return PluginOrigin.of(store).builtIn() ? store : new GuardedStore(store, TIMEOUT);
     }
 
     @Override

@@ -32,6 +32,8 @@ import org.quorate.spi.quorum.Abstention;
  */
 @Component(service = VersionMark.class, immediate = true)
 public final class VersionMark {
+    static final String NOT_SYNCHRONISED = "its cluster file system is not synchronised yet";
+
     private static final System.Logger LOG = System.getLogger(VersionMark.class.getName());
 
     private final Path path;
@@ -39,7 +41,7 @@ public final class VersionMark {
     private final LineageFile lineage;
     private final Function<Abstention, Runnable> abstain;
     private @Nullable FileChannel file;
-    private volatile String reason = "its cluster file system is not synchronised yet";
+    private volatile String reason = NOT_SYNCHRONISED;
     private volatile boolean complete;
     private @Nullable Runnable end;
 
@@ -132,6 +134,14 @@ public final class VersionMark {
                     + " a node that was a member then. If all of those are gone permanently, delete " + path
                     + " and restart the node";
             LOG.log(Level.WARNING, "clusterfs: this node does not vote: {0}", reason);
+            end = abstain.apply(() -> reason);
+        }
+    }
+
+    /** Withholds the votes until {@link #complete}, or changes the reason. */
+    synchronized void withholdVotes(String why) {
+        reason = why;
+        if (end == null) {
             end = abstain.apply(() -> reason);
         }
     }

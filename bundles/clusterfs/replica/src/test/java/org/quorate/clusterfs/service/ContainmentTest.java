@@ -169,7 +169,7 @@ class ContainmentTest {
     @EnumSource
     void aFaultOfAStoreIsAFailureAndNotDamage(Bug bug) {
         var timeout = bug == Bug.BLOCK ? Duration.ofMillis(50) : Duration.ofMinutes(1);
-        var store = new GuardedStore(plugins.create(TreeStore.class, bug), timeout);
+        var store = new GuardedStore(plugins.create(TreeStore.class, bug), PLUGIN, timeout);
         assertThatThrownBy(store::load)
                 .hasMessageContaining("TreeStore.load " + bug.description)
                 .isInstanceOfSatisfying(
@@ -187,6 +187,7 @@ class ContainmentTest {
                     entered.release();
                     block.run();
                 }),
+                PLUGIN,
                 Duration.ofMillis(200));
         assertThatThrownBy(() -> store.commit(List.of(), Durability.POWER)).hasMessageContaining("did not return");
         entered.acquireUninterruptibly();

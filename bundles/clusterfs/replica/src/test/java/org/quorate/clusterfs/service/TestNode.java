@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.annotation.Annotation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -16,7 +17,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.tree.Tree;
+import org.quorate.containment.PluginOrigin;
 import org.quorate.group.ProcessGroups;
+import org.quorate.node.FatalErrors;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumStatus;
 import org.quorate.ring.RingId;
@@ -67,8 +70,10 @@ final class TestNode implements AutoCloseable, Quorum {
             abstentions.add(abstention);
             return () -> abstentions.remove(abstention);
         });
-        tree = new ClusterTreeService(
-                new Settings(deadlineMillis), through, (message, code) -> fatal.add(message), mark, quorumEvents);
+        FatalErrors errors = (message, code) -> fatal.add(message);
+        var loaded = new StoreAccess(mark, errors, Duration.ofSeconds(30), _ -> {})
+                .load(new StoreAccess.Source(PluginOrigin.of(through), () -> through, () -> {}));
+        tree = new ClusterTreeService(new Settings(deadlineMillis), loaded, errors, mark, quorumEvents);
         tree.addListener(new Heard(), PROMPT);
         tree.bindQuorum(this);
     }
