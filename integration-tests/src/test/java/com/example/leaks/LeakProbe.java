@@ -29,6 +29,7 @@ import org.quorate.tree.TreeException;
             "osgi.command.scope=leak",
             "osgi.command.function=providers",
             "osgi.command.function=replace",
+            "osgi.command.function=track",
             "osgi.command.function=settle",
             "osgi.command.function=measure"
         })
@@ -50,6 +51,9 @@ public final class LeakProbe {
 
     /** Returns the names of Quorate's bundles that no other bundle imports from. */
     public String providers() {
+        context.getBundle(0)
+                .adapt(FrameworkWiring.class)
+                .resolveBundles(null); // an update leaves a stopped bundle unresolved
         return Arrays.stream(context.getBundles())
                 .filter(bundle -> bundle.getSymbolicName().startsWith("org.quorate."))
                 .filter(bundle -> wiring(bundle)
@@ -61,14 +65,11 @@ public final class LeakProbe {
 
     /** Updates a bundle from its location, and waits until the file system accepts a write. Refreshes the importers, if it has any. */
     public void replace(String name) throws Exception {
-        var bundle = Arrays.stream(context.getBundles())
-                .filter(one -> one.getSymbolicName().equals(name))
-                .findFirst()
-                .orElseThrow();
+        var bundle = bundle(name);
         outsideTheSession(() -> {
             var framework = context.getBundle(0).adapt(FrameworkWiring.class);
             framework.resolveBundles(List.of(bundle));
-            replaced.add(new Replaced(name, new WeakReference<>(wiring(bundle).getClassLoader())));
+            track(name);
             bundle.update();
             if (framework.getRemovalPendingBundles().contains(bundle)) {
                 var refreshed = new CountDownLatch(1);
@@ -78,6 +79,18 @@ public final class LeakProbe {
             return bundle;
         });
         settle();
+    }
+
+    /** Counts the current class loader of a bundle as old. The caller then replaces or removes the bundle. */
+    public void track(String name) {
+        replaced.add(new Replaced(name, new WeakReference<>(wiring(bundle(name)).getClassLoader())));
+    }
+
+    private Bundle bundle(String name) {
+        return Arrays.stream(context.getBundles())
+                .filter(one -> one.getSymbolicName().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Threads inherit the streams of a shell session, and would keep it. */

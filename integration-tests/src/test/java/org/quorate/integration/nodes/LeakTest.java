@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.example.leaks.Forgetful;
 import com.example.leaks.LeakProbe;
+import com.example.rest.FaultyResource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,6 +53,8 @@ class LeakTest {
     /** Measurements of one node differ by up to 1.6 MiB. Class loaders and threads are counted exactly. */
     private static final long HEAP_TOLERANCE_BYTES = 2 << 20;
 
+    private static final String PASSWORD = "a long secret";
+
     private static LoneNode node;
 
     private record Usage(String oldLoaders, List<String> threads, long heapBytes) {}
@@ -96,6 +99,44 @@ class LeakTest {
         assertThat(log())
                 .contains("releasing the lock priv/lock/forgotten, because bundle com.example.forgetful has stopped");
         awaitReturnTo(before);
+    }
+
+    /** Uses a node of its own, because the whiteboard delays the release of other bundles. */
+    @Test
+    void updatesOfTheRestApiAndOfARestPluginLeaveNoClassLoader(@TempDir Path directory) throws Exception {
+        var deploy = Files.createDirectories(directory.resolve("home/deploy"));
+        TestPlugin.of("com.example.leaks", "1.0.0", LeakProbe.class).write(deploy.resolve("probe.jar"));
+        var plugin = "com.example.rest";
+        TestPlugin.of(plugin, "1.0.0", FaultyResource.class).write(deploy.resolve("rest.jar"));
+        try (var server = LoneNode.start(directory, CONFIGURATION.replace("135.1", "135.2"), "--rest", "127.0.0.1:0")) {
+            Await.until("the API listens", () -> server.shell("rest:port").exitCode() == 0);
+            var password = Files.writeString(directory.resolve("password"), PASSWORD + "\n")
+                    .toFile();
+            server.program().run(password, "shell", "--home", server.home().toString(), "-c", "pveum:passwd root@pam");
+            callPlugin(server);
+            for (int i = 1; i <= 2; i++) {
+                run(server, "leak:replace org.quorate.rest");
+                callPlugin(server);
+                run(server, "leak:track " + plugin);
+                TestPlugin.of(plugin, "1.0." + i, FaultyResource.class).write(deploy.resolve("rest.jar"));
+                Await.match(plugin + "[^\\n]*1.0." + i + "[^\\n]*active", () -> run(server, "plugin:list"));
+                callPlugin(server);
+            }
+            Await.match("^\\{}", () -> run(server, "leak:measure"));
+        }
+    }
+
+    private static void callPlugin(LoneNode server) throws Exception {
+        var authority = run(server, "tree:cat pve-root-ca.pem");
+        Await.match("known", () -> {
+            try (var api = new ApiClient(
+                    "127.0.0.1:" + server.shell("rest:port").output().strip(), authority)) {
+                api.login("root@pam", PASSWORD);
+                return api.call("GET", "cluster/faulty/record", "").body();
+            } catch (AssertionError e) {
+                return e.toString(); // the login fails while the server restarts
+            }
+        });
     }
 
     @Test
@@ -155,7 +196,11 @@ class LeakTest {
     }
 
     private static String run(String script) throws Exception {
-        var result = node.shell(script);
+        return run(node, script);
+    }
+
+    private static String run(LoneNode on, String script) throws Exception {
+        var result = on.shell(script);
         assertThat(result.exitCode()).as(result.output()).isZero();
         return result.output();
     }

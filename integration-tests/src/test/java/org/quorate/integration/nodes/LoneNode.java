@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** One node process on a loopback address, from a configuration of its own. */
@@ -14,17 +16,19 @@ final class LoneNode implements AutoCloseable {
     private final Path output;
     private final Process process;
 
-    private LoneNode(Path folder) throws IOException {
+    private LoneNode(Path folder, String... flags) throws IOException {
         this.folder = folder;
         output = folder.resolve("output");
-        process = program.start(
-                output, "node", "--home", home().toString(), "--config", config().toString(), "--name", "n1");
+        var arguments = new ArrayList<>(
+                List.of("node", "--home", home().toString(), "--config", config().toString(), "--name", "n1"));
+        arguments.addAll(List.of(flags));
+        process = program.start(output, arguments.toArray(String[]::new));
     }
 
     /** Returns at once. */
-    static LoneNode start(Path folder, String configuration) throws IOException {
+    static LoneNode start(Path folder, String configuration, String... flags) throws IOException {
         Files.writeString(folder.resolve("corosync.conf"), configuration);
-        return new LoneNode(folder);
+        return new LoneNode(folder, flags);
     }
 
     /** For two nodes, of which the first runs. */

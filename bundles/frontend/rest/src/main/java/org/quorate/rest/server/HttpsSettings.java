@@ -69,6 +69,7 @@ public final class HttpsSettings {
     /** Else Jetty writes {@code charset} in small letters, and there are clients of Proxmox VE that compare the whole header. */
     private static final String AS_WRITTEN = "org.eclipse.jetty.http.HttpGenerator.STRICT";
 
+    private final BundleContext context;
     private final ConfigurationAdmin admin;
     private final NodeCertificates certificates;
     private final KnownNodes nodes;
@@ -87,6 +88,7 @@ public final class HttpsSettings {
             @Reference NodeCertificates certificates,
             @Reference KnownNodes nodes,
             @Reference NodeHome home) {
+        this.context = context;
         this.admin = admin;
         this.certificates = certificates;
         this.nodes = nodes;
@@ -117,8 +119,9 @@ public final class HttpsSettings {
         var password = HexFormat.of().formatHex(random);
         try {
             write(keys(password.toCharArray()), password.toCharArray());
+            var fingerprint = certificates.fingerprint(node);
             configure(password);
-            shown = certificates.fingerprint(node);
+            shown = fingerprint;
         } catch (CertificatesException | GeneralSecurityException | IOException e) {
             if (!told) {
                 LOG.log(System.Logger.Level.WARNING, "HTTPS is not available yet: {0}; retrying", e.getMessage());
@@ -146,7 +149,7 @@ public final class HttpsSettings {
         }
     }
 
-    private void configure(String password) throws IOException {
+    private void configure(String password) throws IOException, InterruptedException {
         var text = String.valueOf(listen);
         int colon = text.lastIndexOf(':');
         var server = new Hashtable<String, Object>(Map.of(
@@ -177,7 +180,10 @@ public final class HttpsSettings {
         if (colon > 0) {
             server.put("org.apache.felix.http.host", text.substring(0, colon));
         }
-        update(SERVER, server);
+        try (var pause = new WhiteboardPause(context)) {
+            update(SERVER, server);
+            pause.awaitServerStop();
+        }
         admin.getFactoryConfiguration(WHITEBOARD, "quorate", "?")
                 .updateIfDifferent(new Hashtable<>(Map.of(
                         "jersey.jakartars.whiteboard.name", "quorate",
