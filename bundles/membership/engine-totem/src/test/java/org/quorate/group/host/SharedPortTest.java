@@ -33,6 +33,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -158,8 +160,9 @@ class SharedPortTest {
         assertRingDelivers();
     }
 
+    /** Runs alone, because an overloaded machine can lose the token. */
     @Test
-    @Execution(CONCURRENT)
+    @ResourceLock("processors")
     void theRingSwapsToThePluginAndOnToABuiltInTransport() throws Exception {
         var ring = hosts.getFirst().status().ring();
         providers.put("plugin", plugin(overLinks('p'), Bug.ERROR, _ -> false));
@@ -173,6 +176,7 @@ class SharedPortTest {
 
     @Test
     @Execution(CONCURRENT)
+    @ResourceLock(value = "processors", mode = ResourceAccessMode.READ)
     void aPluginThatWasOpenedAloneSharesItsPortLater() throws Exception {
         hosts.getFirst().use(plugin(builtIn, Bug.ERROR, _ -> false), "builtin");
         assertRingDelivers();
@@ -182,6 +186,7 @@ class SharedPortTest {
 
     @Test
     @Execution(CONCURRENT)
+    @ResourceLock(value = "processors", mode = ResourceAccessMode.READ)
     void aPluginWithAnUnsharedLoopStaysOffTheRingThread() {
         Set<String> threads = ConcurrentHashMap.newKeySet();
         Transport unshared = (settings, receiver) -> {
@@ -196,6 +201,7 @@ class SharedPortTest {
 
     @ParameterizedTest
     @Execution(CONCURRENT)
+    @ResourceLock(value = "processors", mode = ResourceAccessMode.READ)
     @CsvSource({
         "open,ERROR",
         "open,NULL",
@@ -228,6 +234,7 @@ class SharedPortTest {
 
     @Test
     @Execution(CONCURRENT)
+    @ResourceLock(value = "processors", mode = ResourceAccessMode.READ)
     void aFaultyListenerOnTheSharedSocketDoesNotAffectTheActiveTransport() throws Exception {
         Transport listening = (settings, receiver) -> {
             if (onRingThread()) {
@@ -258,6 +265,7 @@ class SharedPortTest {
 
     @Test
     @Execution(CONCURRENT)
+    @ResourceLock(value = "processors", mode = ResourceAccessMode.READ)
     void anOverdueCallIsInterruptedAndTheNodeContinues() throws Exception {
         hosts.getFirst().use(plugin(builtIn, Bug.NULL, method -> method.equals("send") && awaitInterrupt()), "builtin");
         assertRingDelivers();
@@ -275,6 +283,7 @@ class SharedPortTest {
 
     @ParameterizedTest
     @Execution(CONCURRENT)
+    @ResourceLock(value = "processors", mode = ResourceAccessMode.READ)
     @ValueSource(strings = {"open", "receive", "close"})
     void aCallThatStaysBlockedStopsTheNode(String method) throws Exception {
         var once = new AtomicBoolean(true);
