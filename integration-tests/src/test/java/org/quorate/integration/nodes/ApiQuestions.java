@@ -18,6 +18,8 @@ final class ApiQuestions {
     /** Never ends. */
     private static final String EVENTS = "/cluster/events";
 
+    private static final String FORM = "application/x-www-form-urlencoded";
+
     private static final List<String> VALUES = List.of(
             "",
             "0",
@@ -98,7 +100,8 @@ final class ApiQuestions {
                             parameter.getBoolean("required"),
                             parameter.getJsonObject("schema")));
         }
-        if (operation.containsKey("requestBody")) {
+        if (operation.containsKey("requestBody")
+                && operation.getValue("/requestBody/content").asJsonObject().containsKey(FORM)) {
             var body = operation
                     .getValue("/requestBody/content/application~1x-www-form-urlencoded/schema")
                     .asJsonObject();

@@ -50,15 +50,15 @@ class BadSettingsTest {
                 "priority: 255", "priority: -1", 9, "knet_link_priority: found \"-1\", must be a number from 0 to"),
         LINK_NUMBER(
                 "linknumber: 1", "linknumber: 8", 8, "interface.linknumber: found \"8\", must be a number from 0 to 7"),
-        LINK_OF_A_NODE("ring1_addr: 127.91.81.2", "ring8_addr: 127.91.81.2", 23, "must be of a link from 0 to 7"),
-        OTHER_LINKS("ring1_addr: 127.91.81.2", "ring2_addr: 127.91.81.2", 19, "other nodes have an address on link 1"),
+        LINK_OF_A_NODE("ring1_addr: 127.91.85.2", "ring8_addr: 127.91.85.2", 23, "must be of a link from 0 to 7"),
+        OTHER_LINKS("ring1_addr: 127.91.85.2", "ring2_addr: 127.91.85.2", 19, "other nodes have an address on link 1"),
         ONE_ADDRESS(
-                "ring1_addr: 127.91.81.2",
-                "ring1_addr: 127.91.80.2",
+                "ring1_addr: 127.91.85.2",
+                "ring1_addr: 127.91.84.2",
                 23,
                 "is the address of another link of this node"),
         ADDRESS_OF_ANOTHER(
-                "ring1_addr: 127.91.81.2", "ring1_addr: 127.91.81.1", 23, "is an address of the node in line");
+                "ring1_addr: 127.91.85.2", "ring1_addr: 127.91.85.1", 23, "is an address of the node in line");
 
         private final String good;
         private final String wrong;
@@ -106,8 +106,8 @@ class BadSettingsTest {
                                           node {
                                             name: n%1$d
                                             nodeid: %1$d
-                                            ring0_addr: 127.91.80.%1$d
-                                            ring1_addr: 127.91.81.%1$d
+                                            ring0_addr: 127.91.84.%1$d
+                                            ring1_addr: 127.91.85.%1$d
                                           }
                                         """::formatted).collect(Collectors.joining()));
     }

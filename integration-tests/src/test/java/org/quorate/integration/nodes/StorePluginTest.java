@@ -59,6 +59,8 @@ class StorePluginTest {
             assertThat(node.shell("tree:ls").exitCode())
                     .as("the built-in store does not take over")
                     .isNotZero();
+            assertThat(node.shell("plugin:list").output())
+                    .contains("com.example.store", fault, "other nodes are unknown");
             assertThat(node.shell("quorum:status").output()).containsPattern("Total votes: +0");
 
             TestPlugin.of("com.example.store", "1.0.1", UnloadableStore.class).write(jar);

@@ -18,9 +18,11 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
+import org.quorate.node.NodeIdentity;
 import org.quorate.plugin.PluginException;
 import org.quorate.plugin.PluginStatus;
 import org.quorate.plugin.Plugins;
+import org.quorate.plugins.local.LocalPlugins;
 import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.Required;
@@ -46,6 +48,18 @@ public final class PluginCommands {
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable Plugins plugins;
 
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable LocalPlugins local;
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable NodeIdentity identity;
+
     /** Installs or replaces a plugin on all nodes. */
     @Descriptor("Installs or replaces a plugin on all nodes, one node at a time")
     @Audited
@@ -64,10 +78,23 @@ public final class PluginCommands {
         }
     }
 
-    /** Lists the plugins. */
+    /** Lists the plugins; only those of this node while it lacks the ring or the file system. */
     @Descriptor("Lists the version and state of each plugin on each node")
     public List<PluginStatus> list() throws CommandFailedException {
-        return Required.service(plugins, "plugin").list();
+        var cluster = plugins;
+        if (cluster != null) {
+            return cluster.list();
+        }
+        var node = Optional.ofNullable(identity).map(NodeIdentity::name).orElse("localhost");
+        return Required.service(local, "plugin").list().stream()
+                .map(plugin -> new PluginStatus(
+                        plugin.name(),
+                        node,
+                        plugin.version(),
+                        plugin.state(),
+                        plugin.source(),
+                        (plugin.detail().isEmpty() ? "" : plugin.detail() + "; ") + "other nodes are unknown"))
+                .toList();
     }
 
     /** Undoes the last installation of a plugin. */
