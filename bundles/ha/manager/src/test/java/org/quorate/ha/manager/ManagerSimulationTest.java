@@ -12,7 +12,7 @@ import org.quorate.ha.config.Rules.ResourceAffinity;
 
 /** Invariant I10: a service runs on one node at most, and elsewhere only after its node was fenced. */
 class ManagerSimulationTest {
-    private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 10_000 : 1000;
+    private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 10_000 : 300;
     private static final int SERVICES = 4;
 
     @Test

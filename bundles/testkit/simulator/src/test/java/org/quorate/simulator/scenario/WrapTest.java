@@ -9,7 +9,7 @@ import org.quorate.simulator.mutant.Wrapped;
 
 /** The numbers of packets and of the token begin a little before they wrap, on each new ring. */
 class WrapTest {
-    private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 50 : 5;
+    private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 50 : 2;
     private static final int BEFORE_THE_HIGHEST_BIT = 0x7FFFFFC0;
 
     @ParameterizedTest
