@@ -62,7 +62,6 @@
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.transport.session</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
