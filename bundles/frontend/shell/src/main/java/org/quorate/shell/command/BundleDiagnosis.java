@@ -18,6 +18,8 @@ import org.osgi.service.component.runtime.ServiceComponentRuntime;
 import org.osgi.service.component.runtime.dto.ComponentConfigurationDTO;
 import org.osgi.service.component.runtime.dto.ComponentDescriptionDTO;
 import org.osgi.service.component.runtime.dto.UnsatisfiedReferenceDTO;
+import org.quorate.condition.ClusterSingleton;
+import org.quorate.condition.Leadership;
 import org.quorate.containment.PluginFaults;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.CommandResult;
@@ -61,7 +63,7 @@ public final class BundleDiagnosis {
                 .filter(diagnosis -> !diagnosis.problems().isEmpty())
                 .toList();
         var text = found.stream().map(Diagnosis::text).collect(Collectors.joining());
-        return ProgramResult.of(CommandResult.OK, found.isEmpty() ? "no problems\n" : text, found);
+        return ProgramResult.of(CommandResult.OK, found.isEmpty() ? "no problems in the installed bundles; plugin:list shows JAR files that were refused\n" : text, found);
     }
 
     /** Includes every component that waits. */
@@ -132,6 +134,9 @@ public final class BundleDiagnosis {
                 .map(reference -> reference.interfaceName)
                 .findFirst()
                 .orElse(unsatisfied.name);
+        if (service.equals(Leadership.class.getName()) || String.valueOf(unsatisfied.target).contains("osgi.condition.id=" + ClusterSingleton.CONDITION_ID + ")")) {
+            return "component " + component.name + " is on standby, because this node is not the leader";
+        }
         return "component " + component.name + " waits for a service " + service
                 + Optional.ofNullable(unsatisfied.target)
                         .map(filter -> " that matches " + filter)

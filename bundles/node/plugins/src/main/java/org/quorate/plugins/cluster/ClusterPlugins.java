@@ -238,11 +238,14 @@ public final class ClusterPlugins implements Plugins {
     }
 
     private Entry installed(String name) throws PluginException, InterruptedException {
-        return entry(name)
-                .orElseThrow(
-                        () -> new PluginException(
-                                Excerpt.of(name, MAX_QUOTE_CHARS)
-                                        + " was not installed with plugin:install; see plugin:list, and delete a plugin with source deploy from that directory"));
+        var entry = entry(name);
+        if (entry.isEmpty()) {
+            var names = committed.read().keySet().stream().sorted().toList();
+            throw new PluginException(Excerpt.of(name, MAX_QUOTE_CHARS) + " was not installed with plugin:install; "
+                    + (names.isEmpty() ? "no plugin was" : "give one of " + String.join(", ", names))
+                    + ". To remove a plugin with source deploy, delete it from that directory");
+        }
+        return entry.get();
     }
 
     private Optional<Entry> entry(String name) throws PluginException, InterruptedException {

@@ -116,7 +116,7 @@ public final class PluginCommands {
     private static InputStream open(Path file) throws CommandFailedException, IOException {
         if (!Files.isRegularFile(file)) {
             throw new CommandFailedException(
-                    file.toAbsolutePath() + " is not a file on this node; give the absolute path of a JAR file");
+                    file.toAbsolutePath() + " is not a file on this node; check the path of the JAR file");
         }
         if (Files.size(file) > Plugins.MAX_JAR_BYTES) {
             throw new CommandFailedException(
