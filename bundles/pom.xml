@@ -53,6 +53,10 @@
     <module>security/access</module>
     <module>security/ldap</module>
     <module>monitoring/link-matrix</module>
+    <module>monitoring/events</module>
+    <module>monitoring/health</module>
+    <module>monitoring/metrics</module>
+    <module>monitoring/timeseries</module>
     <module>monitoring/netcheck</module>
     <module>frontend/console</module>
     <module>frontend/rest</module>

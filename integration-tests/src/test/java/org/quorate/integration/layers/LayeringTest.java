@@ -58,6 +58,8 @@ class LayeringTest {
             "org.quorate.settings.replicated..",
             "org.quorate.matrix..",
             "org.quorate.log..",
+            "org.quorate.timeseries.archive..",
+            "org.quorate.timeseries.export..",
             "org.quorate.netcheck.cluster..",
             "org.quorate.transport.knet..",
             "org.quorate.transport.udpu..",

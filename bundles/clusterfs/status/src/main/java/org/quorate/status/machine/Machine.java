@@ -20,6 +20,12 @@ final class Machine {
     /** Time that guests take is in that of the programs that run them, too. */
     private static final int KINDS = 8;
 
+    /** Omits bridges, bonds, VLANs and guests' devices, whose traffic would count twice. */
+    private static final Pattern PHYSICAL_DEVICE = Pattern.compile("\\s*(?:eth|en|ib|nic|wl)[^.:]*:(.*)");
+
+    /** The column of {@code net/dev} with the sent bytes. */
+    private static final int SENT = 8;
+
     private final Path proc;
     private final Path root;
     private long[] before = new long[KINDS];
@@ -65,8 +71,26 @@ final class Machine {
                 passed[WAITING] / ticks,
                 new Space(total, total - bytes(memory, "MemAvailable")),
                 new Space(swap, swap - bytes(memory, "SwapFree")),
-                new Space(disk.getTotalSpace(), disk.getTotalSpace() - disk.getUnallocatedSpace()));
+                new Space(disk.getTotalSpace(), disk.getTotalSpace() - disk.getUnallocatedSpace()),
+                traffic());
     }
+
+    private Traffic traffic() throws IOException {
+        long received = 0;
+        long sent = 0;
+        for (var line : lines("net/dev")) {
+            var device = PHYSICAL_DEVICE.matcher(line);
+            if (device.matches()) {
+                var counters = words(device.group(1));
+                received += Long.parseLong(counters[0]);
+                sent += Long.parseLong(counters[SENT]);
+            }
+        }
+        return new Traffic(received, sent);
+    }
+
+    /** The bytes since the machine started. */
+    record Traffic(long received, long sent) {}
 
     private static long bytes(List<String> memory, String name) {
         return memory.stream()
@@ -94,5 +118,6 @@ final class Machine {
             double waiting,
             Space memory,
             Space swap,
-            Space disk) {}
+            Space disk,
+            Traffic traffic) {}
 }

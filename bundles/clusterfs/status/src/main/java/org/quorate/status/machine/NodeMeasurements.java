@@ -27,8 +27,8 @@ public final class NodeMeasurements {
 
     private static final String MEASURED = "rrd/";
 
-    /** Archives of version 9.0 have nine columns more, which are not measured here. */
-    private static final String UNKNOWN = ":U".repeat(9);
+    /** The columns for the ZFS cache and for pressure stalls, which are not measured. */
+    private static final String UNKNOWN = ":U".repeat(6);
 
     private final ClusterStatus status;
     private final Machine machine;
@@ -84,7 +84,7 @@ public final class NodeMeasurements {
     private static String columns(Machine.Reading reading, long seconds) {
         return String.format(
                         Locale.ROOT,
-                        "%d::%d:%.2f:%d:%.5f:%.5f:%d:%d:%d:%d:%d:%d",
+                        "%d::%d:%.2f:%d:%.5f:%.5f:%d:%d:%d:%d:%d:%d:%d:%d:%d",
                         reading.uptimeSeconds(),
                         seconds,
                         reading.load(),
@@ -96,7 +96,10 @@ public final class NodeMeasurements {
                         reading.swap().total(),
                         reading.swap().used(),
                         reading.disk().total(),
-                        reading.disk().used())
+                        reading.disk().used(),
+                        reading.traffic().received(),
+                        reading.traffic().sent(),
+                        reading.memory().total() - reading.memory().used())
                 + UNKNOWN;
     }
 

@@ -58,6 +58,14 @@ class NodeMeasurementsTest {
                 SwapTotal:       2048 kB
                 SwapFree:        2048 kB
                 """);
+        Files.writeString(Files.createDirectory(proc.resolve("net")).resolve("dev"), """
+                Inter-|   Receive                 |  Transmit
+                    lo: 7 1 0 0 0 0 0 0 7 1 0 0 0 0 0 0
+                  eth0: 100 1 0 0 0 0 0 0 200 1 0 0 0 0 0 0
+                eth0.5: 9 1 0 0 0 0 0 0 9 1 0 0 0 0 0 0
+                enp1s0:30 1 0 0 0 0 0 0 50 1 0 0 0 0 0 0
+                 vmbr0: 100 1 0 0 0 0 0 0 200 1 0 0 0 0 0 0
+                """);
         stat("100 0 0 900 0 0 0 0");
     }
 
@@ -75,7 +83,7 @@ class NodeMeasurementsTest {
         node.tell();
         assertThat(measured.get(KEY))
                 .startsWith("86400::1800000000:0.50:2:0.10000:0.00000:4194304:3145728:2097152:0:")
-                .endsWith(":U".repeat(9));
+                .endsWith(":130:250:1048576" + ":U".repeat(6));
         assertThat(String.valueOf(measured.get(KEY)).split(":"))
                 .as("two that are not archived, the time, and 19")
                 .hasSize(2 + 1 + 19);

@@ -31,7 +31,7 @@ public final class NodeResource {
     @GET
     @Allowed(Allowed.USERS)
     public List<IndexEntry> index(@PathParam("node") @Field("node name") String node) {
-        return IndexEntry.of("status", "tasks", "time", "version");
+        return IndexEntry.of("rrddata", "status", "tasks", "time", "version");
     }
 
     /** Returns the load, memory and disk usage. */

@@ -63,7 +63,12 @@ public final class BundleDiagnosis {
                 .filter(diagnosis -> !diagnosis.problems().isEmpty())
                 .toList();
         var text = found.stream().map(Diagnosis::text).collect(Collectors.joining());
-        return ProgramResult.of(CommandResult.OK, found.isEmpty() ? "no problems in the installed bundles; plugin:list shows JAR files that were refused\n" : text, found);
+        return ProgramResult.of(
+                CommandResult.OK,
+                found.isEmpty()
+                        ? "no problems in the installed bundles; plugin:list shows JAR files that were refused\n"
+                        : text,
+                found);
     }
 
     /** Includes every component that waits. */
@@ -134,7 +139,9 @@ public final class BundleDiagnosis {
                 .map(reference -> reference.interfaceName)
                 .findFirst()
                 .orElse(unsatisfied.name);
-        if (service.equals(Leadership.class.getName()) || String.valueOf(unsatisfied.target).contains("osgi.condition.id=" + ClusterSingleton.CONDITION_ID + ")")) {
+        if (service.equals(Leadership.class.getName())
+                || String.valueOf(unsatisfied.target)
+                        .contains("osgi.condition.id=" + ClusterSingleton.CONDITION_ID + ")")) {
             return "component " + component.name + " is on standby, because this node is not the leader";
         }
         return "component " + component.name + " waits for a service " + service

@@ -26,7 +26,8 @@ public final class BundleNames implements Converter {
                         || String.valueOf(text).equals(bundle.getSymbolicName()))
                 .toList();
         if (found.isEmpty()) {
-            throw new CommandFailedException("no bundle has the id or symbolic name " + text + "; see bundle:list, and plugin:list for JAR files that were refused");
+            throw new CommandFailedException("no bundle has the id or symbolic name " + text
+                    + "; see bundle:list, and plugin:list for JAR files that were refused");
         }
         if (found.size() > 1) {
             throw new CommandFailedException(found.size() + " bundles have the name " + text + "; use the id");

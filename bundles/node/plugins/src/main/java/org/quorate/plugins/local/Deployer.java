@@ -270,7 +270,9 @@ final class Deployer {
                     "plugin {0} is older than the built-in bundle, so it runs only until the node restarts",
                     jar));
         } catch (PluginException e) {
-            throw String.valueOf(e.getMessage()).startsWith(jar.toString()) ? e : new PluginException(jar + " was refused: " + e.getMessage());
+            throw String.valueOf(e.getMessage()).startsWith(jar.toString())
+                    ? e
+                    : new PluginException(jar + " was refused: " + e.getMessage());
         } finally {
             publish();
             frozen = null;

@@ -1,0 +1,5 @@
+/** Runs health checks and collects their findings. */
+@NullMarked
+package org.quorate.health.service;
+
+import org.jspecify.annotations.NullMarked;

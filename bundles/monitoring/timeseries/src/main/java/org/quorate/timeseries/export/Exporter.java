@@ -1,0 +1,183 @@
+package org.quorate.timeseries.export;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+import org.quorate.access.Caller;
+import org.quorate.inventory.Inventory;
+import org.quorate.node.NodeIdentity;
+import org.quorate.status.ClusterStatus;
+import org.quorate.threads.Supervised;
+import org.quorate.timeseries.measurement.Kind;
+import org.quorate.timeseries.measurement.Measurement;
+import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TreeException;
+
+/** Sends this node's measurements to each server every ten seconds. A server that fails does not affect the others. */
+@Component(
+        immediate = true,
+        service = {})
+public final class Exporter {
+    private static final System.Logger LOG = System.getLogger(Exporter.class.getName());
+    private static final int PERIOD_SECONDS = 10;
+    private static final int DEADLINE_SECONDS = 8;
+
+    private static final class Root implements Caller {
+        @Override
+        public String getName() {
+            return "root@pam";
+        }
+
+        @Override
+        public boolean isRoot() {
+            return true;
+        }
+
+        @Override
+        public boolean may(String privilege, String path) {
+            return true;
+        }
+    }
+
+    private final ClusterTree tree;
+    private final ClusterStatus status;
+    private final Inventory inventory;
+    private final NodePoints own;
+    private final ScheduledExecutorService timer = Supervised.executor(
+            Thread.ofVirtual().name("quorate-metric-servers").factory());
+    private byte[] content = new byte[0];
+    private volatile StatusConfig config = StatusConfig.parse(content);
+
+    /** The reason for each server that the last attempt did not reach. */
+    private volatile Map<MetricServer, String> failures = Map.of();
+
+    /** Starts sending. */
+    @Activate
+    public Exporter(
+            @Reference ClusterTree tree,
+            @Reference ClusterStatus status,
+            @Reference Inventory inventory,
+            @Reference NodeIdentity identity) {
+        this.tree = tree;
+        this.status = status;
+        this.inventory = inventory;
+        this.own = new NodePoints(identity.name(), Path.of("/proc"));
+        timer.scheduleAtFixedRate(this::export, 1, PERIOD_SECONDS, TimeUnit.SECONDS);
+    }
+
+    @Deactivate
+    void close() {
+        timer.shutdownNow();
+    }
+
+    private void export() {
+        var current = read(StatusConfig.FILE).orElse(new byte[0]);
+        if (!Arrays.equals(current, content)) {
+            content = current;
+            config = StatusConfig.parse(current);
+            config.problems().forEach(problem -> LOG.log(Level.WARNING, problem.toString()));
+        }
+        try {
+            report(config.servers().isEmpty() ? Map.of() : send(config.servers()));
+        } catch (IOException e) {
+            throw new IllegalStateException("cannot read the measurements in /proc", e);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private Map<MetricServer, String> send(List<MetricServer> servers) throws IOException, InterruptedException {
+        var points = points();
+        long seconds = Instant.now().getEpochSecond();
+        var deliveries = servers.stream()
+                .<Callable<Boolean>>map(server -> () -> {
+                    Delivery.send(
+                            server,
+                            read(tokenFile(server)).map(token -> new String(token, UTF_8).strip()),
+                            server.graphite()
+                                    ? LineFormats.graphite(server.path(), points, seconds)
+                                    : LineFormats.influx(points, seconds));
+                    return true;
+                })
+                .toList();
+        var failed = new HashMap<MetricServer, String>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var results = threads.invokeAll(deliveries, DEADLINE_SECONDS, TimeUnit.SECONDS);
+            for (int i = 0; i < servers.size(); i++) {
+                var result = results.get(i);
+                if (result.state() == Future.State.FAILED) {
+                    failed.put(servers.get(i), result.exceptionNow().toString());
+                } else if (result.isCancelled()) {
+                    failed.put(servers.get(i), "no response within " + DEADLINE_SECONDS + " s");
+                }
+            }
+        }
+        return failed;
+    }
+
+    private List<Point> points() throws IOException {
+        var points = new ArrayList<Point>();
+        for (var measurement : Measurement.all(status.measurements())) {
+            if (measurement.kind() == Kind.NODE && measurement.name().equals(own.node())) {
+                points.addAll(own.ofNode(measurement));
+            }
+        }
+        inventory.guests(new Root()).stream()
+                .filter(guest -> guest.node().equals(own.node()))
+                .forEach(guest -> points.add(own.ofGuest(guest)));
+        inventory.storages(new Root()).stream()
+                .filter(storage -> storage.node().equals(own.node()))
+                .forEach(storage -> points.add(own.ofStorage(storage)));
+        return points;
+    }
+
+    /** Logs each failure when it begins. */
+    private void report(Map<MetricServer, String> failed) {
+        failed.forEach((server, reason) -> {
+            if (!failures.containsKey(server)) {
+                LOG.log(Level.WARNING, problem(server, reason) + "; " + remedy(server));
+            }
+        });
+        failures = failed;
+    }
+
+    private static String problem(MetricServer server, String reason) {
+        return "cannot send to metric server " + server.id() + " at " + server.host() + " port " + server.port() + ": "
+                + reason;
+    }
+
+    private static String remedy(MetricServer server) {
+        return "check the server and its section in " + StatusConfig.FILE
+                + (server.protocol().startsWith("http") ? ", and the token in " + tokenFile(server) : "");
+    }
+
+    private static String tokenFile(MetricServer server) {
+        return "priv/metricserver/" + server.id() + ".pw";
+    }
+
+    private Optional<byte[]> read(String path) {
+        try {
+            return Optional.of(tree.content(path));
+        } catch (TreeException _) {
+            return Optional.empty();
+        }
+    }
+}
