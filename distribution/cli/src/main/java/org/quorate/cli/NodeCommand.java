@@ -52,6 +52,12 @@ final class NodeCommand implements Callable<Integer> {
     private @Nullable String ssh;
 
     @Option(
+            names = "--metrics",
+            paramLabel = "[ADDR:]PORT",
+            description = "Serve /metrics, /livez and /readyz over plain HTTP, without authentication.")
+    private @Nullable String metrics;
+
+    @Option(
             names = "--engine",
             paramLabel = "ENGINE",
             completionCandidates = Engines.class,
@@ -88,6 +94,7 @@ final class NodeCommand implements Callable<Integer> {
                 Optional.ofNullable(mount),
                 listenAddress("--rest", rest),
                 listenAddress("--ssh", ssh),
+                listenAddress("--metrics", metrics),
                 engine(),
                 safeMode);
     }

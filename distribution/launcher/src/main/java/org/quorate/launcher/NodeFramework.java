@@ -43,6 +43,9 @@ final class NodeFramework {
     /** System property that is true while bundles are being started. The framework itself is already active then. */
     private static final String STARTING = "quorate.starting";
 
+    /** The directory of the distribution with the bundles that only {@code --metrics} loads. */
+    static final String METRICS = "metrics";
+
     private static final long POLL_MILLIS = 500;
 
     private final NodeOptions options;
@@ -76,6 +79,9 @@ final class NodeFramework {
                     .forEach(NodeFramework::start);
             // By name, so that transports are last: all other services exist when the ring forms.
             start(bundles, plugins);
+            if (options.metrics().isPresent() && !NodeProgram.isShuttingDown()) {
+                start(byLevel(install(distribution.resolve(METRICS))), plugins);
+            }
             if (options.isReachedFromElsewhere() && !NodeProgram.isShuttingDown()) {
                 start(byLevel(install(distribution.resolve("remote"))), plugins);
             }
@@ -106,6 +112,7 @@ final class NodeFramework {
         options.address().ifPresent(address -> properties.put("quorate.address", address));
         options.rest().ifPresent(listen -> properties.put("quorate.rest", listen));
         options.ssh().ifPresent(listen -> properties.put("quorate.ssh", listen));
+        options.metrics().ifPresent(listen -> properties.put("quorate.metrics", listen));
         properties.put("org.apache.felix.http.require.config", "true"); // else it listens before it has a certificate
 
         properties.put(

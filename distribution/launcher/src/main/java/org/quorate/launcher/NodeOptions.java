@@ -10,6 +10,7 @@ import java.util.Optional;
  *
  * @param rest where the REST API listens; empty if it is disabled
  * @param ssh where the SSH shell listens; empty if it is disabled
+ * @param metrics where the metrics and health endpoints listen; empty if they are disabled
  * @param engine what orders messages and counts votes: the node's own ring, a corosync daemon, or the local engine
  * @param alone whether the node has no configuration yet, and uses the local engine until it joins a cluster
  * @param pinned whether options fix the configuration or engine, so that the node does not become standalone when its file is removed
@@ -22,6 +23,7 @@ record NodeOptions(
         Optional<Path> mount,
         Optional<String> rest,
         Optional<String> ssh,
+        Optional<String> metrics,
         String engine,
         boolean alone,
         boolean pinned,
@@ -37,6 +39,7 @@ record NodeOptions(
                 request.mount(),
                 request.rest(),
                 request.ssh(),
+                request.metrics(),
                 request.engine().orElse(alone ? NodeRequest.LOCAL : NodeRequest.TOTEM),
                 alone,
                 pinned,

@@ -1,6 +1,7 @@
 package org.quorate.launcher;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
 import java.util.List;
@@ -42,6 +43,11 @@ public final class NodeProgram {
      * @param distribution the directory that contains {@code system/}
      */
     public static int run(Path distribution, NodeRequest request) throws StartException {
+        var metrics = distribution.resolve(NodeFramework.METRICS);
+        if (request.metrics().isPresent() && !Files.isDirectory(metrics)) {
+            throw StartException.environment("--metrics needs the bundles in " + metrics
+                    + ", which does not exist; reinstall the distribution, or start without --metrics");
+        }
         disableNameCache();
         var initial = new JvmState();
         try (var mount = new MountProtection()) {

@@ -9,6 +9,7 @@ import java.util.Optional;
  *
  * @param rest {@code [ADDRESS:]PORT} of the REST API
  * @param ssh {@code [ADDRESS:]PORT} of the SSH shell
+ * @param metrics {@code [ADDRESS:]PORT} of the metrics and health endpoints
  * @param engine one of {@link #ENGINES}; by default it depends on whether the node has a configuration
  * @param safeMode whether the node runs only the bundles of the distribution
  */
@@ -19,6 +20,7 @@ public record NodeRequest(
         Optional<Path> mount,
         Optional<String> rest,
         Optional<String> ssh,
+        Optional<String> metrics,
         Optional<String> engine,
         boolean safeMode) {
     /** The engine that runs Totem in this process. */

@@ -117,7 +117,15 @@ class NodeProgramTest {
 
     private static NodeRequest request(Path home, Optional<Path> config, Optional<String> engine) {
         return new NodeRequest(
-                home, config, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), engine, false);
+                home,
+                config,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                engine,
+                false);
     }
 
     private Path config(String address, int port, String totem) throws IOException {
