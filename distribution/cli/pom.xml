@@ -37,6 +37,10 @@
       <groupId>org.jline</groupId>
       <artifactId>jline</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
@@ -50,7 +54,7 @@
             <manifestEntries>
               <Main-Class>org.quorate.cli.Main</Main-Class>
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-              <Class-Path>org.quorate.launcher.jar org.quorate.shell.jar org.quorate.netcheck.jar picocli.jar org.quorate.tools.jar</Class-Path>
+              <Class-Path>org.quorate.launcher.jar org.quorate.shell.jar org.quorate.netcheck.jar picocli.jar org.quorate.tools.jar commons-compress.jar commons-io.jar commons-lang3.jar</Class-Path>
             </manifestEntries>
           </archive>
         </configuration>

@@ -126,6 +126,9 @@
         <include>org.quorate:org.quorate.cli</include>
         <include>org.quorate:org.quorate.tools</include>
         <include>info.picocli:picocli</include>
+        <include>org.apache.commons:commons-compress</include>
+        <include>org.apache.commons:commons-lang3</include>
+        <include>commons-io:commons-io</include>
         <include>org.quorate:org.quorate.api</include>
         <include>org.quorate:org.quorate.config</include>
         <include>org.quorate:org.quorate.shell</include>
