@@ -22,8 +22,11 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.access.Caller;
+import org.quorate.health.Finding;
+import org.quorate.health.Severity;
 import org.quorate.inventory.Inventory;
 import org.quorate.node.NodeIdentity;
+import org.quorate.spi.health.HealthCheck;
 import org.quorate.status.ClusterStatus;
 import org.quorate.threads.Supervised;
 import org.quorate.timeseries.measurement.Kind;
@@ -32,10 +35,8 @@ import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
 /** Sends this node's measurements to each server every ten seconds. A server that fails does not affect the others. */
-@Component(
-        immediate = true,
-        service = {})
-public final class Exporter {
+@Component(immediate = true, property = HealthCheck.NAME + "=metric-servers")
+public final class Exporter implements HealthCheck {
     private static final System.Logger LOG = System.getLogger(Exporter.class.getName());
     private static final int PERIOD_SECONDS = 10;
     private static final int DEADLINE_SECONDS = 8;
@@ -86,6 +87,17 @@ public final class Exporter {
     @Deactivate
     void close() {
         timer.shutdownNow();
+    }
+
+    @Override
+    public List<Finding> check() {
+        var findings = new ArrayList<Finding>();
+        config.problems()
+                .forEach(problem -> findings.add(
+                        Finding.ofCluster(Severity.WARNING, problem.toString(), "edit " + StatusConfig.FILE)));
+        failures.forEach((server, reason) ->
+                findings.add(Finding.ofNode(Severity.WARNING, problem(server, reason), remedy(server))));
+        return findings;
     }
 
     private void export() {
