@@ -197,6 +197,10 @@ final class NodeFramework {
         }
     }
 
+    NodeProbe probe() {
+        return new FrameworkProbe(felix, options.mount().isPresent());
+    }
+
     /** Waits until somebody stops it. */
     void awaitStop() {
         try {

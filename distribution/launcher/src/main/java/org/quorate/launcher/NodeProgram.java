@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -50,22 +51,25 @@ public final class NodeProgram {
         }
         disableNameCache();
         var initial = new JvmState();
+        var service = SystemdNotifier.start();
         try (var mount = new MountProtection()) {
-            var code = runOrRollBack(distribution, request, mount);
+            var code = runOrRollBack(distribution, request, mount, service);
             while (code.isEmpty()) {
+                service.restarting();
                 initial.restore();
-                code = runOrRollBack(distribution, request, mount);
+                code = runOrRollBack(distribution, request, mount, service);
             }
+            service.stopping(Duration.ZERO);
             return code.getAsInt();
         }
     }
 
     /** Returns the exit code, or empty if the node must restart. */
-    private static OptionalInt runOrRollBack(Path distribution, NodeRequest request, MountProtection mount)
-            throws StartException {
+    private static OptionalInt runOrRollBack(
+            Path distribution, NodeRequest request, MountProtection mount, ServiceState service) throws StartException {
         var home = request.home();
         try {
-            int code = runOnce(distribution, request, mount);
+            int code = runOnce(distribution, request, mount, service);
             boolean again = Boolean.getBoolean(RESTART) || code != 0 && rollBackJoin(home, List.of());
             return again ? OptionalInt.empty() : OptionalInt.of(code);
         } catch (StartException e) {
@@ -90,7 +94,8 @@ public final class NodeProgram {
         return Logger.getLogger(NodeProgram.class.getName());
     }
 
-    private static int runOnce(Path distribution, NodeRequest request, MountProtection mount) throws StartException {
+    private static int runOnce(Path distribution, NodeRequest request, MountProtection mount, ServiceState service)
+            throws StartException {
         ProvisioningBridge.recover(request.home());
         NodeOptions options = NodeOptions.of(request); // recovery may have completed a join
         var members = options.isInCluster()
@@ -126,9 +131,10 @@ public final class NodeProgram {
             options.mount().ifPresent(mount::start);
             var framework = new NodeFramework(distribution, options);
             // The node may join the ring before all bundles have started.
-            StopSignal signal = StopSignal.handle(framework, lock, mount);
+            StopSignal signal = StopSignal.handle(framework, lock, mount, service);
             try {
                 framework.start();
+                service.started(framework.probe());
                 HeapLimit.guard();
                 JitPriority.raise();
                 framework.awaitStop();

@@ -18,8 +18,8 @@ final class StopSignal {
         this.hook = hook;
     }
 
-    static StopSignal handle(NodeFramework framework, HomeLock lock, MountProtection mount) {
-        var hook = new Thread(() -> stop(framework, lock, mount), "stop-signal");
+    static StopSignal handle(NodeFramework framework, HomeLock lock, MountProtection mount, ServiceState service) {
+        var hook = new Thread(() -> stop(framework, lock, mount, service), "stop-signal");
         Runtime.getRuntime().addShutdownHook(hook);
         return new StopSignal(hook);
     }
@@ -41,8 +41,9 @@ final class StopSignal {
         }
     }
 
-    private static void stop(NodeFramework framework, HomeLock lock, MountProtection mount) {
+    private static void stop(NodeFramework framework, HomeLock lock, MountProtection mount, ServiceState service) {
         LOG.info("shutdown requested");
+        service.stopping(BOUND);
         boolean inOrder = framework.stop(BOUND);
         if (!inOrder) {
             LOG.log(Level.WARNING, "shutdown did not finish within {0} s; terminating the process", BOUND.toSeconds());

@@ -1,5 +1,6 @@
 package org.quorate.ring;
 
+import java.time.Duration;
 import java.util.Map;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -8,6 +9,11 @@ import org.osgi.annotation.versioning.ProviderType;
 public interface ClusterRing {
     /** Returns the current state. Never blocks. */
     RingStatus status();
+
+    /** Returns whether the ring's thread runs a task within the timeout. An engine without such a thread returns true. */
+    default boolean respondsWithin(Duration timeout) {
+        return true;
+    }
 
     /** Returns the reason for each link of this node that is down because its address is not bound, by link number. */
     default Map<Integer, String> linkProblems() {

@@ -38,6 +38,9 @@ public final class TreeMount {
     private static final Logger LOG = System.getLogger(TreeMount.class.getName());
     private static final long CHECK_MILLIS = 500;
 
+    /** System property for the launcher's readiness notification. The mount table would also list a dead process's mount. */
+    private static final String MOUNTED = "quorate.mounted";
+
     @ObjectClassDefinition(name = "Cluster file system mount")
     @interface Config {
         @AttributeDefinition(
@@ -134,6 +137,7 @@ public final class TreeMount {
                             + " unmount it",
                     folder);
             var lost = session;
+            System.clearProperty(MOUNTED);
             session = null;
             events.tellNobody();
             lost.close();
@@ -169,11 +173,13 @@ public final class TreeMount {
         events.tell(next.listener());
         next.listener().allChanged(); // while nobody listened
         session = next;
+        System.setProperty(MOUNTED, "true");
     }
 
     @Deactivate
     synchronized void close() {
         active = false;
+        System.clearProperty(MOUNTED);
         checks.shutdown();
         events.tellNobody();
         if (session != null) {

@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
@@ -358,6 +360,14 @@ public final class TotemGroups
             }
         }
         return result;
+    }
+
+    @Override
+    public boolean respondsWithin(Duration timeout) {
+        var ran = new CompletableFuture<Boolean>();
+        host.execute(() -> ran.complete(true));
+        return ran.completeOnTimeout(false, timeout.toNanos(), TimeUnit.NANOSECONDS)
+                .join();
     }
 
     @Override

@@ -35,6 +35,7 @@ public final class NodeRuntime implements BundleActivator {
         context.addBundleListener(origins);
         context.registerService(FatalErrors.class, exit, null);
         context.registerService(NodeProcess.class, new LaunchedProcess(context), null);
+        new LauncherProbes(context).register();
         var handovers = new KeptHandovers(
                 () -> framework.getState() == Bundle.STOPPING,
                 time -> CompletableFuture.delayedExecutor(

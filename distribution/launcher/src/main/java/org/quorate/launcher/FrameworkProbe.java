@@ -1,0 +1,58 @@
+package org.quorate.launcher;
+
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.InvalidSyntaxException;
+
+/**
+ * Reads the state of a node from services of {@code org.quorate.node.runtime}. They have JDK types, because the launcher does not share
+ * classes with bundles.
+ *
+ * @param mounts whether the node was started with {@code --mount}
+ */
+record FrameworkProbe(Bundle framework, boolean mounts) implements NodeProbe {
+    /** System property that is true while the mount is served; set by {@code org.quorate.clusterfs.fuse}. */
+    private static final String MOUNTED = "quorate.mounted";
+
+    @Override
+    public boolean isStopping() {
+        return framework.getState() != Bundle.ACTIVE;
+    }
+
+    @Override
+    public boolean responds() {
+        return service(BooleanSupplier.class, "liveness")
+                .map(BooleanSupplier::getAsBoolean)
+                .orElse(true);
+    }
+
+    @Override
+    public boolean lacksMount() {
+        return mounts && !Boolean.getBoolean(MOUNTED);
+    }
+
+    @Override
+    public String status() {
+        return service(Supplier.class, "status")
+                .map(status -> String.valueOf(status.get()))
+                .orElse("running");
+    }
+
+    /** Returns empty while the bundle is being replaced. */
+    private <T> Optional<T> service(Class<T> type, String name) {
+        var context = framework.getBundleContext();
+        try {
+            return context == null
+                    ? Optional.empty()
+                    : context.getServiceReferences(type, "(quorate.probe=" + name + ")").stream()
+                            .findFirst()
+                            .map(context::getService);
+        } catch (IllegalStateException _) {
+            return Optional.empty(); // the framework has just stopped
+        } catch (InvalidSyntaxException e) {
+            throw new IllegalArgumentException(name, e);
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package org.quorate.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ServiceStateTest {
+    private final List<String> sent = new ArrayList<>();
+    private long nanos;
+    private final ServiceState state = new ServiceState(text -> sent.addAll(text.lines().toList()), () -> nanos);
+    private final FakeNode node = new FakeNode();
+
+    private static final class FakeNode implements NodeProbe {
+        boolean stopping;
+        boolean responds = true;
+        boolean lacksMount;
+        String status = "not quorate";
+
+        @Override
+        public boolean isStopping() {
+            return stopping;
+        }
+
+        @Override
+        public boolean responds() {
+            return responds;
+        }
+
+        @Override
+        public boolean lacksMount() {
+            return lacksMount;
+        }
+
+        @Override
+        public String status() {
+            return status;
+        }
+    }
+
+    private List<String> poll() {
+        sent.clear();
+        state.poll();
+        return sent;
+    }
+
+    @Test
+    void theNodeIsReadyOnceItIsMountedEvenWithoutQuorum() {
+        assertThat(poll()).contains("STATUS=starting").doesNotContain("READY=1");
+        node.lacksMount = true;
+        state.started(node);
+        assertThat(poll()).doesNotContain("READY=1");
+        node.lacksMount = false;
+        assertThat(poll()).containsExactly("WATCHDOG=1", "READY=1", "STATUS=not quorate");
+        assertThat(poll()).containsExactly("WATCHDOG=1");
+    }
+
+    @Test
+    void aFailedMountDelaysReadinessAndStaysInTheStatus() {
+        node.lacksMount = true;
+        state.started(node);
+        nanos += ServiceState.MOUNT_TIMEOUT.toNanos();
+        assertThat(poll()).contains("READY=1", "STATUS=not mounted; not quorate");
+    }
+
+    @Test
+    void aRingThatHangsGetsNoKeepAlive() {
+        state.started(node);
+        poll();
+        node.responds = false;
+        assertThat(poll()).containsExactly("STATUS=the ring thread does not respond");
+        node.responds = true;
+        assertThat(poll()).contains("WATCHDOG=1");
+    }
+
+    @Test
+    void aRestartInTheProcessIsAReloadAndNotAStop() {
+        state.started(node);
+        poll();
+        node.stopping = true;
+        assertThat(poll()).contains("WATCHDOG=1").doesNotContain("STOPPING=1");
+        state.restarting();
+        assertThat(sent).contains("RELOADING=1");
+        assertThat(poll()).contains("WATCHDOG=1").doesNotContain("READY=1");
+        state.started(new FakeNode());
+        assertThat(poll()).contains("READY=1");
+    }
+
+    @Test
+    void aRestartThatHangsGetsNoKeepAlive() {
+        state.restarting();
+        nanos += ServiceState.TRANSITION_TIMEOUT.toNanos();
+        assertThat(poll()).isEmpty();
+    }
+
+    @Test
+    void aStopExtendsTheTimeoutAndIsTheLastNotification() {
+        state.started(node);
+        state.stopping(Duration.ofSeconds(100));
+        assertThat(sent).containsExactly("STOPPING=1", "EXTEND_TIMEOUT_USEC=110000000", "STATUS=stopping");
+        assertThat(poll()).isEmpty();
+    }
+
+    @Test
+    void aStatusIsOneLine() {
+        node.status = "a\nb";
+        state.started(node);
+        assertThat(poll()).contains("STATUS=a b");
+    }
+}
