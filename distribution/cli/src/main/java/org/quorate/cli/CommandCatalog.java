@@ -9,6 +9,7 @@ import org.quorate.cli.client.CorosyncTool;
 import org.quorate.cli.client.CorosyncToolHelp;
 import org.quorate.cli.client.PvecmProgram;
 import org.quorate.cli.client.ShellProgram;
+import org.quorate.cli.client.WaitQuorateCommand;
 import org.quorate.cli.netcheck.NetcheckCommand;
 import org.quorate.cli.options.CommandGroup;
 import org.quorate.cli.plugin.PluginProgram;
@@ -25,6 +26,7 @@ public final class CommandCatalog {
         for (var name : List.of("node", "shell", "export", "import", "netcheck")) {
             commands.put(name, command(name));
         }
+        commands.put("wait-quorate", command("wait-quorate"));
         commands.put("plugin", PluginProgram.group());
         commands.put("pvecm", PvecmProgram.group());
         CorosyncTool.NAMES.forEach(name -> commands.put(name, CorosyncToolHelp.completionSpec(name)));
@@ -43,6 +45,7 @@ public final class CommandCatalog {
     static Callable<Integer> command(String name) throws StartException {
         return switch (name) {
             case "node" -> new NodeCommand();
+            case "wait-quorate" -> new WaitQuorateCommand();
             case "shell" -> new ShellProgram();
             case "export", "import" -> TransferProgram.of(name);
             case "netcheck" -> new NetcheckCommand();

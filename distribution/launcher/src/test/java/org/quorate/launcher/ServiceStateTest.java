@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 class ServiceStateTest {
     private final List<String> sent = new ArrayList<>();
     private long nanos;
-    private final ServiceState state = new ServiceState(text -> sent.addAll(text.lines().toList()), () -> nanos);
+    private final ServiceState state =
+            new ServiceState(text -> sent.addAll(text.lines().toList()), () -> nanos);
     private final FakeNode node = new FakeNode();
 
     private static final class FakeNode implements NodeProbe {

@@ -17,8 +17,9 @@ import picocli.CommandLine.Option;
 /** {@code quorate wait-quorate}. */
 @Command(
         header = "Wait until the node is quorate.",
-        description = "Returns when the node is quorate, its cluster file system is synchronized, and its mount exists if it has one."
-                + " Also waits for a node that is not running yet. The exit code is 1 after the timeout.")
+        description =
+                "Returns when the node is quorate, its cluster file system is synchronized, and its mount exists if it has one."
+                        + " Also waits for a node that is not running yet. The exit code is 1 after the timeout.")
 public final class WaitQuorateCommand implements Callable<Integer> {
     private static final String PROGRAM = "quorate wait-quorate";
     private static final Duration POLL = Duration.ofMillis(500);
@@ -29,7 +30,10 @@ public final class WaitQuorateCommand implements Callable<Integer> {
     @Option(names = "--home", paramLabel = "DIR", description = "Home directory of the node. Default: $QUORATE_HOME.")
     private @Nullable String home;
 
-    @Option(names = "--timeout", paramLabel = "S", description = "Give up after this many seconds. Default: 0, no limit.")
+    @Option(
+            names = "--timeout",
+            paramLabel = "S",
+            description = "Give up after this many seconds. Default: 0, no limit.")
     @Range(min = 0, max = Integer.MAX_VALUE)
     private int timeoutSeconds;
 

@@ -11,13 +11,16 @@ class WaitQuorateCommandTest {
     @Test
     void quorumASynchronizedFileSystemAndTheMountAreAllRequired() {
         assertThat(missing(USABLE)).isEmpty();
-        assertThat(missing(USABLE.replace("quorate=yes", "quorate=no")).orElseThrow()).contains("not quorate");
+        assertThat(missing(USABLE.replace("quorate=yes", "quorate=no")).orElseThrow())
+                .contains("not quorate");
         assertThat(missing(USABLE.replace("synced", "none")).orElseThrow()).contains("not synchronized");
-        assertThat(missing(USABLE.replace("mounted=yes", "mounted=no")).orElseThrow()).contains("not mounted");
+        assertThat(missing(USABLE.replace("mounted=yes", "mounted=no")).orElseThrow())
+                .contains("not mounted");
     }
 
     @Test
     void aNodeWithoutAMountNeedsNone() {
-        assertThat(missing("quorate=yes\ntree=synced\nmount=none\nmounted=no\n")).isEmpty();
+        assertThat(missing("quorate=yes\ntree=synced\nmount=none\nmounted=no\n"))
+                .isEmpty();
     }
 }

@@ -128,11 +128,13 @@ public record DemoNode(Path directory, int number) {
         }
     }
 
-    /** Returns the last lines of the process output. */
+    /** Returns the last lines of the process output, without the program name that the caller adds again. */
     public List<String> lastOutput() {
         try {
             List<String> lines = Files.readAllLines(console());
-            return lines.subList(Math.max(0, lines.size() - 5), lines.size());
+            return lines.subList(Math.max(0, lines.size() - 5), lines.size()).stream()
+                    .map(line -> line.replaceFirst("^quorate: ", ""))
+                    .toList();
         } catch (IOException _) {
             return List.of();
         }
