@@ -12,6 +12,11 @@
   <name>Quorate :: distribution</name>
   <description>The program as a folder, target/quorate: bin, lib and the bundles that quorate.bndrun names</description>
 
+  <properties>
+    <packages.phase>none</packages.phase>
+    <packages.options />
+  </properties>
+
   <!-- The repository of the resolver: what is not here cannot become a run bundle. -->
   <dependencies>
     <dependency>
@@ -459,6 +464,28 @@
         </executions>
       </plugin>
       <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+        <version>2.9.1</version>
+        <executions>
+          <execution>
+            <id>sbom</id>
+            <phase>${packages.phase}</phase>
+            <goals>
+              <goal>makeBom</goal>
+            </goals>
+            <configuration>
+              <projectType>application</projectType>
+              <includeProvidedScope>false</includeProvidedScope>
+              <outputFormat>json</outputFormat>
+              <outputName>quorate-${project.version}.cdx</outputName>
+              <skipAttach>true</skipAttach>
+              <skipNotDeployed>false</skipNotDeployed>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
@@ -511,8 +538,58 @@
               </arguments>
             </configuration>
           </execution>
+          <execution>
+            <id>packages</id>
+            <phase>${packages.phase}</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${project.basedir}/packaging/build.sh</executable>
+              <commandlineArgs>${packages.options} ${project.version} "${project.build.directory}"</commandlineArgs>
+              <environmentVariables>
+                <JAVA_HOME>${java.home}</JAVA_HOME>
+              </environmentVariables>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Writes the tar archive, the Debian packages and the SBOM. Builds with unit tests omit them to save time. -->
+      <id>packages</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+        </property>
+      </activation>
+      <properties>
+        <packages.phase>package</packages.phase>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The system tests install the packages. -->
+      <id>system</id>
+      <properties>
+        <packages.phase>package</packages.phase>
+        <packages.options>--fast</packages.options>
+      </properties>
+    </profile>
+    <profile>
+      <id>extended</id>
+      <activation>
+        <property>
+          <name>quorate.long</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <packages.phase>package</packages.phase>
+        <packages.options>--fast</packages.options>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -1,5 +1,5 @@
 # Sourced by the scripts in bin: sets java to a JDK or JRE 25, whatever the default Java of the machine is.
-# JAVA_HOME counts if it is 25; else the first one in the usual places. Reads the file "release", starts nothing.
+# The order is: the runtime of the distribution, JAVA_HOME, the usual places. Only reads the file "release" of each.
 
 is25() {
     [ -x "$1/bin/java" ] && [ -r "$1/release" ] || return 1
@@ -10,8 +10,8 @@ is25() {
 }
 
 java=
-for candidate in "${JAVA_HOME:-}" /usr/lib/jvm/*25* /opt/java/*25* /opt/jdk*25* "$HOME"/.sdkman/candidates/java/25* \
-    /Library/Java/JavaVirtualMachines/*25*/Contents/Home; do
+for candidate in "$distribution/runtime" "${JAVA_HOME:-}" /usr/lib/jvm/*25* /opt/java/*25* /opt/jdk*25* \
+    "${HOME:-}"/.sdkman/candidates/java/25* /Library/Java/JavaVirtualMachines/*25*/Contents/Home; do
     if [ -n "$candidate" ] && is25 "$candidate"; then java=$candidate/bin/java; break; fi
 done
 if [ -z "$java" ]; then

@@ -13,8 +13,11 @@ node=$distribution/lib/node.jsa
 client=$distribution/lib/client.aot
 
 . "$distribution/lib/java25.sh"
-"$java" -XX:TieredStopAtLevel=1 "$(dirname -- "$0")/UpgradeClassFiles.java" "$distribution/lib/picocli.jar" \
-    || echo "picocli is not archived, pvecm will start slower" >&2
+# The packages copy the upgraded jar, and their runtime has no compiler.
+if [ ! -d "$distribution/runtime" ]; then
+    "$java" -XX:TieredStopAtLevel=1 "$(dirname -- "$0")/UpgradeClassFiles.java" "$distribution/lib/picocli.jar" \
+        || echo "picocli is not archived, pvecm will start slower" >&2
+fi
 key=$(cat "$distribution"/lib/*.jar "$distribution"/system/*.jar "$distribution/bin/quorate" \
     "$(dirname -- "$(dirname -- "$java")")/release" | sha256sum | cut -c1-32)
 if [ -f "$cache/$key.jsa" ] && [ -f "$cache/$key.aot" ]; then

@@ -33,6 +33,7 @@ public final class CommandCatalog {
         for (var name : tools().map(Tools::names).orElse(List.of())) {
             commands.put(name, command(name));
         }
+        commands.put("version", command("version"));
         commands.put("help", command("help"));
         return new CommandGroup(
                 "quorate",
@@ -49,6 +50,7 @@ public final class CommandCatalog {
             case "shell" -> new ShellProgram();
             case "export", "import" -> TransferProgram.of(name);
             case "netcheck" -> new NetcheckCommand();
+            case "version", "--version" -> new VersionCommand();
             case "help", "--help", "-h" -> new HelpCommand();
             default ->
                 tools().filter(tools -> tools.names().contains(name))

@@ -53,6 +53,9 @@ public final class Main {
     public static int run(List<String> arguments) throws StartException {
         String command = arguments.isEmpty() ? "help" : arguments.getFirst();
         List<String> rest = arguments.isEmpty() ? arguments : arguments.subList(1, arguments.size());
+        if (rest.equals(List.of("--version")) && (command.equals("pvecm") || CorosyncTool.NAMES.contains(command))) {
+            return new VersionCommand().call();
+        }
         return switch (command) {
             case "pvecm" -> PvecmProgram.run(rest);
             case "plugin" -> PluginProgram.run(rest);

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.quorate.cli.options.HomeOption;
 import org.quorate.launcher.NodeProgram;
 import org.quorate.launcher.NodeRequest;
 import org.quorate.launcher.StartException;
@@ -23,9 +24,8 @@ final class NodeCommand implements Callable<Integer> {
     @Option(
             names = "--home",
             paramLabel = "DIR",
-            required = true,
-            description = "Home directory of the node. It is created if it does not exist.")
-    private Path home = Path.of("");
+            description = "Home directory of the node. It is created if it does not exist. Default: $QUORATE_HOME.")
+    private @Nullable Path home;
 
     @Option(
             names = "--config",
@@ -88,7 +88,7 @@ final class NodeCommand implements Callable<Integer> {
 
     NodeRequest request() throws StartException {
         return new NodeRequest(
-                home,
+                HomeOption.resolve("quorate node", home),
                 Optional.ofNullable(config),
                 Optional.ofNullable(name),
                 Optional.ofNullable(mount),

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import org.quorate.cli.options.HomeOption;
 import org.quorate.input.LimitedInput;
 import org.quorate.launcher.StartException;
 import org.quorate.shell.wire.FrameChannel;
@@ -12,8 +13,6 @@ import org.quorate.shell.wire.ShellSocket;
 
 /** Connects to the shell socket of the node in a home directory. */
 final class NodeSocket {
-    private static final String HOME = "QUORATE_HOME";
-
     /** For a node that was started a moment ago, on a slow machine. */
     private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
@@ -23,7 +22,7 @@ final class NodeSocket {
 
     /** Whether the environment names the home of a node. */
     static boolean isGiven() {
-        return System.getenv(HOME) != null;
+        return HomeOption.fromEnvironment().isPresent();
     }
 
     /**
@@ -32,10 +31,7 @@ final class NodeSocket {
      * @param program for messages
      */
     static Path home(String program, Optional<String> given) throws StartException {
-        return given.or(() -> Optional.ofNullable(System.getenv(HOME)))
-                .map(text -> Path.of(text).toAbsolutePath().normalize())
-                .orElseThrow(() -> StartException.usage(
-                        program + ": --home DIR is missing; give it, or set " + HOME + " to the home of the node"));
+        return HomeOption.resolve(program, given.map(Path::of).orElse(null));
     }
 
     /**
@@ -82,7 +78,16 @@ final class NodeSocket {
         if (isRunning(home)) {
             return "the node in " + home + " is starting or stopping; try again in a moment";
         }
+        if (isPackagedHome(home)) {
+            return "no node runs in " + home + "; start it with 'systemctl start quorate'";
+        }
         return "no node runs in " + home + "; start it with 'quorate node --home " + home + "'";
+    }
+
+    /** Returns whether this is the home of quorate.service, which {@code lib/packaged.sh} names. */
+    private static boolean isPackagedHome(Path home) {
+        var packaged = System.getenv("QUORATE_SYSTEM_HOME");
+        return packaged != null && home.equals(Path.of(packaged));
     }
 
     private static boolean isClosed(Path run) {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.quorate.cli.options.HomeOption;
 import org.quorate.input.LimitedInput;
 import org.quorate.launcher.StartException;
 import org.quorate.shell.wire.Frame;
@@ -26,8 +27,8 @@ import picocli.CommandLine.Option;
                 "Without -c, the shell is interactive on a terminal; otherwise standard input is run as one script."
                         + " The exit code is that of the command.")
 public final class ShellProgram implements Callable<Integer> {
-    @Option(names = "--home", paramLabel = "DIR", required = true, description = "Home directory of the node.")
-    private Path home = Path.of("");
+    @Option(names = "--home", paramLabel = "DIR", description = "Home directory of the node. Default: $QUORATE_HOME.")
+    private @Nullable Path givenHome;
 
     @Option(names = "-c", paramLabel = "COMMAND", description = "Run this command and exit.")
     private @Nullable String commandText;
@@ -37,6 +38,7 @@ public final class ShellProgram implements Callable<Integer> {
 
     @Override
     public Integer call() throws StartException {
+        var home = HomeOption.resolve("quorate shell", givenHome);
         var command = Optional.ofNullable(commandText);
         if (json) {
             command = Optional.of(CommandClient.json(command.orElseThrow(() ->

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.options.Commands;
+import org.quorate.cli.options.HomeOption;
 import org.quorate.clusterfs.service.Rows;
 import org.quorate.clusterfs.sqlite.TreeFile;
 import org.quorate.clusterfs.tree.Tree;
@@ -34,7 +35,7 @@ public abstract class TransferProgram implements Callable<Integer> {
     @Option(
             names = "--home",
             paramLabel = "DIR",
-            description = "Use the cluster file system of the node in this home directory.")
+            description = "Use the cluster file system of the node in this home directory. Default: $QUORATE_HOME.")
     private @Nullable Path homeDirectory;
 
     @Option(names = "--db", paramLabel = "FILE", description = "Use this config.db instead of a node.")
@@ -91,6 +92,9 @@ public abstract class TransferProgram implements Callable<Integer> {
 
     @Override
     public Integer call() throws StartException {
+        if (homeDirectory == null && database == null) {
+            homeDirectory = HomeOption.fromEnvironment().orElse(null);
+        }
         if ((homeDirectory == null) == (database == null)) {
             throw StartException.usage(
                     command + ": give --home DIR of a node or --db FILE, but not both; see '" + command + " --help'");

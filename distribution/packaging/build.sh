@@ -1,0 +1,61 @@
+#!/bin/sh
+# Usage: build.sh [--fast] [--no-archives] VERSION TARGET
+#
+# Packages the distribution TARGET/quorate with a Java runtime. Writes the tar archive and the two Debian packages into TARGET.
+#   --fast         compress with the lowest level
+#   --no-archives  do not start a node to record the class archives
+set -eu
+umask 022
+export LC_ALL=C.UTF-8
+here=$(dirname -- "$(readlink -f -- "$0")")
+
+gzip_level=6
+zstd_level=12
+archives=true
+while [ $# -gt 2 ]; do
+    case $1 in
+        --fast) gzip_level=1 zstd_level=1 ;;
+        --no-archives) archives=false ;;
+        *) break ;;
+    esac
+    shift
+done
+if [ $# -ne 2 ] || [ ! -x "$2/quorate/bin/quorate" ]; then
+    echo "usage: build.sh [--fast] [--no-archives] VERSION TARGET; TARGET/quorate must be a built distribution" >&2
+    exit 2
+fi
+version=$1
+target=$(readlink -f -- "$2")
+work=$target/packaging
+stage=$work/stage
+program=$stage/quorate-$version
+
+rm -rf "$stage"
+rm -f "$target"/quorate-*.tar.gz "$target"/quorate_*.deb "$target"/quorate-compat_*.deb
+mkdir -p "$stage"
+cp -a "$target/quorate" "$program"
+cp "$here/../../LICENSE" "$program"
+if [ -f "$target/quorate-$version.cdx.json" ]; then
+    cp "$target/quorate-$version.cdx.json" "$program/share/quorate.cdx.json"
+fi
+
+"$here/runtime.sh" "$target/quorate" "$work/runtime"
+cp -a "$work/runtime" "$program/runtime"
+rm "$program/runtime/.key"
+
+# A class archive is valid only for the runtime that recorded it.
+rm -f "$program/lib/node.jsa" "$program/lib/client.aot"
+if $archives; then
+    "$here/../src/build/archive.sh" "$program" "$work/archive"
+fi
+chmod -R u+w,go=u-w "$program"
+find "$program/lib" "$program/runtime" -type f \( -name '*.sh' -o -name '*.so' -o -name '*.jsa' -o -name '*.aot' \) -exec chmod 644 {} +
+
+tar -C "$stage" --sort=name --owner=0 --group=0 --numeric-owner -I "gzip -n -$gzip_level" \
+    -cf "$target/quorate-$version.tar.gz" "quorate-$version"
+if command -v dpkg-deb >/dev/null 2>&1; then
+    "$here/debian.sh" "$version" "$program" "$target" "$zstd_level"
+else
+    echo "dpkg-deb is not installed, so only the tar archive was written; install dpkg to build the Debian packages" >&2
+fi
+rm -rf "$stage"
