@@ -124,6 +124,7 @@ public final class NodeProgram {
                                 + " to create or join a cluster",
                         options.config());
             }
+            members.map(LoopbackCheck::warnings).orElse(List.of()).forEach(log::warning);
             if (options.safeMode()) {
                 log.warning(
                         "safe mode: no plugin is started and no built-in bundle is replaced; restart without --safe-mode to use them");

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         header = "Join this node to an existing cluster.",
         description =
-                "Checks this node, the cluster and the network, then fetches corosync.conf and authkey from HOST. The cluster file system of this node is replaced; its previous files are kept as backups. A running standalone node restarts as a member. Without --token or --use_ssh, the password of root@pam is read from the terminal or standard input.")
+                "Checks this node, the cluster and the network, then fetches corosync.conf and authkey from HOST. The cluster file system of this node is replaced; its previous files are kept as backups. A running standalone node restarts as a member. Without --fingerprint, it shows the fingerprint of HOST and asks for yes or no. Without --token or --use_ssh, it then asks for the password of root@pam. The answers are read from the terminal or standard input.")
 final class JoinCommand implements Callable<Integer> {
     private static final String NAME = "pvecm add";
 

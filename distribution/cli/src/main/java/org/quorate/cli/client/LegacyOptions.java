@@ -7,8 +7,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.quorate.config.LocalAddresses;
+import org.quorate.launcher.ProvisioningBridge;
 import org.quorate.launcher.StartException;
+import org.quorate.provisioning.ProvisioningException;
+import org.quorate.provisioning.operation.LinkAddresses;
 
 /**
  * Normalizes the spellings of Proxmox VE's {@code pvecm} before picocli parses them: long options with one dash, the option names of
@@ -26,7 +28,7 @@ final class LegacyOptions {
 
     private static final String END = "--";
 
-    private final LocalAddresses machine;
+    private final LinkAddresses addresses;
     private final Consumer<String> warnings;
     private final List<String> normalized = new ArrayList<>();
 
@@ -34,10 +36,11 @@ final class LegacyOptions {
     private final TreeMap<String, String> networks = new TreeMap<>();
 
     private @Nullable String rrpMode;
+    private boolean hasRingOption;
 
     /** @param warnings receives a message for each option that is ignored or reinterpreted */
-    LegacyOptions(LocalAddresses machine, Consumer<String> warnings) {
-        this.machine = machine;
+    LegacyOptions(LinkAddresses addresses, Consumer<String> warnings) {
+        this.addresses = addresses;
         this.warnings = warnings;
     }
 
@@ -62,6 +65,7 @@ final class LegacyOptions {
         for (var network : networks.entrySet()) {
             bind(network.getKey(), network.getValue());
         }
+        defaultRingZero();
         if (rrpMode != null) {
             mode(rrpMode);
         }
@@ -71,6 +75,7 @@ final class LegacyOptions {
     private void normalizeOption(String name, String value, ListIterator<String> word) throws StartException {
         var ring = RING.matcher(name);
         var network = NETWORK.matcher(name);
+        hasRingOption |= ring.matches() || network.matches();
         if (PvecmFlags.has(name)) {
             if (PvecmFlags.isOn(name, value, word)) {
                 normalized.add("--" + name);
@@ -108,7 +113,7 @@ final class LegacyOptions {
         var network = Network.of(text)
                 .orElseThrow(() -> StartException.usage(
                         option + ": must be an address of this machine, or a network as 10.0.0.0/24"));
-        var address = network.of(machine).stream()
+        var address = network.of(addresses.machine()).stream()
                 .findFirst()
                 .orElseThrow(() -> StartException.usage(
                         option + ": this machine has no address in that network; give " + link + " ADDRESS"))
@@ -116,6 +121,18 @@ final class LegacyOptions {
         normalized.addFirst(link + "=" + address);
         warnings.accept(option + " is interpreted as " + link + " " + address
                 + ", the address of this machine in that network");
+    }
+
+    /** In corosync 2, ring 0 always exists. In contrast, {@code --link1} alone means a cluster with only that link. */
+    private void defaultRingZero() throws StartException {
+        boolean isLocalNode = normalized.contains("create") || normalized.contains("add");
+        if (hasRingOption && isLocalNode && !links().isEmpty() && !links().contains(LINK + 0)) {
+            try {
+                normalized.addFirst(LINK + "0=" + addresses.defaultAddress("pvecm: ring 0"));
+            } catch (ProvisioningException e) {
+                throw ProvisioningBridge.translate(e);
+            }
+        }
     }
 
     /** Converts {@code rrp_mode} into a link mode. */

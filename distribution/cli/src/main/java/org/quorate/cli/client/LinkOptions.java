@@ -14,7 +14,7 @@ final class LinkOptions {
             names = "--link0",
             paramLabel = "ADDR",
             description =
-                    "Address of this node on link 0, as ADDRESS or ADDRESS,priority=N. The working link with the highest priority carries the traffic. Default: the address of the host name.")
+                    "Address of this node on link 0, as ADDRESS or ADDRESS,priority=N. A host name is resolved, and its address is stored. The working link with the highest priority carries the traffic. Default: the address of the host name.")
     private @Nullable String link0;
 
     @Option(names = "--link1", paramLabel = "ADDR", description = "Address of this node on link 1.")

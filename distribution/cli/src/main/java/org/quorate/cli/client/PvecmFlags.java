@@ -11,8 +11,8 @@ final class PvecmFlags {
             Set.of("force", "get_migration_ip", "run-command", "silent", "unmerge-known-hosts", "use_ssh");
 
     /** These never consume the next argument, so that {@code expected --json 1} sets one vote. */
-    private static final Set<String> QUORATE_FLAGS =
-            Set.of("dry-run", "help", "json", "keep-guests", "long", "multicast", "verbose");
+    private static final Set<String> QUORATE_FLAGS = Set.of(
+            "dry-run", "help", "json", "keep-guests", "long", "multicast", "no-password-login", "verbose", "yes");
 
     private static final Set<String> ON = Set.of("1", "yes", "true");
     private static final Set<String> OFF = Set.of("0", "no", "false");

@@ -7,8 +7,8 @@ import java.util.concurrent.Callable;
 import org.quorate.cli.netcheck.NetcheckCommand;
 import org.quorate.cli.options.CommandGroup;
 import org.quorate.cli.options.Commands;
-import org.quorate.config.LocalAddresses;
 import org.quorate.launcher.StartException;
+import org.quorate.provisioning.operation.LinkAddresses;
 
 /** Dispatches {@code pvecm}. Exit code 2 means "not quorate", so every error has exit code 1. */
 public final class PvecmProgram {
@@ -31,6 +31,7 @@ public final class PvecmProgram {
             NETCHECK,
             "keygen",
             "sshkeys",
+            "sshsetup",
             "mtunnel",
             "qdevice",
             "apiver",
@@ -47,7 +48,7 @@ public final class PvecmProgram {
         boolean keepExitCode = false;
         try {
             var arguments =
-                    new ArrayList<>(new LegacyOptions(LocalAddresses.system(), System.err::println).normalized(given));
+                    new ArrayList<>(new LegacyOptions(LinkAddresses.system(), System.err::println).normalized(given));
             int index = commandIndex(arguments);
             if (index < 0) {
                 System.out.print(arguments.contains("--verbose") ? group().fullHelp() : group().help());
@@ -94,6 +95,7 @@ public final class PvecmProgram {
 
             case "import" -> new ImportProgram();
             case "sshkeys" -> new SshKeysProgram();
+            case "sshsetup" -> new SshSetupCommand();
             case "qdevice" -> new QDeviceProgram();
             case "mtunnel" -> new TunnelProgram();
             case "keygen" -> new KeygenCommand();

@@ -6,6 +6,7 @@ import java.io.ByteArrayInputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,15 +44,21 @@ final class SshKeysProgram implements Callable<Integer> {
 
     @Override
     public Integer call() throws StartException {
+        var command = common.json() ? CommandClient.json("pvecm:sshkeys") : "pvecm:sshkeys";
+        return publish(common.home(), command, users, hosts, new FileOutputStream(FileDescriptor.out));
+    }
+
+    /** Passes the public keys of both directories to a shell command of the node, and returns its exit code. */
+    static int publish(Path home, String command, Path users, Path hosts, OutputStream output) throws StartException {
         var lines = new ArrayList<String>();
         keys(users, "id_*.pub", "create one with 'ssh-keygen -t ed25519'").forEach(key -> lines.add("user " + key));
         keys(hosts, "ssh_host_*_key.pub", "install an SSH server, which creates them")
                 .forEach(key -> lines.add("host " + key));
         return CommandClient.run(
-                common.home(),
-                common.json() ? CommandClient.json("pvecm:sshkeys") : "pvecm:sshkeys",
+                home,
+                command,
                 new ByteArrayInputStream((String.join("\n", lines) + "\n").getBytes(UTF_8)),
-                new FileOutputStream(FileDescriptor.out),
+                output,
                 new FileOutputStream(FileDescriptor.err));
     }
 

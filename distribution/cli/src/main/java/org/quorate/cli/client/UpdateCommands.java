@@ -2,6 +2,9 @@ package org.quorate.cli.client;
 
 import org.jspecify.annotations.Nullable;
 import org.quorate.launcher.StartException;
+import org.quorate.provisioning.Link;
+import org.quorate.provisioning.ProvisioningException;
+import org.quorate.provisioning.operation.LinkAddresses;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -93,20 +96,38 @@ final class UpdateCommands {
         @Override
         ShellCommand shellCommand() throws StartException {
             return new ShellCommand("addnode")
-                    .option("--link0", link0)
-                    .option("--link1", link1)
-                    .option("--link2", link2)
-                    .option("--link3", link3)
-                    .option("--link4", link4)
-                    .option("--link5", link5)
-                    .option("--link6", link6)
-                    .option("--link7", link7)
+                    .option("--link0", resolved("--link0", link0))
+                    .option("--link1", resolved("--link1", link1))
+                    .option("--link2", resolved("--link2", link2))
+                    .option("--link3", resolved("--link3", link3))
+                    .option("--link4", resolved("--link4", link4))
+                    .option("--link5", resolved("--link5", link5))
+                    .option("--link6", resolved("--link6", link6))
+                    .option("--link7", resolved("--link7", link7))
                     .option("--nodeid", nodeId)
                     .option("--votes", votes)
-                    .option("--new_node_ip", address)
+                    .option("--new_node_ip", resolved("--new_node_ip", address))
                     .option("--apiversion", apiVersion)
                     .flag("--force", force)
                     .argument(node);
+        }
+
+        /** Replaces a host name with its address. The node reports any other mistake in the value. */
+        private static @Nullable String resolved(String option, @Nullable String value) throws StartException {
+            if (value == null) {
+                return null;
+            }
+            var link = Link.parse(value);
+            if (link.isEmpty()) {
+                return value;
+            }
+            try {
+                var address = LinkAddresses.system()
+                        .resolve(option, link.get().address(), MembershipCommands.warnings("pvecm addnode")::warning);
+                return address + value.replaceFirst("^[^,]*", "");
+            } catch (ProvisioningException e) {
+                throw StartException.usage("pvecm addnode: " + e.getMessage());
+            }
         }
     }
 

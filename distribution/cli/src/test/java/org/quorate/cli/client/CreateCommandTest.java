@@ -62,6 +62,15 @@ class CreateCommandTest {
                         "token_coefficient: 650");
     }
 
+    @Test
+    void aHostNameIsStoredAsItsAddress() throws Exception {
+        assertThat(pvecm("home", "create c --name n1 --link0 localhost,priority=5"))
+                .isZero();
+        assertThat(directory.resolve("home/etc/corosync.conf"))
+                .content()
+                .contains("ring0_addr: 127.0.0.1", "knet_link_priority: 5");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -3,6 +3,7 @@ package org.quorate.cli.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +49,21 @@ class JoinCommandTest {
                 .hasMessageContaining("192.0.2.1 is not an address of this machine")
                 .hasMessageContaining("127.0.0.1:1 does not respond");
         assertThat(home.resolve("etc/authkey")).doesNotExist();
+    }
+
+    @Test
+    void noPasswordIsReadForAnUnreachableMember() {
+        var input = System.in;
+        var password = new ByteArrayInputStream(new byte[] {'x', '\n'});
+        System.setIn(password);
+        try {
+            assertThatThrownBy(() -> PvecmProgram.run(List.of(
+                            "--home", home.toString(), "add", "127.0.0.1:1", "--name", "n2", "--link0", "127.0.0.1")))
+                    .hasMessageContaining("127.0.0.1:1 does not respond");
+        } finally {
+            System.setIn(input);
+        }
+        assertThat(password.available()).isEqualTo(2);
     }
 
     @Test

@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.cli.netcheck.LinkCheck;
@@ -107,6 +110,30 @@ class LeaveCommandTest {
         leave();
         assertStandalone();
         ClusterFiles.check("pvecm create", home);
+    }
+
+    /** The packages link {@code etc} to a directory that may be on another file system. */
+    @Test
+    void aLinkedConfigurationDirectoryIsKept(@TempDir(factory = InMemory.class) Path etc) throws Exception {
+        for (var name : List.of("corosync.conf", "authkey")) {
+            Files.move(home.resolve("etc").resolve(name), etc.resolve(name));
+        }
+        Files.delete(home.resolve("etc"));
+        Files.createSymbolicLink(home.resolve("etc"), etc);
+        leave("--force", "--keep-guests");
+        assertStandalone();
+        assertThat(etc).isEmptyDirectory();
+        PvecmProgram.run(List.of("--home", home.toString(), "create", "c", "--name", "n1", "--link0", "127.0.0.1"));
+        assertThat(etc.resolve("authkey")).exists();
+        assertThat(home.resolve("etc")).isSymbolicLink();
+    }
+
+    static final class InMemory implements TempDirFactory {
+        @Override
+        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension)
+                throws IOException {
+            return Files.createTempDirectory(Path.of("/dev/shm"), "quorate-etc");
+        }
     }
 
     @Test

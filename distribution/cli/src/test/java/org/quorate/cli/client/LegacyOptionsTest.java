@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.config.LocalAddresses;
 import org.quorate.launcher.StartException;
+import org.quorate.provisioning.operation.LinkAddresses;
 
 class LegacyOptionsTest {
     private final List<String> warnings = new ArrayList<>();
@@ -18,7 +19,10 @@ class LegacyOptionsTest {
     @ParameterizedTest
     @CsvSource({
         "create c -bindnet0_addr 10.10.1.151 -ring0_addr one-corosync, create c --link0 one-corosync",
-        "create c --bindnet1_addr=10.10.1.0 --ring1_addr=10.10.1.1 -rrp_mode passive, create c --link1=10.10.1.1",
+        "create c --bindnet1_addr=10.10.1.0 --ring1_addr=10.10.1.1 -rrp_mode passive, --link0=10.20.3.4 create c --link1=10.10.1.1",
+        "create c -ring1_addr b -rrp_mode active, --link_mode=active --link0=10.20.3.4 create c --link1 b",
+        "add h -ring1_addr b, --link0=10.20.3.4 add h --link1 b",
+        "create c --link1 b, create c --link1 b",
         "add 10.0.0.1 -ring0_addr 10.0.0.2 -nodeid 3, add 10.0.0.1 --link0 10.0.0.2 --nodeid 3",
         "keygen -s 256 -f key, keygen -s 256 -f key",
         "status --home /x, status --home /x"
@@ -100,7 +104,8 @@ class LegacyOptionsTest {
     }
 
     private List<String> normalized(String words) throws StartException {
-        return new LegacyOptions(new Machine(), warnings::add).normalized(List.of(words.split(" ")));
+        var addresses = new LinkAddresses("one", _ -> List.of(InetAddress.ofLiteral("10.20.3.4")), new Machine());
+        return new LegacyOptions(addresses, warnings::add).normalized(List.of(words.split(" ")));
     }
 
     private record Machine() implements LocalAddresses {

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.cli.options.Commands;
-import org.quorate.config.LocalAddresses;
 import org.quorate.launcher.StartException;
+import org.quorate.provisioning.operation.LinkAddresses;
 
 class PvecmProgramTest {
     @ParameterizedTest
@@ -22,14 +22,14 @@ class PvecmProgramTest {
                 "expected --json 1 | json (pvecm:expected '1')",
                 "explain -without=n1,n2 | pvecm:explain --without 'n1,n2'",
                 "token -minutes 5 | pvecm:token --minutes '5'",
-                "addnode n2 -ring1_addr a,priority=3 --force 1 -votes 2 | pvecm:addnode --link1 'a,priority=3' --votes '2' --force 'n2'",
+                "addnode n2 -ring1_addr localhost,priority=3 --force 1 -votes 2 | pvecm:addnode --link1 '127.0.0.1,priority=3' --votes '2' --force 'n2'",
                 "delnode -- @n2 | pvecm:delnode '@n2'",
                 "updatecerts --force=0 -silent | pvecm:updatecerts --silent",
                 "config plan /a/b | pvecm:config 'plan' '/a/b'",
                 "netcheck n1 --json --count 7 n2 --long | pvecm:netcheck --json --count '7' --long 'n1' 'n2'"
             })
     void aCommandIsTranslatedForTheShellOfTheNode(String given, String expected) throws StartException {
-        var arguments = new LegacyOptions(LocalAddresses.system(), _ -> {}).normalized(List.of(given.split(" ")));
+        var arguments = new LegacyOptions(LinkAddresses.system(), _ -> {}).normalized(List.of(given.split(" ")));
         var command = (RemoteCommand) PvecmProgram.command(arguments.getFirst());
         assertThat(Commands.parse("pvecm", command, arguments.subList(1, arguments.size()))
                         .commandLine())

@@ -14,7 +14,8 @@ class SshKeysProgramTest {
 
     @Test
     void aMachineWithoutKeysIsToldHowToMakeThem() {
-        assertThatThrownBy(() -> PvecmProgram.run(List.of("sshkeys", "--user-keys", folder.toString())))
+        assertThatThrownBy(() -> PvecmProgram.run(
+                        List.of("sshkeys", "--home", folder.toString(), "--user-keys", folder.toString())))
                 .isInstanceOf(StartException.class)
                 .hasMessageContaining("has no id_*.pub; create one with 'ssh-keygen -t ed25519'");
     }

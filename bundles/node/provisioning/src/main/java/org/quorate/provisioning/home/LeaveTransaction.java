@@ -172,6 +172,9 @@ public record LeaveTransaction(Path home) {
         } else if (Files.exists(source, LinkOption.NOFOLLOW_LINKS)) {
             Files.createDirectories(directory(target));
             Files.move(source, target, StandardCopyOption.REPLACE_EXISTING);
+            if (Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS)) {
+                sync(target); // a move between file systems is a copy
+            }
             sync(directory(target));
             sync(directory(source));
         }

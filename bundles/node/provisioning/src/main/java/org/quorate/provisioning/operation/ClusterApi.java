@@ -54,15 +54,30 @@ final class ClusterApi {
         this.server = new PinnedServer(fingerprint);
     }
 
-    /** Returns the fingerprint of the certificate that a server presents, if any. */
-    static Optional<String> fingerprint(String address) {
+    /**
+     * Returns the fingerprint of the certificate that a server presents.
+     *
+     * @throws ProvisioningException if the server cannot be reached
+     */
+    static String fingerprint(String address) throws ProvisioningException {
         var unpinned = new ClusterApi(address, Optional.empty());
         try {
-            unpinned.call("GET", "version", Map.of());
-        } catch (ProvisioningException e) {
-            // expected: without a fingerprint the handshake fails
+            unpinned.checkCertificate();
+        } catch (ProvisioningException e) { // without a fingerprint the handshake always fails
+            return unpinned.server.found().orElseThrow(() -> e);
         }
-        return unpinned.server.found();
+        return unpinned.server.found().orElseThrow();
+    }
+
+    /** Fails if the server cannot be reached or presents another certificate. Sends no request. */
+    void checkCertificate() throws ProvisioningException {
+        try {
+            var connection = connect("GET", "version");
+            connection.connect();
+            connection.disconnect();
+        } catch (IOException e) {
+            throw unreachable(e);
+        }
     }
 
     void useToken(String token) {
@@ -122,9 +137,13 @@ final class ClusterApi {
                 return new Response(status, read(in == null ? new byte[0] : in.readNBytes(MAX_RESPONSE_BYTES)));
             }
         } catch (IOException e) {
-            throw ProvisioningException.environment(fingerprintMismatch()
-                    .orElse(address + " does not respond as the REST API of a node: " + IoErrors.of(e)));
+            throw unreachable(e);
         }
+    }
+
+    private ProvisioningException unreachable(IOException e) {
+        return ProvisioningException.environment(fingerprintMismatch()
+                .orElse(address + " does not respond as the REST API of a node: " + IoErrors.of(e)));
     }
 
     private HttpsURLConnection connect(String method, String path) throws IOException {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.quorate.provisioning.CreateRequest;
+import org.quorate.provisioning.Link;
 import org.quorate.provisioning.Outcome;
 import org.quorate.provisioning.Progress;
 import org.quorate.provisioning.ProvisioningException;
@@ -28,7 +29,7 @@ final class CreateOperation {
         ClusterFiles.check(COMMAND, home);
         var running = StandaloneNode.find(local, COMMAND, request.node().name());
         var name = running.isPresent() ? running.get().name() : NodeSpecs.name(COMMAND, request.node());
-        var files = files(request, name);
+        var files = files(request, name, progress);
         if (running.isPresent()) {
             local.checkConfiguration(files.text(), name);
         }
@@ -46,14 +47,19 @@ final class CreateOperation {
         return new Outcome(text, ClusterFiles.facts(cluster, home));
     }
 
-    private static ClusterFiles files(CreateRequest request, String name) throws ProvisioningException {
+    private static ClusterFiles files(CreateRequest request, String name, Progress progress)
+            throws ProvisioningException {
         NodeSpecs.checkNumbers(COMMAND, request.node(), 1);
         NodeSpecs.checkRange(
                 COMMAND, "--token-coefficient", request.tokenCoefficient(), 0, CreateRequest.MAX_TOKEN_COEFFICIENT);
         var links = NodeSpecs.links(COMMAND, request.node());
+        var addresses = LinkAddresses.system();
         for (var link : links.entrySet()) {
+            var option = "--link" + link.getKey();
             try {
-                NodeSpecs.localAddress(link.getKey(), link.getValue());
+                var address = addresses.resolve(option, link.getValue().address(), progress::warning);
+                addresses.requireLocal(option, address);
+                link.setValue(new Link(address, link.getValue().priority()));
             } catch (ProvisioningException e) {
                 throw ProvisioningException.usage(COMMAND + ": " + e.getMessage());
             }

@@ -60,20 +60,27 @@ final class JoinChecks {
                 .toList();
     }
 
-    void machine(Path home, SortedMap<Integer, Link> links) throws ProvisioningException {
+    /** Checks this machine, and returns the address of each link. A name that does not resolve is returned unchanged. */
+    SortedMap<Integer, String> machine(Path home, SortedMap<Integer, Link> links) throws ProvisioningException {
         problems.addAll(new JoinTransaction(home).problems());
+        var system = LinkAddresses.system();
+        var resolved = new TreeMap<Integer, String>();
         links.forEach((number, link) -> {
             if (link.priority() > 0) {
                 warnings.add("--link" + number
                         + ": the priority of a link is the same for all nodes, and is not changed; change"
                         + " knet_link_priority in corosync.conf");
             }
+            var address = link.address();
             try {
-                addresses.put(number, NodeSpecs.localAddress(number, link));
+                address = system.resolve("--link" + number, address, warnings::add);
+                addresses.put(number, system.requireLocal("--link" + number, address));
             } catch (ProvisioningException e) {
                 problems.addAll(e.lines());
             }
+            resolved.put(number, address);
         });
+        return resolved;
     }
 
     /** Asks a member to check the request. Proxmox VE has no such endpoint, and refuses only the join itself. */

@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
 import org.quorate.access.Invitation;
 import org.quorate.provisioning.Credentials;
 import org.quorate.provisioning.JoinRequest;
-import org.quorate.provisioning.Link;
 import org.quorate.provisioning.Outcome;
 import org.quorate.provisioning.Progress;
 import org.quorate.provisioning.ProvisioningException;
@@ -62,10 +61,10 @@ final class JoinOperation {
     Outcome run() throws ProvisioningException {
         var home = local.home();
         var links = NodeSpecs.links(COMMAND, request.node());
-        var parameters = parameters(links);
+        NodeSpecs.checkNumbers(COMMAND, request.node(), 0);
         var checks = new JoinChecks(name, probe);
         progress.step("Checking this node, the cluster and the network");
-        checks.machine(home, links);
+        var parameters = parameters(checks.machine(home, links));
         var cluster = connect(checks);
         checks.cluster(cluster, parameters);
         checks.decide(request.force(), progress);
@@ -145,10 +144,11 @@ final class JoinOperation {
                     new JoinTarget(host + ":" + port, request.fingerprint(), Optional.of(credentials.secret()));
                 case PASSWORD, PROMPT -> new JoinTarget(host + ":" + port, request.fingerprint(), Optional.empty());
             };
-            var cluster = new ClusterApi(target.address(), fingerprint(target));
+            var cluster = new ClusterApi(target.address(), Optional.of(trustedFingerprint(target)));
             if (target.token().isPresent()) {
                 cluster.useToken(target.token().get());
             } else {
+                cluster.checkCertificate();
                 cluster.login("root@pam", password(credentials));
             }
             return cluster;
@@ -157,12 +157,21 @@ final class JoinOperation {
         }
     }
 
-    private Optional<String> fingerprint(JoinTarget target) {
-        if (target.fingerprint().isPresent() || !prompts.isInteractive()) {
-            return target.fingerprint();
+    /** Returns the given fingerprint, or else the one that the member presents if the operator confirms it. */
+    private String trustedFingerprint(JoinTarget target) throws ProvisioningException {
+        if (target.fingerprint().isPresent()) {
+            return target.fingerprint().get();
         }
-        return ClusterApi.fingerprint(target.address())
-                .filter(found -> prompts.confirmFingerprint(target.address(), found));
+        var found = ClusterApi.fingerprint(target.address());
+        try {
+            if (prompts.confirmFingerprint(target.address(), found)) {
+                return found;
+            }
+        } catch (IOException e) {
+            throw ProvisioningException.environment("the answer cannot be read: " + IoErrors.of(e));
+        }
+        throw ProvisioningException.environment("the certificate of that node has the fingerprint " + found
+                + ", which was not confirmed; if it is correct, answer yes or pass it with --fingerprint");
     }
 
     private String password(Credentials credentials) throws ProvisioningException {
@@ -173,10 +182,9 @@ final class JoinOperation {
         }
     }
 
-    private Map<String, String> parameters(SortedMap<Integer, Link> links) throws ProvisioningException {
-        NodeSpecs.checkNumbers(COMMAND, request.node(), 0);
+    private Map<String, String> parameters(SortedMap<Integer, String> addresses) {
         var parameters = new TreeMap<String, String>();
-        links.forEach((number, link) -> parameters.put("link" + number, link.address()));
+        addresses.forEach((number, address) -> parameters.put("link" + number, address));
         request.node().id().ifPresent(id -> parameters.put("nodeid", Integer.toString(id)));
         parameters.put("apiversion", Integer.toString(Invitation.API_VERSION));
         if (request.force()) {

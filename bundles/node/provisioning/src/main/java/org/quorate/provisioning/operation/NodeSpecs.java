@@ -1,10 +1,7 @@
 package org.quorate.provisioning.operation;
 
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.quorate.config.LocalAddresses;
 import org.quorate.config.NodeEntry;
 import org.quorate.provisioning.Link;
 import org.quorate.provisioning.NodeSpec;
@@ -28,7 +25,7 @@ final class NodeSpecs {
 
     /** Returns the requested name; the default is the host name up to its first dot. */
     static String name(String command, NodeSpec spec) throws ProvisioningException {
-        var name = spec.name().orElseGet(NodeSpecs::hostName);
+        var name = spec.name().orElseGet(() -> LinkAddresses.system().hostName().replaceFirst("\\..*", ""));
         if (!name.matches(NodeEntry.NAME)) {
             throw ProvisioningException.usage(
                     command + ": --name: found \"" + name + "\", must be " + NodeEntry.NAME_RULE);
@@ -49,44 +46,8 @@ final class NodeSpecs {
                     Link.MAX_PRIORITY);
         }
         if (links.isEmpty()) {
-            links.put(0, new Link(hostAddress(command), 0));
+            links.put(0, new Link(LinkAddresses.system().defaultAddress(command), 0));
         }
         return links;
-    }
-
-    /** Resolves the address of a link, and refuses one that does not belong to this machine. */
-    static InetAddress localAddress(int number, Link link) throws ProvisioningException {
-        try {
-            var address = InetAddress.getByName(link.address());
-            if (LocalAddresses.system().contains(address)) {
-                return address;
-            }
-            throw ProvisioningException.usage(
-                    "--link" + number + ": " + link.address() + " is not an address of this machine");
-        } catch (UnknownHostException e) {
-            throw ProvisioningException.usage(
-                    "--link" + number + ": " + link.address() + " does not resolve to an address");
-        }
-    }
-
-    private static String hostName() {
-        try {
-            return InetAddress.getLocalHost().getHostName().replaceFirst("\\..*", "");
-        } catch (UnknownHostException e) {
-            return "";
-        }
-    }
-
-    private static String hostAddress(String command) throws ProvisioningException {
-        try {
-            var address = InetAddress.getLocalHost();
-            if (!address.isLoopbackAddress()) {
-                return address.getHostAddress();
-            }
-        } catch (UnknownHostException e) {
-            // reported below
-        }
-        throw ProvisioningException.usage(command
-                + ": the host name does not resolve to an address that other nodes can reach; use --link0 ADDRESS");
     }
 }
