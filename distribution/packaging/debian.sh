@@ -76,7 +76,10 @@ rm -r "$program/etc" "$program/LICENSE"
 cp -al "$program/." "$main/usr/lib/quorate"
 mkdir -p "$main/usr/bin" "$main/etc/corosync"
 ln -s ../lib/quorate/bin/quorate "$main/usr/bin/quorate"
-# The process of 'pmxcfs -l' takes its name from this link.
+# libexec/update-truststore fills this file with the machine's CA certificates.
+ln -sf /var/cache/quorate/cacerts "$main/usr/lib/quorate/runtime/lib/security/cacerts"
+# The units name their processes after these links.
+ln -s java "$main/usr/lib/quorate/runtime/bin/quorate"
 ln -s java "$main/usr/lib/quorate/runtime/bin/pmxcfs"
 
 runtime=$(runtime_dependencies)

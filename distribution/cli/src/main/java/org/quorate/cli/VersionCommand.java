@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 /** {@code quorate version}, and {@code --version} of every program. */
 @Command(
         header = "Print the installed version; same as --version.",
-        description = "The shell command cluster:versions shows the version that each node is running.")
+        description = "The shell command status:versions shows the version that each node is running.")
 final class VersionCommand implements Callable<Integer> {
     @Override
     public Integer call() throws StartException {

@@ -28,7 +28,7 @@ class CommandAuditTest {
             bundle:diag complete:__bundle complete:__node complete:__service log:tail
             settings:__key settings:__pid settings:__value settings:list settings:show
             ring:links ring:matrix ring:status shell:exit shell:help shell:json
-            status:kv status:log status:write task:list task:log transport:list
+            status:kv status:log status:versions status:write task:list task:log transport:list
             tree:cat tree:conflicts tree:diff tree:history tree:locks tree:ls tree:snapshots tree:stat tree:status tree:sync
             """.strip().split("\\s+"));
 

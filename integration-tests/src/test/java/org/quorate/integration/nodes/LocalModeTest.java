@@ -154,6 +154,12 @@ class LocalModeTest {
     }
 
     @Test
+    void theNodePublishesItsVersion() throws Exception {
+        Await.until(
+                "the version is published", () -> shell("status:versions").matches("(?s).*hp1 +\\d+\\.\\d+\\.\\d+.*"));
+    }
+
+    @Test
     void whatIsPublishedIsCountedAndMeasurementsAreLines() throws Exception {
         shell("status:put kv/a 1; status:put kv/a 2");
         assertThat(sh("cat .version")).contains("\"kvstore\": {\n\"hp1\": {\"kv/a\": 1");

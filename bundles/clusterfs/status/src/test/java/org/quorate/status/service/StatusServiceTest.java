@@ -16,6 +16,7 @@ import org.quorate.node.NodeIdentity;
 import org.quorate.status.ClusterLog;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.LogRecord;
+import org.quorate.status.NodeRelease;
 import org.quorate.status.NodeValues;
 
 class StatusServiceTest {
@@ -70,6 +71,21 @@ class StatusServiceTest {
             assertThat(node.online()).isFalse();
             assertThat(node.versions()).containsEntry("k", 0);
         });
+    }
+
+    @Test
+    void aNodeThatPublishesNoVersionIsOnlineWithoutOne() {
+        var one = start(1);
+        one.put(NodeRelease.KEY, "0.2.0".getBytes(UTF_8));
+        assertThat(NodeRelease.of(one)).containsExactly(new NodeRelease(1, "hp1", false, Optional.empty()));
+        one.bindGroups(groups.on(1));
+        var two = start(2);
+        two.bindGroups(groups.on(2));
+        until(() -> value(two, 1, NodeRelease.KEY).equals("0.2.0"));
+        assertThat(NodeRelease.of(two))
+                .allMatch(NodeRelease::online)
+                .extracting(NodeRelease::version)
+                .containsExactly(Optional.of("0.2.0"), Optional.empty());
     }
 
     @Test

@@ -87,7 +87,8 @@ public final class ClusterResource {
                 "quorum",
                 "resources",
                 "status",
-                "tasks");
+                "tasks",
+                "versions");
     }
 
     /** Lists the cluster, unless this node is standalone, and then its nodes. */

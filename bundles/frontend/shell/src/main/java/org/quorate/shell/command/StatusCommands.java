@@ -23,13 +23,14 @@ import org.quorate.spi.command.SessionVariables;
 import org.quorate.status.ClusterLog;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.LogRecord;
+import org.quorate.status.NodeRelease;
 import org.quorate.status.NodeValues;
 
 /** What the nodes tell each other: the cluster log, and the values of each. */
 @Component(service = StatusCommands.class)
 @GogoCommand(
         scope = "status",
-        function = {"log", "write", "kv", "put"})
+        function = {"log", "write", "kv", "put", "versions"})
 public final class StatusCommands {
     private static final int MAX_ENTRIES = 10_000;
 
@@ -104,6 +105,12 @@ public final class StatusCommands {
         } catch (IllegalArgumentException e) {
             throw new CommandFailedException(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Returns the nodes in ascending order of ID. */
+    @Descriptor("Shows the version of Quorate that each node is running")
+    public List<NodeRelease> versions() throws CommandFailedException {
+        return NodeRelease.of(status());
     }
 
     private ClusterStatus status() throws CommandFailedException {

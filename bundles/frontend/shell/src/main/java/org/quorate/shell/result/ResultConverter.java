@@ -21,6 +21,7 @@ import org.quorate.shell.guard.PluginCode;
 import org.quorate.spi.command.ProgramResult;
 import org.quorate.spi.command.ResultRenderer;
 import org.quorate.status.LogRecord;
+import org.quorate.status.NodeRelease;
 import org.quorate.status.NodeValues;
 import org.quorate.tree.MergeConflicts.Unacknowledged;
 import org.quorate.tree.TreeEntry;
@@ -100,6 +101,7 @@ public final class ResultConverter implements Converter {
             case TreeLock _ -> StatusText.locks(only(TreeLock.class, list));
             case MadeCertificate _ -> ResultText.certificates(only(MadeCertificate.class, list));
             case LogRecord _ -> StatusText.log(only(LogRecord.class, list));
+            case NodeRelease _ -> StatusText.versions(only(NodeRelease.class, list));
             case NodeValues _ -> StatusText.nodes(only(NodeValues.class, list));
             default -> null;
         };

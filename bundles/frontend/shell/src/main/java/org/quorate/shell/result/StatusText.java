@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.quorate.spi.command.Table;
 import org.quorate.status.LogRecord;
+import org.quorate.status.NodeRelease;
 import org.quorate.status.NodeValues;
 import org.quorate.tree.TreeLock;
 
@@ -45,6 +46,20 @@ final class StatusText {
                     node.versions().entrySet().stream()
                             .map(value -> Table.printable(value.getKey()) + " (" + value.getValue() + ")")
                             .collect(Collectors.joining(", ")));
+        }
+        return table.toString();
+    }
+
+    static String versions(List<NodeRelease> nodes) {
+        var table = new Table("ID", "Node", "Version");
+        for (NodeRelease node : nodes) {
+            var unknown = node.online()
+                    ? "not published (Quorate 0.1.0 or pmxcfs)"
+                    : "unknown (offline, or corosync without pmxcfs)";
+            table.row(
+                    Integer.toUnsignedString(node.nodeId()),
+                    node.name(),
+                    Table.printable(node.version().orElse(unknown)));
         }
         return table.toString();
     }

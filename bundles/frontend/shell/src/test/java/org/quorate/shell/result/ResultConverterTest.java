@@ -23,6 +23,7 @@ import org.quorate.ring.RingPhase;
 import org.quorate.ring.RingStatus;
 import org.quorate.spi.command.ResultRenderer;
 import org.quorate.status.LogRecord;
+import org.quorate.status.NodeRelease;
 import org.quorate.status.NodeValues;
 import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeLock;
@@ -92,6 +93,16 @@ class ResultConverterTest {
         assertThat(ResultConverter.text(List.of(node))).endsWith("1   hp1   online  192.0.2.1  tasklist (3)\n");
         var lock = new TreeLock("file-user_cfg", 2, Duration.ofSeconds(121), true);
         assertThat(ResultConverter.text(List.of(lock))).endsWith("file-user_cfg  node 2  121 s  expired\n");
+    }
+
+    @Test
+    void versionsDistinguishOldNodesFromOfflineNodes() {
+        var nodes = List.of(
+                new NodeRelease(1, "hp1", true, Optional.of("0.2.0")),
+                new NodeRelease(2, "hp2", true, Optional.empty()),
+                new NodeRelease(3, "hp3", false, Optional.empty()));
+        assertThat(ResultConverter.text(nodes))
+                .contains("hp1   0.2.0", "hp2   not published", "hp3   unknown (offline");
     }
 
     @Test

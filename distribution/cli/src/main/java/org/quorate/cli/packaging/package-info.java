@@ -1,0 +1,5 @@
+/** Programs that the scripts of the Debian package run. */
+@NullMarked
+package org.quorate.cli.packaging;
+
+import org.jspecify.annotations.NullMarked;
