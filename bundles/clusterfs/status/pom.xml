@@ -20,5 +20,10 @@
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.config</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.osgi</groupId>
+      <artifactId>org.osgi.framework</artifactId>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 </project>
