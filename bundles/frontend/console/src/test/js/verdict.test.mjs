@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isAsWanted, ofDevices, ofNodes, ofQuorum, ofServices } from '../../main/resources/page/verdict.mjs';
+import { isAsWanted, ofDevices, ofFinding, ofHealth, ofNodes, ofQuorum, ofServices } from '../../main/resources/page/verdict.mjs';
 
 const service = (request_state, state, problem) => ({ type: 'service', request_state, state, problem });
 
@@ -48,4 +48,17 @@ test('a device that nobody has asked yet has no problem', () => {
   assert.equal(ofDevices([{ device: 'pdu' }]).kind, 'good');
   assert.equal(ofDevices([{ device: 'pdu', time: 1, problem: 'no route' }]).kind, 'bad');
   assert.equal(ofDevices([]).kind, 'good');
+});
+
+test('the summary is green only without warnings and critical findings', () => {
+  const report = (...severities) => ({ findings: severities.map(severity => ({ severity })) });
+  assert.deepEqual(ofHealth(report('info')), { kind: 'good', text: 'No problems found.' });
+  assert.deepEqual(ofHealth(report('warning', 'info')), { kind: 'warn', text: '1 warning.' });
+  assert.deepEqual(ofHealth(report('critical', 'warning', 'warning')), { kind: 'bad', text: '1 critical problem and 2 warnings.' });
+});
+
+test('a finding names its check and nodes, and whether it is stale', () => {
+  assert.deepEqual(ofFinding({ severity: 'warning', check: 'ha', nodes: ['n1', 'n2'], message: 'm', stale: 1 }),
+    { kind: 'warn', text: 'ha on n1 and n2 (stale): m' });
+  assert.deepEqual(ofFinding({ severity: 'info', check: 'links', nodes: [], message: 'm', stale: 0 }), { kind: undefined, text: 'links: m' });
 });

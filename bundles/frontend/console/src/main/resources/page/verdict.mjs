@@ -2,6 +2,22 @@
 
 import { count, list } from './text.mjs';
 
+/** Summarizes `/cluster/health`. */
+export function ofHealth({ findings }) {
+  const number = severity => findings.filter(finding => finding.severity === severity).length;
+  const warnings = count(number('warning'), 'warning');
+  if (number('critical') > 0) {
+    return { kind: 'bad', text: `${count(number('critical'), 'critical problem')} and ${warnings}.` };
+  }
+  return number('warning') > 0 ? { kind: 'warn', text: `${warnings}.` } : { kind: 'good', text: 'No problems found.' };
+}
+
+/** Describes one finding of `/cluster/health`. A note has no kind. */
+export function ofFinding({ severity, check, nodes, message, stale }) {
+  const place = nodes.length > 0 ? ` on ${list(nodes)}` : '';
+  return { kind: { critical: 'bad', warning: 'warn' }[severity], text: `${check}${place}${stale ? ' (stale)' : ''}: ${message}` };
+}
+
 /** Of `/cluster/quorum/explain`: may the cluster act, and what does it stand? */
 export function ofQuorum({ quorate, reason, tolerated, fatal, blocked = [] }) {
   if (!quorate) {

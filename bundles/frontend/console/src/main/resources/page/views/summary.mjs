@@ -2,7 +2,7 @@
 
 import { element, mark } from '../dom.mjs';
 import { Part } from '../part.mjs';
-import { answers, isAsWanted, ofDevices, ofNodes, ofQuorum, ofServices } from '../verdict.mjs';
+import { answers, isAsWanted, ofDevices, ofFinding, ofHealth, ofNodes, ofQuorum, ofServices } from '../verdict.mjs';
 import { entries, isRead } from './log.mjs';
 
 const NEWEST = 8;
@@ -14,6 +14,16 @@ function sentence({ kind, text }) {
 
 function items(texts) {
   return texts.length > 0 ? [element('ul', {}, ...texts.map(text => element('li', {}, text)))] : [];
+}
+
+function findingItem(finding) {
+  const { kind, text } = ofFinding(finding);
+  return element('li', {}, kind ? mark(kind, text) : text, element('div', { class: 'quiet' }, `Remedy: ${finding.remedy}`));
+}
+
+function health(report) {
+  const found = report.findings.length > 0 ? [element('ul', {}, ...report.findings.map(findingItem))] : [];
+  return [sentence(ofHealth(report)), ...found];
 }
 
 function nodes(status) {
@@ -37,9 +47,10 @@ function newest(log) {
 
 export const summary = {
   title: 'Summary',
-  commands: ['pvecm explain', 'ha:status', 'fence:status', `status:log -n ${NEWEST}`],
+  commands: ['health:doctor', 'pvecm explain', 'ha:status', 'fence:status', `status:log -n ${NEWEST}`],
   parts: client => [
-    new Part({ news: true, read: () => client.get('cluster/quorum/explain'), show: answer => [sentence(ofQuorum(answer))] }),
+    new Part({ news: true, read: () => client.get('cluster/health'), show: health }),
+    new Part({ heading: 'Quorum', read: () => client.get('cluster/quorum/explain'), show: answer => [sentence(ofQuorum(answer))] }),
     new Part({ heading: 'Nodes', read: () => client.get('cluster/status'), show: nodes }),
     new Part({ heading: 'Services', read: () => client.get('cluster/ha/status/current'), show: services }),
     new Part({ heading: 'Fence devices', read: () => client.get('cluster/fence/devices'), show: devices }),

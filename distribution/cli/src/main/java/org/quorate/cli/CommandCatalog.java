@@ -7,6 +7,7 @@ import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import org.quorate.cli.client.CorosyncTool;
 import org.quorate.cli.client.CorosyncToolHelp;
+import org.quorate.cli.client.DoctorCommand;
 import org.quorate.cli.client.PvecmProgram;
 import org.quorate.cli.client.ShellProgram;
 import org.quorate.cli.client.WaitQuorateCommand;
@@ -23,7 +24,7 @@ public final class CommandCatalog {
     /** Returns all commands, for help, man pages and completion. */
     public static CommandGroup group() throws StartException {
         var commands = new LinkedHashMap<String, Object>();
-        for (var name : List.of("node", "shell", "export", "import", "netcheck")) {
+        for (var name : List.of("node", "shell", "export", "import", "doctor", "netcheck")) {
             commands.put(name, command(name));
         }
         commands.put("wait-quorate", command("wait-quorate"));
@@ -49,6 +50,7 @@ public final class CommandCatalog {
             case "wait-quorate" -> new WaitQuorateCommand();
             case "shell" -> new ShellProgram();
             case "export", "import" -> TransferProgram.of(name);
+            case "doctor" -> new DoctorCommand();
             case "netcheck" -> new NetcheckCommand();
             case "version", "--version" -> new VersionCommand();
             case "help", "--help", "-h" -> new HelpCommand();

@@ -57,6 +57,8 @@ class LayeringTest {
             "org.quorate.clusterfs.nio..",
             "org.quorate.settings.replicated..",
             "org.quorate.matrix..",
+            "org.quorate.health.service..",
+            "org.quorate.health.checks..",
             "org.quorate.log..",
             "org.quorate.timeseries.archive..",
             "org.quorate.timeseries.export..",

@@ -20,6 +20,11 @@ public interface ClusterRing {
         return Map.of();
     }
 
+    /** Returns whether the thread that drives the ring responds within the timeout; true for an engine without such a thread. */
+    default boolean responds(Duration timeout) {
+        return true;
+    }
+
     /** Returns how the ring uses the transports of a bundle. Waits a few seconds at most for the ring's thread. */
     default TransportUse transportUse(long bundleId) {
         return TransportUse.UNUSED;

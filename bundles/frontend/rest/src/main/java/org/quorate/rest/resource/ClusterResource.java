@@ -80,6 +80,7 @@ public final class ClusterResource {
                 "events",
                 "fence",
                 "ha",
+                "health",
                 "links",
                 "log",
                 "nextid",

@@ -59,7 +59,11 @@ import org.quorate.tree.TreeWatch;
 /**
  * Runs the {@link Controller} in a node: polls it on one thread after each change and once a second, and serves the operator's commands.
  */
-@Component(name = "org.quorate.ha", configurationPolicy = ConfigurationPolicy.REQUIRE, immediate = true)
+@Component(
+        name = "org.quorate.ha",
+        configurationPolicy = ConfigurationPolicy.REQUIRE,
+        immediate = true,
+        service = {HighAvailability.class, ResourceManager.class})
 @Designate(ocd = ResourceManager.Config.class)
 public final class ResourceManager implements HighAvailability {
     private static final System.Logger LOG = System.getLogger(ResourceManager.class.getName());
@@ -341,6 +345,10 @@ public final class ResourceManager implements HighAvailability {
             }
         }
         LOG.log(Level.DEBUG, "ha: retrying: {0}", e.getMessage());
+    }
+
+    Optional<SelectedWatchdog> watchdogDevice() {
+        return watchdogDevice;
     }
 
     @Override

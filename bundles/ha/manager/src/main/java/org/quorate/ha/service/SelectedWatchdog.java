@@ -46,6 +46,7 @@ final class SelectedWatchdog implements Ports.WatchdogDevice {
 
     private volatile boolean running;
     private volatile boolean stopPending;
+    private volatile long fedNanos;
 
     private record Handle(WatchdogProvider provider, Watchdog watchdog) {}
 
@@ -126,7 +127,13 @@ final class SelectedWatchdog implements Ports.WatchdogDevice {
         var known = handle;
         var used = known == null ? adopt() : known; // the handle whose timeout was reported
         run(used, "Watchdog.start", used.watchdog()::start);
+        fedNanos = System.nanoTime();
         running = true;
+    }
+
+    /** Returns the time since the device was last fed; zero if it is not running. Any thread. */
+    Duration unfedFor(long nowNanos) {
+        return running ? Duration.ofNanos(nowNanos - fedNanos) : Duration.ZERO;
     }
 
     /** If a new provider cannot take over, feeds through the old one and still reports the failure. */
@@ -138,10 +145,15 @@ final class SelectedWatchdog implements Ports.WatchdogDevice {
                 return;
             }
         } catch (IOException e) {
-            run(known, "Watchdog.feed", known.watchdog()::feed);
+            feed(known);
             throw e;
         }
+        feed(known);
+    }
+
+    private void feed(Handle known) throws IOException {
         run(known, "Watchdog.feed", known.watchdog()::feed);
+        fedNanos = System.nanoTime();
     }
 
     /** Starts the device through a new provider, and returns whether there is one. */

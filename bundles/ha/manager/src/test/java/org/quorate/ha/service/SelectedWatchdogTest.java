@@ -105,6 +105,20 @@ class SelectedWatchdogTest {
     }
 
     @Test
+    void onlyASuccessfulFeedOfAnArmedDeviceCounts() throws IOException {
+        add(new Vendor("broken", TIMEOUT, "feed", "error"));
+        long later = System.nanoTime() + Duration.ofHours(1).toNanos();
+        assertThat(selected.unfedFor(later)).isZero();
+        selected.start();
+        var unfed = selected.unfedFor(later);
+        assertThatThrownBy(selected::feed).isInstanceOf(IOException.class);
+        assertThat(selected.unfedFor(later)).isPositive().isEqualTo(unfed);
+
+        selected.stop();
+        assertThat(selected.unfedFor(later)).isZero();
+    }
+
+    @Test
     void aPathSelectsTheBuiltInProvider(@TempDir Path directory) throws IOException {
         var file = Files.createFile(directory.resolve("device"));
         use(select(file.toString()));

@@ -1,0 +1,26 @@
+package org.quorate.health.checks;
+
+import java.util.List;
+import org.quorate.health.Finding;
+import org.quorate.health.Severity;
+
+/** Creates findings that several checks have in common. */
+final class Findings {
+    private Findings() {}
+
+    /** Reports that a service is not registered. */
+    static List<Finding> notRunning(Severity severity, String service) {
+        return List.of(Finding.ofNode(
+                severity,
+                service + " is not running",
+                "unless the node is starting, see bundle:list, bundle:diag and the node's log"));
+    }
+
+    /** Splits a message of the form "problem; remedy". */
+    static Finding split(Severity severity, boolean clusterWide, String text, String defaultRemedy) {
+        var parts = text.split("; ", 2);
+        return parts.length == 2 && !parts[0].isBlank() && !parts[1].isBlank()
+                ? new Finding(severity, clusterWide, parts[0], parts[1])
+                : new Finding(severity, clusterWide, text, defaultRemedy);
+    }
+}

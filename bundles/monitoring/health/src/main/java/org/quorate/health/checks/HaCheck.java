@@ -1,0 +1,104 @@
+package org.quorate.health.checks;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+import org.osgi.service.component.annotations.ReferencePolicyOption;
+import org.quorate.ha.HaNode;
+import org.quorate.ha.HaService;
+import org.quorate.ha.HaStatus;
+import org.quorate.ha.HighAvailability;
+import org.quorate.ha.ServiceState;
+import org.quorate.health.Finding;
+import org.quorate.health.Severity;
+import org.quorate.spi.health.HealthCheck;
+
+/** Checks the HA configuration and services, and that the nodes that run services can be fenced. */
+@Component(property = HealthCheck.NAME + "=ha")
+public final class HaCheck implements HealthCheck {
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable HighAvailability ha;
+
+    @Override
+    public List<Finding> check() {
+        var service = ha;
+        return service == null ? Findings.notRunning(Severity.WARNING, "the HA manager") : findings(service.status());
+    }
+
+    static List<Finding> findings(HaStatus status) {
+        var findings = new ArrayList<Finding>();
+        if (!status.problem().isEmpty()) {
+            findings.add(Finding.ofNode(
+                    Severity.WARNING,
+                    status.problem(),
+                    "resolve the cause that the message names, then check ha:status"));
+        }
+        status.services().forEach(service -> ofService(service).ifPresent(findings::add));
+        var busy = status.services().stream()
+                .filter(service -> service.state() == ServiceState.STARTED)
+                .map(HaService::node)
+                .collect(Collectors.toSet());
+        var unfenced = status.nodes().stream()
+                .filter(node -> node.fencing() == HaNode.Fencing.NONE
+                        && node.state() == HaNode.State.ONLINE
+                        && busy.contains(node.name()))
+                .map(HaNode::name)
+                .toList();
+        if (!unfenced.isEmpty() && status.nodes().size() > 1) {
+            findings.add(Finding.ofCluster(
+                    Severity.WARNING,
+                    String.join(", ", unfenced)
+                            + " cannot be fenced, so the services there are not recovered after a failure",
+                    "add a fence device to ha/fence.cfg, or set 'watchdog' of org.quorate.ha"));
+        }
+        status.nodes().stream()
+                .filter(node -> node.state() == HaNode.State.MAINTENANCE)
+                .forEach(node -> findings.add(Finding.ofCluster(
+                        Severity.INFO,
+                        node.name() + " is in maintenance mode",
+                        "afterwards, run 'ha:maintenance disable " + node.name() + "'")));
+        return findings;
+    }
+
+    private static Optional<Finding> ofService(HaService service) {
+        var name = "service " + service.id();
+        var cause = service.problem().isEmpty() ? "" : ": " + service.problem();
+        return Optional.ofNullable(
+                switch (service.state()) {
+                    case ERROR ->
+                        Finding.ofCluster(
+                                Severity.CRITICAL,
+                                name + " is in the state error" + cause,
+                                "repair the cause, run 'ha:set " + service.id()
+                                        + " state=disabled', and when it has stopped, set state=started");
+                    case FENCE ->
+                        Finding.ofCluster(
+                                Severity.CRITICAL,
+                                name + " waits until " + service.node() + " is fenced" + cause,
+                                "if fencing does not complete, power " + service.node() + " off, then run 'fence:ack "
+                                        + service.node() + "'");
+                    case RECOVERY ->
+                        Finding.ofCluster(
+                                Severity.CRITICAL,
+                                name + " is not running" + cause,
+                                "start a node that may run it, end its maintenance, or change ha/rules.cfg");
+                    case IGNORED -> null;
+                    case REQUEST_START, STARTED, REQUEST_STOP, STOPPED, RELOCATE, FREEZE ->
+                        cause.isEmpty()
+                                ? null
+                                : Finding.ofCluster(
+                                        Severity.WARNING,
+                                        name + cause,
+                                        "see ha:status and the log of the service's node");
+                });
+    }
+}

@@ -1,0 +1,114 @@
+package org.quorate.health.checks;
+
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+import org.osgi.service.component.annotations.ReferencePolicyOption;
+import org.quorate.health.Finding;
+import org.quorate.health.Health;
+import org.quorate.health.Severity;
+import org.quorate.node.NodeHome;
+import org.quorate.quorum.Quorum;
+import org.quorate.quorum.QuorumExplainer;
+import org.quorate.quorum.QuorumExplanation;
+import org.quorate.quorum.QuorumStatus;
+import org.quorate.spi.health.HealthCheck;
+
+/** Checks that this partition is quorate and tolerates a failure, and that the QDevice votes. */
+@Component(property = {HealthCheck.NAME + "=quorum", HealthCheck.TAGS + "=" + Health.READY})
+public final class QuorumCheck implements HealthCheck {
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable Quorum quorum;
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable QuorumExplainer explainer;
+
+    @Reference(
+            target = "(" + NodeHome.ENGINE + "=" + NodeHome.LOCAL + ")",
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC)
+    private volatile @Nullable NodeHome localHome;
+
+    @Override
+    public List<Finding> check() {
+        var home = localHome;
+        if (home != null) {
+            return Files.exists(home.configFile())
+                    ? List.of(Finding.ofNode(
+                            Severity.WARNING,
+                            "the node runs in local mode, apart from its cluster",
+                            "restart it without --local when the repair is done"))
+                    : List.of();
+        }
+        var tally = quorum;
+        var reasons = explainer;
+        return tally == null || reasons == null
+                ? Findings.notRunning(Severity.CRITICAL, "the quorum service")
+                : findings(tally.status(), reasons.explain(Set.of()));
+    }
+
+    static List<Finding> findings(QuorumStatus status, QuorumExplanation explanation) {
+        var findings = new ArrayList<Finding>();
+        var remedy = explanation.remedies().isEmpty()
+                ? "see 'pvecm explain' and the node's log"
+                : String.join("; or ", explanation.remedies());
+        if (!explanation.quorate()) {
+            // Not cluster-wide: another partition may be quorate.
+            findings.add(Finding.ofNode(Severity.CRITICAL, "no quorum: " + explanation.reason(), remedy));
+        } else if (status.provider().equals(QuorumStatus.NO_PROVIDER)) {
+            findings.add(Finding.ofCluster(
+                    Severity.WARNING,
+                    "votes are not counted, so every partition accepts writes",
+                    "set quorum.provider to corosync_votequorum in corosync.conf"));
+        } else if (explanation.tolerated() == 0) {
+            findings.add(intolerant(explanation, remedy));
+        }
+        status.device()
+                .filter(device -> !Arrays.asList(device.seen()
+                                .getOrDefault(status.localNodeId(), "")
+                                .split(","))
+                        .contains("V"))
+                .ifPresent(_ -> findings.add(Finding.ofNode(
+                        Severity.WARNING,
+                        "the QDevice casts no vote: the QNetd server is unreachable, or votes for another partition",
+                        "check corosync-qnetd and its TCP port, by default 5403; the node's log has the reason")));
+        return findings;
+    }
+
+    private static Finding intolerant(QuorumExplanation explanation, String remedy) {
+        if (explanation.fatal().isEmpty() && !explanation.blocked().isEmpty()) {
+            return Finding.ofCluster(
+                    Severity.CRITICAL, "too few members can store changes: " + explanation.reason(), remedy);
+        }
+        if (explanation.sources().size() == 1) {
+            return Finding.ofCluster(
+                    Severity.INFO, "the cluster has only one node", "for redundancy, add two nodes with 'pvecm add'");
+        }
+        var fatal = explanation.fatal().isEmpty() ? "another node" : String.join(" or ", explanation.fatal());
+        var missing = explanation.sources().stream()
+                .filter(source -> !source.counted())
+                .map(QuorumExplanation.Source::name)
+                .toList();
+        return Finding.ofCluster(
+                Severity.WARNING,
+                "the cluster tolerates no failure: writes stop if " + fatal + " fails",
+                !explanation.remedies().isEmpty()
+                        ? remedy
+                        : missing.isEmpty()
+                                ? "add a node, or a QDevice with 'pvecm qdevice setup'"
+                                : "start or reconnect " + String.join(", ", missing));
+    }
+}

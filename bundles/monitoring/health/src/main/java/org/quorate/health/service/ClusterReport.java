@@ -1,0 +1,76 @@
+package org.quorate.health.service;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.quorate.health.ClusterFinding;
+import org.quorate.health.Finding;
+import org.quorate.health.Severity;
+import org.quorate.inventory.ClusterNode;
+
+/** Merges the reports of the nodes, so that equal findings are listed once. Not thread safe. */
+final class ClusterReport {
+    private static final String NODES = "nodes";
+
+    private final Map<NodeReport.Entry, SortedSet<String>> nodesByEntry = new LinkedHashMap<>();
+
+    void add(String node, NodeReport report) {
+        for (var entry : report.entries()) {
+            var nodes = nodesByEntry.computeIfAbsent(entry, _ -> new TreeSet<>());
+            if (!entry.finding().clusterWide()) {
+                nodes.add(node);
+            }
+        }
+    }
+
+    /** Adds the status value of another node, or the reason why there is none. The value of an offline node is outdated. */
+    void addPeer(ClusterNode node, Optional<byte[]> value) {
+        if (!node.online()) {
+            addGap(
+                    node.name(),
+                    "the node is offline or unreachable",
+                    "start it, or run 'quorate doctor' there and check the network; if it is permanently lost, remove it with 'pvecm delnode'");
+        } else if (value.isEmpty()) {
+            addGap(
+                    node.name(),
+                    "the node is a member, but does not report its health: it is starting, or runs Quorate 0.1.0 or corosync",
+                    "upgrade or migrate it; otherwise check that bundle:list shows org.quorate.health as active there");
+        } else {
+            NodeReport.decode(value.get())
+                    .ifPresentOrElse(
+                            report -> add(node.name(), report),
+                            () -> addGap(
+                                    node.name(),
+                                    "the node's health report cannot be read",
+                                    "run 'quorate doctor' there"));
+        }
+    }
+
+    /** Adds a warning that the report is incomplete. */
+    void addGap(String node, String message, String remedy) {
+        add(
+                node,
+                new NodeReport(List.of(
+                        new NodeReport.Entry(NODES, Finding.ofNode(Severity.WARNING, message, remedy), false))));
+    }
+
+    /** Returns the findings, worst first. */
+    List<ClusterFinding> findings() {
+        return nodesByEntry.entrySet().stream()
+                .map(merged -> new ClusterFinding(
+                        merged.getKey().check(),
+                        List.copyOf(merged.getValue()),
+                        merged.getKey().finding(),
+                        merged.getKey().stale()))
+                .sorted(Comparator.comparing(
+                                (ClusterFinding entry) -> entry.finding().severity())
+                        .reversed()
+                        .thenComparing(ClusterFinding::check)
+                        .thenComparing(entry -> entry.finding().message()))
+                .toList();
+    }
+}

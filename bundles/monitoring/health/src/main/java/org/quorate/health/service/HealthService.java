@@ -1,0 +1,156 @@
+package org.quorate.health.service;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+import org.osgi.service.component.annotations.ReferencePolicyOption;
+import org.quorate.containment.PluginOrigin;
+import org.quorate.health.CheckResult;
+import org.quorate.health.ClusterFinding;
+import org.quorate.health.Health;
+import org.quorate.inventory.NodeDirectory;
+import org.quorate.node.NodeIdentity;
+import org.quorate.spi.health.HealthCheck;
+import org.quorate.status.ClusterStatus;
+import org.quorate.status.NodeValues;
+import org.quorate.threads.Supervised;
+
+/** Runs the registered checks periodically, and publishes their findings to the other nodes when they change. */
+@Component(immediate = true)
+public final class HealthService implements Health {
+    private static final long INTERVAL_MILLIS = 2000;
+
+    /** Most checks have ended this long after they were started. */
+    private static final long PUBLISH_DELAY_MILLIS = 200;
+
+    /** A thread for each run, so that a check that blocks does not delay the others. */
+    private static final Executor RUNS =
+            run -> Thread.ofVirtual().name("quorate-health-check").start(Supervised.logged(run));
+
+    /** By service id, because a plugin's {@code hashCode} is plugin code. */
+    private final Map<Object, RegisteredCheck> checks = new ConcurrentHashMap<>();
+
+    private final ScheduledExecutorService timer = Supervised.executor(
+            Thread.ofPlatform().name("quorate-health").daemon().factory());
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable ClusterStatus status;
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable NodeDirectory directory;
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable NodeIdentity identity;
+
+    // Guarded by this.
+    private @Nullable NodeReport published;
+    private @Nullable ClusterStatus publishedTo;
+
+    @Activate
+    void start() {
+        var _ = timer.scheduleAtFixedRate(this::runChecks, INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = timer.scheduleAtFixedRate(this::publish, PUBLISH_DELAY_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Withdraws the report, which the other nodes would otherwise take for current. */
+    @Deactivate
+    synchronized void stop() {
+        timer.shutdownNow();
+        var target = status;
+        if (target != null) {
+            target.put(NodeReport.KEY, new byte[0]);
+        }
+    }
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    void addCheck(HealthCheck check, Map<String, ?> properties) {
+        var registered = new RegisteredCheck(check, PluginOrigin.of(check), properties, System::nanoTime);
+        checks.put(id(properties), registered);
+        registered.startIfDue(RUNS);
+    }
+
+    void removeCheck(Map<String, ?> properties) {
+        checks.remove(id(properties));
+    }
+
+    private static Object id(Map<String, ?> properties) {
+        return Objects.requireNonNull(properties.get("service.id"));
+    }
+
+    private void runChecks() {
+        checks.values().forEach(check -> check.startIfDue(RUNS));
+    }
+
+    private synchronized void publish() {
+        var target = status;
+        var report = NodeReport.of(local());
+        if (target != null && !timer.isShutdown() && (target != publishedTo || !report.equals(published))) {
+            target.put(NodeReport.KEY, report.encode());
+            published = report;
+            publishedTo = target;
+        }
+    }
+
+    @Override
+    public List<CheckResult> local() {
+        return checks.values().stream()
+                .map(RegisteredCheck::result)
+                .sorted(Comparator.comparing(CheckResult::name))
+                .toList();
+    }
+
+    @Override
+    public List<ClusterFinding> cluster() {
+        var report = new ClusterReport();
+        var own = NodeReport.of(local());
+        var values = status;
+        var nodes = directory;
+        if (values == null || nodes == null) {
+            var name = Optional.ofNullable(identity).map(NodeIdentity::name).orElse("localhost");
+            report.add(name, own);
+            report.addGap(
+                    name,
+                    "the state of the other nodes is unknown, because a service of this node is not running",
+                    "see bundle:list and the node's log");
+            return report.findings();
+        }
+        var inGroup = values.nodes().stream()
+                .filter(NodeValues::online)
+                .map(NodeValues::nodeId)
+                .collect(Collectors.toSet());
+        for (var node : nodes.nodes()) {
+            if (node.local()) {
+                report.add(node.name(), own);
+            } else {
+                report.addPeer(
+                        node,
+                        values.value(node.nodeId(), NodeReport.KEY)
+                                .filter(value -> value.length > 0 && inGroup.contains(node.nodeId())));
+            }
+        }
+        return report.findings();
+    }
+}
