@@ -1,0 +1,67 @@
+package org.quorate.integration.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.example.health.FaultyCheck;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code quorate doctor} on real nodes. */
+@Tag("system")
+class DoctorTest {
+    @TempDir
+    Path directory;
+
+    private Program.Result doctor(int node, String... flags) throws IOException, InterruptedException {
+        var arguments = new ArrayList<>(
+                List.of("doctor", "--home", directory.resolve("n" + node).toString()));
+        arguments.addAll(List.of(flags));
+        return Program.ofDistribution().run(arguments.toArray(String[]::new));
+    }
+
+    private void await(int node, String pattern) {
+        Await.match("(?s)" + pattern, () -> doctor(node).output());
+    }
+
+    @Test
+    void findingsOfAllNodesAppearAndDisappear() throws Exception {
+        try (var cluster = TestCluster.start(directory)) {
+            await(1, "No problems found");
+            assertThat(doctor(1).exitCode()).isZero();
+
+            TestPlugin.of("com.example.health", "1.0.0", FaultyCheck.class)
+                    .write(Files.createDirectories(cluster.home(2).resolve("deploy"))
+                            .resolve("health.jar"));
+            await(1, "WARNING +example on n2: the backup is old\\s+Remedy: run the backup");
+            var json = doctor(1, "--json");
+            assertThat(json.exitCode()).isEqualTo(3);
+            assertThat(json.output()).containsPattern("\"status\": *\"warning\"");
+
+            Files.createFile(cluster.home(2).resolve("break"));
+            Files.writeString(Files.createDirectories(cluster.file(1, "ha")).resolve("fence.cfg"), "nonsense\n");
+            cluster.shell(3, "bundle:stop org.quorate.clusterfs.fuse");
+            await(
+                    1,
+                    "CRITICAL +fencing: .*CRITICAL +mount on n3: .*example on n2 \\(stale\\): .*plugins on n2: [^\n]*NoClassDefFoundError");
+            assertThat(doctor(2).output()).containsOnlyOnce("fencing: ");
+
+            Files.delete(cluster.file(1, "ha/fence.cfg"));
+            cluster.shell(3, "bundle:stop org.quorate.health");
+            await(1, "nodes on n3: the node is a member, but does not report");
+
+            cluster.end(2);
+            cluster.end(3);
+            await(1, "CRITICAL +quorum on n1: no quorum.*nodes on n2, n3: the node is offline");
+            assertThat(doctor(1).output()).doesNotContain("fencing: ", "example");
+            var stopped = doctor(3);
+            assertThat(stopped.exitCode()).isEqualTo(4);
+            assertThat(stopped.output()).contains("is not running");
+        }
+    }
+}
