@@ -57,7 +57,9 @@ public final class FileSystemCheck implements HealthCheck {
                         severity, problem.kind().equals(TreeProblem.MERGE_CONFLICT), problem.message(), REMEDY));
             }
         }
-        if (!status.phase().equals("synced")
+        // Without quorum the replica cannot synchronize, and the quorum check reports the cause.
+        if (status.quorate()
+                && !status.phase().equals("synced")
                 && findings.stream().noneMatch(finding -> finding.severity() == Severity.CRITICAL)) {
             findings.add(Finding.ofNode(
                     Severity.CRITICAL,

@@ -15,13 +15,12 @@ import org.quorate.health.Finding;
 import org.quorate.health.Severity;
 import org.quorate.spi.health.HealthCheck;
 import org.quorate.status.ClusterStatus;
+import org.quorate.status.NodeRelease;
 import org.quorate.status.NodeValues;
 
 /** Checks that all online nodes run the same version. A node that publishes no version does not report its health either. */
 @Component(property = HealthCheck.NAME + "=versions")
 public final class VersionCheck implements HealthCheck {
-    private static final String KEY = "quorate-version";
-
     private final ClusterStatus status;
 
     /** Creates the check. */
@@ -35,7 +34,7 @@ public final class VersionCheck implements HealthCheck {
         var versions = new TreeMap<String, String>();
         status.nodes().stream()
                 .filter(NodeValues::online)
-                .forEach(node -> status.value(node.nodeId(), KEY)
+                .forEach(node -> status.value(node.nodeId(), NodeRelease.KEY)
                         .map(value -> new String(value, UTF_8).trim())
                         .filter(version -> !version.isEmpty())
                         .ifPresent(version -> versions.put(node.name(), version)));

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.quorate.health.ClusterFinding;
@@ -15,6 +16,9 @@ import org.quorate.inventory.ClusterNode;
 /** Merges the reports of the nodes, so that equal findings are listed once. Not thread safe. */
 final class ClusterReport {
     private static final String NODES = "nodes";
+
+    /** The checks whose findings often cause others, and therefore come first within a severity. */
+    private static final Set<String> CAUSES = Set.of("quorum", NODES);
 
     private final Map<NodeReport.Entry, SortedSet<String>> nodesByEntry = new LinkedHashMap<>();
 
@@ -69,6 +73,7 @@ final class ClusterReport {
                 .sorted(Comparator.comparing(
                                 (ClusterFinding entry) -> entry.finding().severity())
                         .reversed()
+                        .thenComparing(entry -> !CAUSES.contains(entry.check()))
                         .thenComparing(ClusterFinding::check)
                         .thenComparing(entry -> entry.finding().message()))
                 .toList();

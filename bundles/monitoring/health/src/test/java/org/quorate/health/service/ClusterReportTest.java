@@ -54,6 +54,17 @@ class ClusterReportTest {
     }
 
     @Test
+    void lostQuorumPrecedesItsConsequences() {
+        var findings = List.of(Finding.ofNode(Severity.CRITICAL, "broken", "repair"));
+        report.add(
+                "n1",
+                NodeReport.of(List.of(
+                        new CheckResult("ha", Set.of(), findings, false),
+                        new CheckResult("quorum", Set.of(), findings, false))));
+        assertThat(report.findings()).extracting(entry -> entry.check()).containsExactly("quorum", "ha");
+    }
+
+    @Test
     void nodesWithoutAUsableReportAreNamed() {
         report.addPeer(
                 node("off", false),
