@@ -17,18 +17,30 @@ final class LogLine {
 
     private LogLine() {}
 
+    /** The precision of the time at the start of a line. */
+    enum Timestamp {
+        NONE,
+        SECONDS,
+        MILLISECONDS
+    }
+
+    /** The optional parts of a line. */
+    record Style(Timestamp timestamp, boolean fileLine, boolean functionName) {
+        static final Style DEFAULT = new Style(Timestamp.MILLISECONDS, false, false);
+    }
+
     static String of(LogRecord record) {
+        return of(record, Style.DEFAULT);
+    }
+
+    /** Must be called on the thread that logs. */
+    static String of(LogRecord record, Style style) {
         var text = new StringBuilder(160);
-        LocalDateTime time = LocalDateTime.ofInstant(record.getInstant(), ZoneId.systemDefault());
-        text.append(time.getYear()).append('-');
-        digits(text, time.getMonthValue(), 2).append('-');
-        digits(text, time.getDayOfMonth(), 2).append(' ');
-        digits(text, time.getHour(), 2).append(':');
-        digits(text, time.getMinute(), 2).append(':');
-        digits(text, time.getSecond(), 2).append('.');
-        digits(text, time.getNano() / 1_000_000, 3).append(' ');
+        if (style.timestamp() != Timestamp.NONE) {
+            time(text, record, style.timestamp());
+        }
         text.append(level(record.getLevel())).append(' ').append(record.getLoggerName());
-        text.append(' ').append(message(record)).append('\n');
+        text.append(' ').append(source(record, style)).append(message(record)).append('\n');
         @Nullable Throwable thrown = record.getThrown();
         if (thrown != null
                 && Logger.getLogger(String.valueOf(record.getLoggerName())).isLoggable(Level.FINE)) {
@@ -37,6 +49,34 @@ final class LogLine {
             text.append(trace);
         }
         return text.toString();
+    }
+
+    private static void time(StringBuilder text, LogRecord record, Timestamp precision) {
+        LocalDateTime time = LocalDateTime.ofInstant(record.getInstant(), ZoneId.systemDefault());
+        text.append(time.getYear()).append('-');
+        digits(text, time.getMonthValue(), 2).append('-');
+        digits(text, time.getDayOfMonth(), 2).append(' ');
+        digits(text, time.getHour(), 2).append(':');
+        digits(text, time.getMinute(), 2).append(':');
+        digits(text, time.getSecond(), 2);
+        if (precision == Timestamp.MILLISECONDS) {
+            digits(text.append('.'), time.getNano() / 1_000_000, 3);
+        }
+        text.append(' ');
+    }
+
+    /** Returns the place in the code and a space, or nothing. Must be called on the thread that logs. */
+    static String source(LogRecord record, Style style) {
+        if (!style.fileLine() && !style.functionName()) {
+            return "";
+        }
+        String caller = record.getSourceClassName();
+        return StackWalker.getInstance()
+                .walk(frames -> frames.filter(frame -> frame.getClassName().equals(caller))
+                        .findFirst())
+                .map(frame -> (style.fileLine() ? frame.getFileName() + ":" + frame.getLineNumber() + " " : "")
+                        + (style.functionName() ? frame.getMethodName() + " " : ""))
+                .orElse("");
     }
 
     /** The message with what was thrown, in one line. */

@@ -18,6 +18,7 @@ import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleException;
 import org.osgi.framework.Constants;
 import org.osgi.framework.FrameworkEvent;
+import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.startlevel.BundleStartLevel;
 import org.osgi.framework.wiring.FrameworkWiring;
 import org.quorate.threads.Supervised;
@@ -67,10 +68,12 @@ final class NodeFramework {
     }
 
     /** Returns when all bundles are started, or as many as can be; what failed is in the log. */
-    void start() throws StartException {
+    void start(LogConfiguration logging) throws StartException {
         System.setProperty(STARTING, "true");
         try {
             felix.init();
+            NodeLog.stoppingWhen(() -> felix.getState() == Bundle.STOPPING);
+            felix.getBundleContext().addServiceListener(logging, LogConfiguration.FILTER);
             var bundles = install(distribution.resolve("system"));
             felix.start();
             var plugins = new PluginBoot(felix.getBundleContext());
@@ -86,7 +89,7 @@ final class NodeFramework {
                 start(byLevel(install(distribution.resolve("remote"))), plugins);
             }
             plugins.started();
-        } catch (BundleException | IllegalStateException e) {
+        } catch (BundleException | IllegalStateException | InvalidSyntaxException e) {
             if (NodeProgram.isShuttingDown()) {
                 return; // it stops already, and has said why
             }

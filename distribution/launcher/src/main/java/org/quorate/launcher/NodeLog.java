@@ -5,28 +5,45 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
+import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogManager;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Where a node's log goes: all of it to {@code log/quorate.log}, warnings and errors to standard error, too. What
+ * Where a node's log goes: all of it to {@code log/quorate.log}, and parts of it to the {@link LogDestinations}. What
  * libraries print to the standard streams becomes log lines.
  */
 final class NodeLog {
+    static final String FILE = "quorate.log";
+
+    private static @Nullable LogDestinations destinations;
+    private static volatile BooleanSupplier stopping = () -> false;
+
     private NodeLog() {}
 
-    static void open(Path folder) throws IOException {
+    /** Opens the log, or reopens it after a restart in this process. */
+    static synchronized LogConfiguration open(NodeOptions options) throws IOException {
+        var file = new LogFile(options.home().log().resolve(FILE));
+        if (destinations == null) {
+            var stderr = new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
+            destinations = new LogDestinations(stderr, SystemLog.isStandardErrorJournal(), SystemLog.ofMachine());
+        }
         Logger root = Logger.getLogger("");
         for (Handler handler : root.getHandlers()) {
             root.removeHandler(handler);
-            handler.close();
+            if (handler != destinations) {
+                handler.close();
+            }
         }
-        root.addHandler(new LogFile(folder.resolve("quorate.log")));
-        root.addHandler(new StandardError());
+        for (var handler : List.of(file, destinations)) {
+            handler.setFilter(new LibraryNoise(() -> stopping.getAsBoolean()));
+            root.addHandler(handler);
+        }
         root.setLevel(Level.INFO);
         System.setOut(new PrintStream(new LogStream("stdout"), true, StandardCharsets.UTF_8));
         System.setErr(new PrintStream(new LogStream("stderr"), true, StandardCharsets.UTF_8));
@@ -37,6 +54,21 @@ final class NodeLog {
             record.setThrown(failure);
             root.log(record);
         });
+        var configuration = new LogConfiguration(options, destinations);
+        configuration.apply();
+        return configuration;
+    }
+
+    /** Sets the test for whether the framework is stopping. */
+    static void stoppingWhen(BooleanSupplier test) {
+        stopping = test;
+    }
+
+    /** Writes the waiting lines. Later lines go only to the file, because the program prints its last error itself. */
+    static synchronized void closeDestinations() {
+        if (destinations != null) {
+            destinations.close();
+        }
     }
 
     static void close() {
@@ -50,35 +82,6 @@ final class NodeLog {
         @Override
         public void reset() {
             // the handlers live as long as the process
-        }
-    }
-
-    /** Once a node ends itself it has said why; what follows from that is for the file alone. */
-    private static final class StandardError extends Handler {
-        private final PrintStream stream =
-                new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
-
-        StandardError() {
-            setLevel(Level.WARNING);
-        }
-
-        @Override
-        public void publish(LogRecord record) {
-            if (isLoggable(record) && !NodeProgram.isShuttingDown()) {
-                String word =
-                        record.getLevel().intValue() >= Level.SEVERE.intValue() ? "quorate: " : "quorate: warning: ";
-                stream.println(word + LogLine.message(record));
-            }
-        }
-
-        @Override
-        public void flush() {
-            stream.flush();
-        }
-
-        @Override
-        public void close() {
-            stream.flush();
         }
     }
 }

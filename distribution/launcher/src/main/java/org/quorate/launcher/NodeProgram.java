@@ -61,6 +61,8 @@ public final class NodeProgram {
             }
             service.stopping(Duration.ZERO);
             return code.getAsInt();
+        } finally {
+            NodeLog.closeDestinations();
         }
     }
 
@@ -110,7 +112,7 @@ public final class NodeProgram {
             if (options.hasOwnRing()) {
                 ConfigurationCheck.bindable(members.orElseThrow());
             }
-            NodeLog.open(options.home().log());
+            var logging = NodeLog.open(options);
             Logger log = logger();
             log.log(Level.INFO, "node {0} starts, process {1,number,#}, home {2}", new Object[] {
                 members.map(NodeProgram::name).orElse("(standalone)"),
@@ -119,7 +121,7 @@ public final class NodeProgram {
             });
             if (options.alone()) {
                 log.log(
-                        Level.WARNING,
+                        Level.INFO,
                         "{0} does not exist, so this node is standalone; use ''pvecm create'' or ''pvecm add''"
                                 + " to create or join a cluster",
                         options.config());
@@ -133,8 +135,8 @@ public final class NodeProgram {
             var framework = new NodeFramework(distribution, options);
             // The node may join the ring before all bundles have started.
             StopSignal signal = StopSignal.handle(framework, lock, mount, service);
-            try {
-                framework.start();
+            try (logging) {
+                framework.start(logging);
                 service.started(framework.probe());
                 HeapLimit.guard();
                 JitPriority.raise();
