@@ -60,10 +60,10 @@ final class NodeFramework {
      *
      * @param distribution the folder with {@code system/}
      */
-    NodeFramework(Path distribution, NodeOptions options) throws StartException {
+    NodeFramework(Path distribution, NodeOptions options, BundleSettings settings) throws StartException {
         this.distribution = distribution;
         this.options = options;
-        this.felix = new Felix(properties(distribution, options));
+        this.felix = new Felix(properties(distribution, options, settings));
         this.guard = new ShutdownGuard(felix);
     }
 
@@ -100,7 +100,8 @@ final class NodeFramework {
         }
     }
 
-    private static Map<String, Object> properties(Path distribution, NodeOptions options) throws StartException {
+    private static Map<String, Object> properties(Path distribution, NodeOptions options, BundleSettings settings)
+            throws StartException {
         HomeDirectories home = options.home();
         var properties = new HashMap<String, Object>();
         properties.put("quorate.distribution", distribution.toString());
@@ -132,7 +133,7 @@ final class NodeFramework {
         properties.put("ds.delayed.keepInstances", "true");
         properties.put(
                 "ds.stop.timeout.milliseconds", "5000"); // how long a blocked constructor delays its bundle's stop
-        BundleSettings.of(home).ifPresent(settings -> properties.put("configurator.initial", settings.toString()));
+        properties.putAll(settings.frameworkProperties());
         properties.put("felix.fileinstall.dir", home.deploy().toString());
         properties.put(
                 "felix.fileinstall.tmpdir", home.cache().resolve("deploy").toString());

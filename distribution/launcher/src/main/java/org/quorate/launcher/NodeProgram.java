@@ -107,6 +107,7 @@ public final class NodeProgram {
         if (options.alone()) {
             ConfigurationCheck.neverHadOne(options.home());
         }
+        var settings = BundleSettings.read(distribution, options.home(), options.safeMode());
         options.home().create();
         try (HomeLock lock = HomeLock.take(options.home())) {
             if (options.hasOwnRing()) {
@@ -127,12 +128,13 @@ public final class NodeProgram {
                         options.config());
             }
             members.map(LoopbackCheck::warnings).orElse(List.of()).forEach(log::warning);
+            settings.warnings().forEach(log::warning);
             if (options.safeMode()) {
                 log.warning(
                         "safe mode: no plugin is started and no built-in bundle is replaced; restart without --safe-mode to use them");
             }
             options.mount().ifPresent(mount::start);
-            var framework = new NodeFramework(distribution, options);
+            var framework = new NodeFramework(distribution, options, settings);
             // The node may join the ring before all bundles have started.
             StopSignal signal = StopSignal.handle(framework, lock, mount, service);
             try (logging) {
