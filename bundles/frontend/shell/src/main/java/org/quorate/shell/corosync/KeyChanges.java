@@ -37,7 +37,7 @@ final class KeyChanges {
             "totem.", "change it in corosync.conf, with a higher config_version",
             "quorum.", "change it in corosync.conf, with a higher config_version",
             "system.", "change it in corosync.conf, and restart the node",
-            "logging.", "set log levels with 'log:level' in the node's shell",
+            "logging.", "change it in corosync.conf, or set log levels with 'log:level' in the node's shell",
             "nodelist.", "add and remove nodes with pvecm; set votes with 'corosync-quorumtool -v VOTES -n NODEID'",
             "runtime.", "the key is read-only runtime state",
             "stats.", "the key is a counter; 'corosync-cmapctl -C all' resets it",
