@@ -1,7 +1,5 @@
 package org.quorate.health.checks;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -16,7 +14,6 @@ import org.quorate.health.Severity;
 import org.quorate.spi.health.HealthCheck;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeRelease;
-import org.quorate.status.NodeValues;
 
 /** Checks that all online nodes run the same version. A node that publishes no version does not report its health either. */
 @Component(property = HealthCheck.NAME + "=versions")
@@ -32,12 +29,7 @@ public final class VersionCheck implements HealthCheck {
     @Override
     public List<Finding> check() {
         var versions = new TreeMap<String, String>();
-        status.nodes().stream()
-                .filter(NodeValues::online)
-                .forEach(node -> status.value(node.nodeId(), NodeRelease.KEY)
-                        .map(value -> new String(value, UTF_8).trim())
-                        .filter(version -> !version.isEmpty())
-                        .ifPresent(version -> versions.put(node.name(), version)));
+        NodeRelease.of(status).forEach(node -> node.version().ifPresent(version -> versions.put(node.name(), version)));
         return findings(versions);
     }
 
