@@ -5,15 +5,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
+import org.quorate.cli.backup.BackupCommand;
+import org.quorate.cli.backup.RestoreCommand;
 import org.quorate.cli.client.CorosyncTool;
 import org.quorate.cli.client.CorosyncToolHelp;
 import org.quorate.cli.client.DoctorCommand;
 import org.quorate.cli.client.PvecmProgram;
 import org.quorate.cli.client.ShellProgram;
 import org.quorate.cli.client.WaitQuorateCommand;
+import org.quorate.cli.migrate.MigrateCommand;
 import org.quorate.cli.netcheck.NetcheckCommand;
 import org.quorate.cli.options.CommandGroup;
 import org.quorate.cli.plugin.PluginProgram;
+import org.quorate.cli.report.ReportCommand;
 import org.quorate.cli.transfer.TransferProgram;
 import org.quorate.launcher.StartException;
 
@@ -24,7 +28,7 @@ public final class CommandCatalog {
     /** Returns all commands, for help, man pages and completion. */
     public static CommandGroup group() throws StartException {
         var commands = new LinkedHashMap<String, Object>();
-        for (var name : List.of("node", "shell", "export", "import", "doctor", "netcheck")) {
+        for (var name : List.of("node", "shell", "export", "import", "backup", "restore", "migrate", "report", "doctor", "netcheck")) {
             commands.put(name, command(name));
         }
         commands.put("wait-quorate", command("wait-quorate"));
@@ -51,6 +55,10 @@ public final class CommandCatalog {
             case "shell" -> new ShellProgram();
             case "export", "import" -> TransferProgram.of(name);
             case "doctor" -> new DoctorCommand();
+            case "backup" -> new BackupCommand();
+            case "restore" -> new RestoreCommand();
+            case "migrate" -> new MigrateCommand();
+            case "report" -> new ReportCommand();
             case "netcheck" -> new NetcheckCommand();
             case "version", "--version" -> new VersionCommand();
             case "help", "--help", "-h" -> new HelpCommand();

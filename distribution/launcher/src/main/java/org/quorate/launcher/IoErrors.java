@@ -11,6 +11,11 @@ import java.nio.file.NotDirectoryException;
 public final class IoErrors {
     private IoErrors() {}
 
+    /** Returns the cause in a few words, after the path if the error has one. */
+    public static String withPath(IOException e) {
+        return (e instanceof FileSystemException failed ? failed.getFile() + ": " : "") + describe(e);
+    }
+
     /** Returns the cause in a few words. */
     public static String describe(IOException e) {
         return switch (e) {

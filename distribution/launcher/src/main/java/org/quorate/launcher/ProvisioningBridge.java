@@ -24,8 +24,9 @@ public final class ProvisioningBridge {
         };
     }
 
-    /** Finishes an interrupted leave, and finishes or rolls back an interrupted join. */
+    /** Finishes an interrupted restore or leave, and finishes or rolls back an interrupted join. */
     static void recover(Path home) throws StartException {
+        new HomeReplacement(home).recover();
         try {
             new LeaveTransaction(home).complete(locker(home));
             new JoinTransaction(home).complete(locker(home));

@@ -20,7 +20,6 @@ import org.quorate.launcher.StartException;
 import org.quorate.provisioning.home.TreeImport;
 import org.quorate.provisioning.home.TreeItem;
 import org.quorate.spi.store.Durability;
-import org.quorate.spi.store.StoreChange;
 import org.quorate.spi.store.StoreException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -113,19 +112,15 @@ public abstract class TransferProgram implements Callable<Integer> {
         return homeDirectory != null ? homeDirectory.resolve("db/config.db") : Objects.requireNonNull(database);
     }
 
-    private static Tree read(Path file) throws StoreException {
-        return Rows.tree(TreeFile.read(file), file.toString());
-    }
-
     private String exported() throws StartException, StoreException, IOException {
         boolean isDirectory = Files.isDirectory(path);
         if (Files.exists(path) && !(isDirectory && isEmpty(path))) {
             throw StartException.usage(
                     command + ": " + path + " already exists; give a new path or an empty directory");
         }
-        var tree = read(file());
+        var tree = Databases.read(file());
         if (!isDirectory && path.toString().endsWith(DATABASE)) {
-            writeFile(tree);
+            Databases.write(tree, path);
         } else {
             var problems = new ArrayList<String>();
             DirectoryTree.write(path, TreeItem.of(tree), problems);
@@ -140,26 +135,9 @@ public abstract class TransferProgram implements Callable<Integer> {
         }
     }
 
-    /** Writes a database that a node or pmxcfs can open. */
-    private void writeFile(Tree tree) throws StoreException, IOException {
-        var rows = new ArrayList<StoreChange>();
-        rows.add(new StoreChange.Put(Rows.version(tree)));
-        tree.inodes().forEach(entry -> rows.add(new StoreChange.Put(Rows.of(entry))));
-        var unfinished = path.resolveSibling("." + path.getFileName() + ".unfinished");
-        try {
-            try (var file = TreeFile.open(unfinished)) {
-                file.commit(rows, Durability.POWER);
-            }
-            Files.move(unfinished, path);
-        } finally {
-            Files.deleteIfExists(unfinished);
-            Files.deleteIfExists(unfinished.resolveSibling(unfinished.getFileName() + ".lock"));
-        }
-    }
-
     private String imported() throws StartException, StoreException, IOException {
         var problems = new ArrayList<String>();
-        var items = Files.isDirectory(path) ? DirectoryTree.read(path, problems) : TreeItem.of(read(path));
+        var items = Files.isDirectory(path) ? DirectoryTree.read(path, problems) : TreeItem.of(Databases.read(path));
         var home = Optional.ofNullable(homeDirectory);
         if (home.isEmpty()) {
             return merged(file(), items, problems);
@@ -172,7 +150,7 @@ public abstract class TransferProgram implements Callable<Integer> {
                 return merged(file(), items, problems);
             }
         }
-        var news = TreeImport.of(read(file()), items, problems).changedItems();
+        var news = TreeImport.of(Databases.read(file()), items, problems).changedItems();
         refuse(problems);
         new RunningNode(home.get()).put(news);
         return summary(news, items);
@@ -181,7 +159,7 @@ public abstract class TransferProgram implements Callable<Integer> {
     /** Validates the whole import before it creates or opens the database. */
     private String merged(Path file, List<TreeItem> items, List<String> problems)
             throws StartException, StoreException {
-        TreeImport.of(Files.exists(file) ? read(file) : Tree.empty(), items, problems);
+        TreeImport.of(Files.exists(file) ? Databases.read(file) : Tree.empty(), items, problems);
         refuse(problems);
         try (var store = TreeFile.open(file)) {
             var merge = TreeImport.of(Rows.load(store), items, problems);

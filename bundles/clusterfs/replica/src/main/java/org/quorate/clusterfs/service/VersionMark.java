@@ -16,6 +16,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.quorate.clusterfs.tree.Tree;
 import org.quorate.group.ProcessGroups;
 import org.quorate.node.NodeHome;
 import org.quorate.spi.quorum.Abstention;
@@ -112,7 +113,8 @@ public final class VersionMark {
 
     /** The tree that was read is not complete: this node goes on without votes. */
     synchronized void incomplete(long found) {
-        reason = "its database is an old copy, of version " + found + " where this node had " + version
+        reason = "its database is an old copy, of version " + found
+                + (version == Tree.MAX_VERSION ? " from a backup" : " where this node had " + version)
                 + "; it votes again when it has synchronised with enough other nodes. If none are left, delete " + path
                 + " and restart the node";
         LOG.log(Level.WARNING, "clusterfs: this node does not vote: {0}", reason);

@@ -1,0 +1,84 @@
+package org.quorate.cli.migrate;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.quorate.cli.client.BoundedCommands;
+import org.quorate.input.LimitedInput;
+import org.quorate.launcher.HomeDirectories;
+import org.quorate.launcher.HomeLock;
+import org.quorate.launcher.StartException;
+
+/**
+ * Locates the files of both stacks.
+ *
+ * @param root the directory below which corosync, pmxcfs and systemd are installed
+ * @param home Quorate's home directory
+ */
+record Machine(Path root, Path home) {
+    private static final Duration STATE_TIMEOUT = Duration.ofSeconds(10);
+
+    Systemd systemd() {
+        return new Systemd(root);
+    }
+
+    Path corosyncEtc() {
+        return root.resolve("etc/corosync");
+    }
+
+    Path corosyncState() {
+        return root.resolve("var/lib/corosync");
+    }
+
+    Path pmxcfsDatabase() {
+        return root.resolve("var/lib/pve-cluster/config.db");
+    }
+
+    Path quorateDatabase() {
+        return home.resolve("db/config.db");
+    }
+
+    /** Returns whether both stacks use the same configuration directory, as with the package. */
+    boolean sharesEtc() throws IOException {
+        var etc = home.resolve("etc");
+        return Files.exists(etc) && Files.exists(corosyncEtc()) && Files.isSameFile(etc, corosyncEtc());
+    }
+
+    /** Returns whether pmxcfs runs, also outside of systemd. */
+    boolean pmxcfsRuns() {
+        try {
+            long pid = Long.parseLong(
+                    LimitedInput.text(root.resolve("run/pve-cluster.pid")).strip());
+            return LimitedInput.text(Path.of("/proc/" + pid + "/comm")).strip().equals("pmxcfs");
+        } catch (IOException | NumberFormatException _) {
+            return false;
+        }
+    }
+
+    /** Keeps a node from starting in the home until the lock is closed. */
+    HomeLock lockHome() throws StartException {
+        var directories = new HomeDirectories(home);
+        directories.create();
+        return HomeLock.take(directories);
+    }
+
+    /** Returns why the Quorate node is not quorate and synchronized; an empty text if it is. */
+    String whyNotReady() {
+        var answer = BoundedCommands.shell(home, "node:state", STATE_TIMEOUT);
+        if (answer.exitCode() != 0) {
+            return "it does not respond: " + answer.errors().strip();
+        }
+        var state = answer.output().lines().toList();
+        if (!state.contains("quorate=yes")) {
+            return "it is not quorate";
+        }
+        if (!state.contains("tree=synced")) {
+            return "its cluster file system is not synchronized";
+        }
+        return List.of("mounted=yes", "mount=none").stream().anyMatch(state::contains)
+                ? ""
+                : "its cluster file system is not mounted";
+    }
+}

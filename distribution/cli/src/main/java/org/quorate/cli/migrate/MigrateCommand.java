@@ -1,0 +1,78 @@
+package org.quorate.cli.migrate;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import org.quorate.cli.client.NodeLocation;
+import org.quorate.launcher.IoErrors;
+import org.quorate.launcher.StartException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code quorate migrate}. */
+@Command(
+        header = "Take this node over from corosync and pmxcfs, or hand it back.",
+        description =
+                "Without --apply, the command runs the preflight checks, prints its plan and changes nothing. If a step fails,"
+                        + " all steps are undone. Migrate one node at a time, while the others keep quorum.")
+public final class MigrateCommand implements Callable<Integer> {
+    private static final String PROGRAM = "quorate migrate";
+
+    @Mixin
+    private NodeLocation location = new NodeLocation();
+
+    @Option(names = "--apply", description = "Execute the plan.")
+    private boolean apply;
+
+    @Option(names = "--back", description = "Hand the node back to corosync and pmxcfs, with its current data.")
+    private boolean back;
+
+    @Option(
+            names = "--force",
+            description = "Proceed despite the problems that name this option. An armed watchdog is never accepted.")
+    private boolean force;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            description = "How long to wait for quorum before the steps are undone. Default: 120.")
+    private int timeoutSeconds = 120;
+
+    @Option(
+            names = "--root",
+            paramLabel = "DIR",
+            description =
+                    "For rehearsals: use the files of corosync and pmxcfs, and usr/bin/systemctl, below this directory.")
+    private Path root = Path.of("/");
+
+    @Override
+    public Integer call() throws StartException {
+        if (timeoutSeconds < 1) {
+            throw StartException.usage(PROGRAM + ": --timeout is " + timeoutSeconds + "; it must be at least 1");
+        }
+        var machine = new Machine(root, location.home(PROGRAM));
+        var timeout = Duration.ofSeconds(timeoutSeconds);
+        Plan plan;
+        try {
+            NodeLocation.checkOwner(PROGRAM, machine.home());
+            plan = back ? new HandBack(machine, timeout).plan() : new Takeover(machine, timeout).plan();
+        } catch (IOException e) {
+            throw StartException.environment(PROGRAM + ": " + IoErrors.withPath(e) + "; run the command as root");
+        }
+        plan.check(force);
+        if (apply) {
+            plan.execute();
+            System.out.println(
+                    back
+                            ? "the node is handed back"
+                            : "the node runs Quorate; check 'quorate pvecm status' before you migrate the next one");
+        } else {
+            plan.print();
+            System.out.println(
+                    "the preflight checks passed, and nothing was changed; add --apply to execute this plan");
+        }
+        return 0;
+    }
+}
