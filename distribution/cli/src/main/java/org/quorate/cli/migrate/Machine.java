@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import org.quorate.cli.client.BoundedCommands;
 import org.quorate.input.LimitedInput;
+import org.quorate.launcher.FileTrees;
 import org.quorate.launcher.HomeDirectories;
 import org.quorate.launcher.HomeLock;
 import org.quorate.launcher.StartException;
@@ -44,6 +45,16 @@ record Machine(Path root, Path home) {
     boolean sharesEtc() throws IOException {
         var etc = home.resolve("etc");
         return Files.exists(etc) && Files.exists(corosyncEtc()) && Files.isSameFile(etc, corosyncEtc());
+    }
+
+    /** Refuses the link from the directory of pmxcfs to Quorate's, which the package {@code quorate-compat} creates. */
+    void checkSeparateDatabases(Plan plan) throws IOException {
+        var directory = FileTrees.parent(pmxcfsDatabase());
+        var own = home.resolve("db");
+        if (Files.exists(directory) && Files.exists(own) && Files.isSameFile(directory, own)) {
+            plan.error(directory + " is a link to " + own
+                    + ", so it has no database of pmxcfs; remove the package quorate-compat, or the link");
+        }
     }
 
     /** Returns whether pmxcfs runs, also outside of systemd. */

@@ -58,6 +58,7 @@ public final class MigrateCommand implements Callable<Integer> {
         try {
             NodeLocation.checkOwner(PROGRAM, machine.home());
             plan = back ? new HandBack(machine, timeout).plan() : new Takeover(machine, timeout).plan();
+            machine.checkSeparateDatabases(plan);
         } catch (IOException e) {
             throw StartException.environment(PROGRAM + ": " + IoErrors.withPath(e) + "; run the command as root");
         }

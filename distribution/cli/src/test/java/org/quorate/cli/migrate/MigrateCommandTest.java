@@ -1,0 +1,220 @@
+package org.quorate.cli.migrate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.quorate.cli.transfer.TestFiles.configuration;
+import static org.quorate.cli.transfer.TestFiles.contents;
+import static org.quorate.cli.transfer.TestFiles.quorate;
+import static org.quorate.cli.transfer.TestFiles.store;
+import static org.quorate.cli.transfer.TestFiles.stored;
+import static org.quorate.cli.transfer.TestFiles.write;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.cli.transfer.Counters;
+import org.quorate.cli.transfer.Databases;
+import org.quorate.clusterfs.tree.Tree;
+import org.quorate.launcher.StartException;
+
+/** Runs against a stand-in systemctl that starts no process. {@code MigrationTest} has the successful takeover with real nodes. */
+class MigrateCommandTest {
+    @TempDir
+    Path root;
+
+    private Path home() {
+        return root.resolve("var/lib/quorate");
+    }
+
+    private Path pmxcfs() {
+        return root.resolve("var/lib/pve-cluster/config.db");
+    }
+
+    private void mark(String unit, String... states) throws IOException {
+        Files.createDirectories(root.resolve("units/" + unit + ".service"));
+        for (var state : states) {
+            write(root.resolve("units/" + unit + ".service/" + state), "");
+        }
+    }
+
+    private void migrate(String... options) throws StartException {
+        quorate(Stream.concat(
+                        Stream.of("migrate", "--root", root, "--home", home(), "--timeout", 1), Stream.of(options))
+                .toArray());
+    }
+
+    @BeforeEach
+    void install() throws Exception {
+        var systemctl = Files.createDirectories(root.resolve("usr/bin")).resolve("systemctl");
+        try (var script = Objects.requireNonNull(getClass().getResourceAsStream("systemctl"))) {
+            Files.copy(script, systemctl);
+        }
+        Files.setPosixFilePermissions(systemctl, PosixFilePermissions.fromString("rwx------"));
+        for (var unit : List.of("corosync", "pve-cluster", "pveproxy")) {
+            mark(unit, "active", "enabled");
+            write(root.resolve("usr/lib/systemd/system/" + unit + ".service"), "");
+        }
+        mark("quorate");
+        write(root.resolve("etc/corosync/corosync.conf"), configuration("one", 1));
+        write(root.resolve("etc/corosync/authkey"), "k".repeat(256));
+        Counters.write(Files.createDirectories(root.resolve("var/lib/corosync")).resolve("ringid_1"), 44);
+        store(pmxcfs(), Map.of("corosync.conf", configuration("one", 1), "storage.cfg", "of pmxcfs"));
+    }
+
+    @Test
+    void theDryRunChangesNothing() throws Exception {
+        var before = contents(root);
+        migrate();
+        assertThat(contents(root)).isEqualTo(before);
+    }
+
+    @Test
+    void forceDoesNotOverrideAWatchdog() throws Exception {
+        mark("pve-ha-lrm", "active");
+        mark("pacemaker", "active");
+        mark("custom", "active");
+        write(root.resolve("units/pve-cluster.service/dependents"), "custom.service pveproxy.service");
+        Files.createDirectories(root.resolve("run/watchdog-mux.active"));
+        Files.delete(root.resolve("etc/corosync/authkey"));
+        assertThatThrownBy(() -> migrate("--apply", "--force"))
+                .hasMessageContainingAll(
+                        "HA stack is active",
+                        "watchdog is armed",
+                        "pacemaker.service",
+                        "would stop custom.service",
+                        "authkey");
+        assertThat(root.resolve("calls")).doesNotExist();
+    }
+
+    @Test
+    void haServicesAndMissingCertificatesNeedForce() throws Exception {
+        store(pmxcfs(), Map.of("ha/resources.cfg", "vm: 100\n"));
+        useQdevice();
+        assertThatThrownBy(this::migrate)
+                .hasMessageContainingAll("ha/resources.cfg has services", "qdevice-net-node.p12", "--force");
+        migrate("--force");
+    }
+
+    private void useQdevice() throws IOException {
+        write(
+                root.resolve("etc/corosync/corosync.conf"),
+                configuration("one", 1)
+                        .replace(
+                                "provider: corosync_votequorum",
+                                "provider: corosync_votequorum\ndevice {\nmodel: net\nvotes: 1\nnet {\nhost: 127.0.0.1\n}\n}"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"corosync/fail-stop", "pve-cluster/fail-mask", "quorate/fail-start", "quorate/never-responds"})
+    void aFailedTakeoverIsUndone(String fault) throws Exception {
+        mark(fault.split("/")[0], fault.split("/")[1]);
+        var units = contents(root.resolve("units"));
+        var database = contents(root.resolve("var/lib/pve-cluster"));
+
+        assertThatThrownBy(() -> migrate("--apply")).hasMessageEndingWith("all steps were undone");
+
+        assertThat(contents(root.resolve("units"))).isEqualTo(units);
+        assertThat(contents(root.resolve("var/lib/pve-cluster"))).isEqualTo(database);
+        assertThat(contents(home())).doesNotContainKeys("migration", "db/config.db", "etc/corosync.conf");
+    }
+
+    /** Interrupts a takeover after the copy, by failing both the start and its undo. */
+    private void takeOverWithoutStart() throws Exception {
+        mark("quorate", "fail-start", "fail-stop");
+        assertThatThrownBy(() -> migrate("--apply"))
+                .hasMessageContainingAll("the undo failed", "systemctl start corosync.service");
+        assertThat(root.resolve("units/corosync.service/active")).doesNotExist();
+        Files.delete(root.resolve("units/quorate.service/fail-start"));
+        Files.delete(root.resolve("units/quorate.service/fail-stop"));
+    }
+
+    @Test
+    void aNodeIsHandedBackWithItsCurrentData() throws Exception {
+        var units = contents(root.resolve("units"));
+        useQdevice();
+        for (var name : TakeoverChecks.QDEVICE_FILES) {
+            write(root.resolve("etc/corosync/qdevice/net/nssdb/" + name), name);
+        }
+        takeOverWithoutStart();
+        assertThat(home().resolve("etc/qdevice/qnetd-cacert.crt")).hasContent("qnetd-cacert.crt");
+        assertThat(Counters.read(home().resolve("state/ringid_1"))).isEqualTo(44);
+        assertThatThrownBy(this::migrate).hasMessageContaining("already taken over");
+        store(home().resolve("db/config.db"), Map.of("storage.cfg", "of Quorate"));
+        write(home().resolve("etc/corosync.conf"), configuration("one", 2));
+        Counters.write(home().resolve("state/ringid_1"), 60);
+        write(Path.of(pmxcfs() + "-wal"), "a log of the old database");
+
+        assertThatThrownBy(() -> migrate("--back")).hasMessageContaining("Quorate is not running");
+        migrate("--back", "--apply", "--force");
+
+        assertThat(contents(root.resolve("units"))).isEqualTo(units);
+        assertThat(Path.of(pmxcfs() + "-wal")).doesNotExist();
+        assertThat(stored(pmxcfs(), "storage.cfg")).isEqualTo("of Quorate");
+        assertThat(root.resolve("etc/corosync/corosync.conf")).hasContent(configuration("one", 2));
+        assertThat(Counters.read(root.resolve("var/lib/corosync/ringid_1"))).isEqualTo(60);
+        assertThatThrownBy(() -> migrate("--back", "--force"))
+                .hasMessageContaining("pve-cluster.service is already running");
+    }
+
+    @Test
+    void aFailedHandBackIsUndone() throws Exception {
+        takeOverWithoutStart();
+        store(home().resolve("db/config.db"), Map.of("storage.cfg", "of Quorate"));
+        mark("pve-cluster", "fail-start");
+        var before = contents(root);
+
+        assertThatThrownBy(() -> migrate("--back", "--apply", "--force")).hasMessageEndingWith("all steps were undone");
+
+        var after = contents(root);
+        Stream.of(before, after).forEach(files -> files.remove("calls"));
+        assertThat(after).isEqualTo(before);
+    }
+
+    @Test
+    void theAliasesOfTheCompatPackageAreNeverTouched() throws Exception {
+        for (var unit : List.of("corosync", "pve-cluster", "pveproxy")) {
+            write(root.resolve("units/" + unit + ".service/alias"), "quorate.service");
+        }
+        assertThatThrownBy(() -> migrate("--apply")).hasMessageEndingWith("all steps were undone");
+        assertThat(Files.readAllLines(root.resolve("calls")))
+                .isNotEmpty()
+                .allMatch(call -> call.endsWith(" quorate.service"));
+        assertThatThrownBy(() -> migrate("--back", "--force"))
+                .hasMessageContaining("remove the package quorate-compat");
+    }
+
+    @Test
+    void aLinkToTheOwnDatabaseIsRefused() throws Exception {
+        var directory = root.resolve("var/lib/pve-cluster");
+        Files.move(directory, Files.createDirectories(home()).resolve("db"));
+        Files.createSymbolicLink(directory, home().resolve("db"));
+        assertThatThrownBy(() -> migrate("--apply", "--force")).hasMessageContaining("is a link to");
+        assertThatThrownBy(() -> migrate("--apply", "--force", "--back")).hasMessageContaining("is a link to");
+    }
+
+    @Test
+    void onlyLaterChangesMayDiffer() throws Exception {
+        var migrated = Databases.read(pmxcfs());
+        store(pmxcfs(), Map.of("storage.cfg", "later"));
+        assertThat(DataCheck.compare(migrated, Databases.read(pmxcfs())))
+                .startsWith("1 entries are equal; the cluster has changed 1");
+        assertThatThrownBy(() -> DataCheck.compare(migrated, Tree.empty())).hasMessageContaining("is below");
+        assertThatThrownBy(() -> DataCheck.compare(migrated, Tree.empty().atLeast(1000)))
+                .hasMessageContaining("2 of its entries are missing");
+        var other = root.resolve("other.db");
+        store(other, Map.of("corosync.conf", "other", "storage.cfg", "other"));
+        assertThatThrownBy(() -> DataCheck.compare(migrated, Databases.read(other)))
+                .hasMessageContaining("has no later version");
+    }
+}
