@@ -28,7 +28,8 @@ public final class CommandCatalog {
     /** Returns all commands, for help, man pages and completion. */
     public static CommandGroup group() throws StartException {
         var commands = new LinkedHashMap<String, Object>();
-        for (var name : List.of("node", "shell", "export", "import", "backup", "restore", "migrate", "report", "doctor", "netcheck")) {
+        for (var name : List.of(
+                "node", "shell", "export", "import", "backup", "restore", "migrate", "report", "doctor", "netcheck")) {
             commands.put(name, command(name));
         }
         commands.put("wait-quorate", command("wait-quorate"));

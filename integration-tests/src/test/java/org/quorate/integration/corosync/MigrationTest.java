@@ -105,18 +105,18 @@ class MigrationTest {
     }
 
     private void corosync(String name, Network network, int node, String directory) throws IOException {
-        unit(
-                name,
-                network,
-                node,
-                "unshare --mount --propagation private sh -c 'mount -t tmpfs tmpfs /run && exec corosync -f -c "
-                        + root.resolve(directory + "/corosync.conf") + "'");
+        unit(name, network, node, isolated("-f -c " + root.resolve(directory + "/corosync.conf")));
+    }
+
+    /** Returns a command that runs corosync with its own directory for the lock file. */
+    private static String isolated(String arguments) {
+        return "unshare --mount --propagation private sh -c 'mount -t tmpfs tmpfs /run && exec corosync " + arguments
+                + "'";
     }
 
     private static String succeed(Program program, String... arguments) throws Exception {
         var result = program.run(arguments);
         assertThat(result.exitCode()).as(result.toString()).isZero();
-        System.out.print(result.output());
         return result.output();
     }
 
@@ -150,7 +150,8 @@ class MigrationTest {
             }
             write(
                     "usr/sbin/corosync",
-                    "#!/bin/sh\nexec unshare --mount --propagation private sh -c 'mount -t tmpfs tmpfs /run && exec corosync \"$@\"' - \"$@\"\n");
+                    "#!/bin/sh\nexec " + String.join(" ", network.inside(1, List.of(isolated("\"$@\""))))
+                            + " - \"$@\"\n");
             var quorumtool = new Program(write(
                     "usr/sbin/corosync-quorumtool",
                     "#!/bin/sh\nexec " + String.join(" ", network.inside(1, List.of("corosync-quorumtool \"$@\"\n")))));

@@ -43,6 +43,7 @@ class BackupTest {
     }
 
     @Test
+    @Tag("extended")
     void oneNodeRejoinsAndTheWholeClusterGoesBack() throws Exception {
         var archive = directory.resolve("n1.tar.gz").toString();
         try (var cluster = TestCluster.start(directory.resolve("cluster"))) {
@@ -73,7 +74,7 @@ class BackupTest {
             cluster.restart(3);
             cluster.awaitVotes(1, 3);
             for (int node = 1; node <= 3; node++) {
-                cluster.awaitContent(node, "notes", "later");
+                cluster.awaitContent(node, "notes", "later\n");
             }
 
             for (int node = 1; node <= 3; node++) {
@@ -95,7 +96,7 @@ class BackupTest {
                     "a majority writes",
                     () -> cluster.shell(2, "tree:put more after").exitCode() == 0);
             cluster.restart(1);
-            cluster.awaitContent(1, "more", "after");
+            cluster.awaitContent(1, "more", "after\n");
             assertThat(cluster.file(1, "notes")).hasContent("saved");
             assertThat(succeed(cluster.shell(1, "tree:history notes"))).contains("notes");
         }

@@ -39,7 +39,6 @@ public final class ReportCommand implements Callable<Integer> {
             "node:state",
             "pvecm:status",
             "pvecm:explain",
-            "cluster:versions",
             "ring:status",
             "ring:links",
             "ring:matrix",
