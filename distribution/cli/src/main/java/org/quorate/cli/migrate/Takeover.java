@@ -105,15 +105,16 @@ final class Takeover {
     }
 
     private void stage(Path staged) throws StartException, StoreException, IOException {
-        var db = FileTrees.createPrivate(staged.resolve("db"));
-        if (Files.exists(machine.pmxcfsDatabase())) {
-            migrated = Databases.read(machine.pmxcfsDatabase());
-            DataCheck.writeVerified(migrated, db.resolve("config.db"));
-        }
         var state = staged.resolve("state");
         FileTrees.mirror(home.resolve("state"), state);
-        FileTrees.delete(state.resolve("tree-version"));
-        FileTrees.delete(state.resolve("tree-lineage"));
+        // Without pmxcfs, the home's own database is the only copy on this machine, and stays.
+        if (Files.exists(machine.pmxcfsDatabase())) {
+            migrated = Databases.read(machine.pmxcfsDatabase());
+            DataCheck.writeVerified(
+                    migrated, FileTrees.createPrivate(staged.resolve("db")).resolve("config.db"));
+            FileTrees.delete(state.resolve("tree-version"));
+            FileTrees.delete(state.resolve("tree-lineage"));
+        }
         Counters.raise(machine.corosyncState(), state);
         if (!machine.sharesEtc()) {
             var etc = staged.resolve("etc");

@@ -168,6 +168,14 @@ class MigrateCommandTest {
     }
 
     @Test
+    void withoutPmxcfsTheHomeKeepsItsDatabase() throws Exception {
+        Files.delete(pmxcfs());
+        store(home().resolve("db/config.db"), Map.of("storage.cfg", "of Quorate"));
+        takeOverWithoutStart();
+        assertThat(stored(home().resolve("db/config.db"), "storage.cfg")).isEqualTo("of Quorate");
+    }
+
+    @Test
     void aFailedHandBackIsUndone() throws Exception {
         takeOverWithoutStart();
         store(home().resolve("db/config.db"), Map.of("storage.cfg", "of Quorate"));
