@@ -289,6 +289,8 @@ class LayeringTest {
                 "cli",
                 "launcher",
                 "access",
+                "health",
+                "health.report",
                 "input",
                 "config",
                 "provisioning..",

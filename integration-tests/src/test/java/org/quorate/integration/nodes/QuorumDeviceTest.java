@@ -118,8 +118,14 @@ class QuorumDeviceTest {
             awaitVotes(cluster, "1");
             assertThat(cluster.status(1, "Quorate")).isEqualTo("No");
             assertThat(cluster.pvecm(1, "status").output()).contains("NA,NV,NMW", "0            Qdevice (votes 1)");
+            Await.match(
+                    "the QDevice casts no vote",
+                    () -> cluster.shell(1, "health:doctor").output());
             arbiter = arbiter("off", port);
             awaitVotes(cluster, "2");
+            Await.until(
+                    "the doctor sees the vote",
+                    () -> !cluster.shell(1, "health:doctor").output().contains("casts no vote"));
         } finally {
             arbiter.destroyForcibly().waitFor();
         }

@@ -47,7 +47,11 @@ final class SilentNode {
     static HealthReport stopped(Path home, String refusal) {
         var findings = new ArrayList<ClusterFinding>();
         var start = refusal.substring(refusal.lastIndexOf("; ") + 1).strip();
-        findings.add(finding("node", Severity.CRITICAL, "the node in " + home + " is not running", start + OTHERS));
+        findings.add(finding(
+                "node",
+                Severity.CRITICAL,
+                "the node in " + home + " is not running",
+                start + "; if it refuses to start, the reason is on its standard error or in the journal" + OTHERS));
         var config = home.resolve("etc/corosync.conf");
         if (Files.exists(config)) {
             try {
