@@ -165,7 +165,7 @@
           </excludes>
           <!-- Their nodes live for a minute: the second compiler would take more than it gives. -->
           <environmentVariables>
-            <QUORATE_JAVA_OPTS>-XX:TieredStopAtLevel=1</QUORATE_JAVA_OPTS>
+            <QUORATE_JAVA_OPTS>-XX:TieredStopAtLevel=1 -Dquorate.syslog.socket=no-syslog</QUORATE_JAVA_OPTS>
           </environmentVariables>
         </configuration>
       </plugin>
