@@ -5,6 +5,7 @@ import java.io.InterruptedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.RejectedExecutionException;
 import org.apache.felix.gogo.runtime.CommandNotFoundException;
 import org.apache.felix.gogo.runtime.SyntaxError;
 import org.quorate.shell.guard.FailureLog;
@@ -25,6 +26,7 @@ final class Failure {
             case CommandNotFoundException unknown ->
                 "command not found: " + unknown.getCommand() + "; 'help' lists the commands";
             case InterruptedException _, InterruptedIOException _, CancellationException _ -> "interrupted";
+            case RejectedExecutionException _ -> "the shell is stopping; try again in a moment";
             case SyntaxError _, EOFException _ -> "syntax error: " + message(failure);
             default -> {
                 FailureLog.write("a shell statement", failure);
