@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -72,7 +74,7 @@ final class Containers implements AutoCloseable {
 
     /** Repeats a script until its output contains the pattern. */
     void await(int machine, String script, String pattern) {
-        Await.match(pattern, () -> attempt(machine, script).output());
+        Await.match(pattern, () -> start(machine, script).awaitExit().output());
     }
 
     private void awaitBoot(int machine) {
@@ -115,12 +117,19 @@ final class Containers implements AutoCloseable {
             return this;
         }
 
+        /** Waits for the end, and adds the script to the transcript. */
         Answer finish() {
+            var answer = awaitExit();
+            System.out.println(
+                    "[" + LocalTime.now(ZoneOffset.UTC).withNano(0) + "] " + description + "\n" + answer.output());
+            return answer;
+        }
+
+        private Answer awaitExit() {
             try {
                 if (!process.waitFor(COMMAND_SECONDS, TimeUnit.SECONDS)) {
                     throw new AssertionError(description + "\ndid not exit:\n" + text());
                 }
-                System.out.println(description + "\n" + text());
                 return new Answer(process.exitValue(), text());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
