@@ -78,7 +78,9 @@ class ProceduresTest {
     void withHostNames() {
         install();
         createOnSeparateNetwork();
+        addRingInTheOldSyntax();
         startWithLoopbackName();
+        purge(ALL);
     }
 
     private void install() {
@@ -246,7 +248,11 @@ class ProceduresTest {
                 """);
         machines.type(1, APT + "install /share/next/*.deb");
         machines.await(1, "cat /etc/pve/kept", "^kept");
-        var remaining = machines.typeOnEach(List.of(1, 3), APT + """
+        purge(List.of(1, 3));
+    }
+
+    private void purge(List<Integer> members) {
+        var remaining = machines.typeOnEach(members, APT + """
                 purge quorate quorate-compat >purge.log
                 find /etc /usr /var -xdev \\( -name '*quorate*' -o -name '*corosync*' -o -name 'pve*' \\) \\
                     ! -path /etc/systemd/system/quorate.service.d ! -name quorate-root-login.conf
@@ -296,11 +302,20 @@ class ProceduresTest {
     private void createOnSeparateNetwork() {
         machines.type(1, "pvecm create demo -bindnet0_addr 10.10.10.1 -ring0_addr n1-corosync");
         cluster.join(2, "192.168.15.1 -ring0_addr n2-corosync");
-        cluster.join(3, "192.168.15.1 --link0 10.10.10.3");
+        var invitation = machines.type(1, "pvecm token | grep ^pvecm").strip();
+        machines.type(3, invitation + " --link0 10.10.10.3");
         cluster.awaitVotes(1, 3);
         assertThat(machines.type(1, "cat /etc/pve/corosync.conf"))
                 .contains("ring0_addr: 10.10.10.1", "ring0_addr: 10.10.10.2")
                 .doesNotContain("-corosync");
+    }
+
+    private void addRingInTheOldSyntax() {
+        cluster.editConfiguration(
+                1,
+                "s/ring0_addr: 10.10.10.(.)/&\\n    ring1_addr: 10.10.20.\\1/;"
+                        + " s/^totem \\{/&\\n  rrp_mode: passive\\n  interface {\\n    bindnetaddr: 10.10.20.1\\n    ringnumber: 1\\n  }/");
+        machines.await(3, "corosync-cfgtool -s", "LINK ID 1.*1:\\s+connected.*2:\\s+connected");
     }
 
     private void startWithLoopbackName() {
