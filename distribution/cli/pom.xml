@@ -30,6 +30,10 @@
       <artifactId>org.quorate.netcheck</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.events</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -54,7 +58,7 @@
             <manifestEntries>
               <Main-Class>org.quorate.cli.Main</Main-Class>
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-              <Class-Path>org.quorate.launcher.jar org.quorate.shell.jar org.quorate.netcheck.jar picocli.jar org.quorate.tools.jar commons-compress.jar commons-io.jar commons-lang3.jar</Class-Path>
+              <Class-Path>org.quorate.launcher.jar org.quorate.shell.jar org.quorate.netcheck.jar ../system/org.quorate.events-${project.version}.jar picocli.jar org.quorate.tools.jar commons-compress.jar commons-io.jar commons-lang3.jar</Class-Path>
             </manifestEntries>
           </archive>
         </configuration>

@@ -12,6 +12,7 @@ import org.quorate.cli.client.CorosyncToolHelp;
 import org.quorate.cli.client.DoctorCommand;
 import org.quorate.cli.client.PvecmProgram;
 import org.quorate.cli.client.ShellProgram;
+import org.quorate.cli.client.TimelineCommand;
 import org.quorate.cli.client.WaitQuorateCommand;
 import org.quorate.cli.migrate.MigrateCommand;
 import org.quorate.cli.netcheck.NetcheckCommand;
@@ -29,7 +30,17 @@ public final class CommandCatalog {
     public static CommandGroup group() throws StartException {
         var commands = new LinkedHashMap<String, Object>();
         for (var name : List.of(
-                "node", "shell", "export", "import", "backup", "restore", "migrate", "report", "doctor", "netcheck")) {
+                "node",
+                "shell",
+                "export",
+                "import",
+                "backup",
+                "restore",
+                "migrate",
+                "report",
+                "doctor",
+                "timeline",
+                "netcheck")) {
             commands.put(name, command(name));
         }
         commands.put("wait-quorate", command("wait-quorate"));
@@ -60,6 +71,7 @@ public final class CommandCatalog {
             case "restore" -> new RestoreCommand();
             case "migrate" -> new MigrateCommand();
             case "report" -> new ReportCommand();
+            case "timeline" -> new TimelineCommand();
             case "netcheck" -> new NetcheckCommand();
             case "version", "--version" -> new VersionCommand();
             case "help", "--help", "-h" -> new HelpCommand();

@@ -59,6 +59,7 @@ class LayeringTest {
             "org.quorate.matrix..",
             "org.quorate.health.service..",
             "org.quorate.health.checks..",
+            "org.quorate.events.service..",
             "org.quorate.log..",
             "org.quorate.timeseries.archive..",
             "org.quorate.timeseries.export..",
@@ -123,6 +124,8 @@ class LayeringTest {
                 "org.quorate.pve.formats..",
                 "org.quorate.conditions.election..",
                 "org.quorate.plugins.rollout..",
+                "org.quorate.events.causes..",
+                "org.quorate.events.observe..",
                 "org.quorate.ha.config..",
                 "org.quorate.ha.manager..",
                 "org.quorate.ha.control..",
@@ -139,7 +142,13 @@ class LayeringTest {
                         "org.quorate.clusterfs.merge..");
             case "status" ->
                 List.of("org.quorate.status.log..", "org.quorate.status.wire..", "org.quorate.status.exchange..");
-            case "ha" -> List.of("org.quorate.ha..", "org.quorate.spi.ha..", "org.quorate.pve.formats..");
+            case "ha" ->
+                List.of(
+                        "org.quorate.ha..",
+                        "org.quorate.spi.ha..",
+                        "org.quorate.events..",
+                        "org.quorate.pve.formats..");
+            case "events" -> List.of("org.quorate.events..", "org.quorate.ring..", "org.quorate.quorum..");
             case "pve" -> List.of(core, "org.quorate.access.."); // for the record Realm
             case "fence" -> List.of("org.quorate.fence..", "org.quorate.spi.fence..");
             case "quorum" -> List.of("org.quorate.quorum.votes..", "org.quorate.quorum.wire..");

@@ -143,6 +143,11 @@ class HighAvailabilityTest {
         cluster.kill(3);
         awaitStatus("ocf:c +started +n[12] ");
         assertThat(cluster.shell(1, "fence:history").output()).containsPattern("n3 +reboot +power");
+        Await.match(
+                "member.lost on n1: n3[^\\n]*\\n[^\\n]*-> fence.started on n1"
+                        + "[^\\n]*\\n[^\\n]*-> fence.confirmed on n1[^\\n]*\\n[^\\n]*-> ha.recovered on n1: ocf:c is recovered from n3"
+                        + "[^\\n]*\\n[^\\n]*-> service.started on n[12]: ocf:c.*No events from n3: it is offline",
+                () -> cluster.shell(2, "events:timeline --type service").output());
     }
 
     /** It was not really switched off here. */
@@ -153,6 +158,8 @@ class HighAvailabilityTest {
         cluster.restart(3);
         Await.until("one is left", () -> runsOn("c").size() == 1);
         assertThat(runsOn("c")).doesNotContain(3);
+        assertThat(cluster.shell(1, "events:timeline --node n3 --type node").output())
+                .containsPattern("n3 +error +node.crashed .*\\n.* n3 +info +node.started");
     }
 
     @Test
@@ -165,6 +172,11 @@ class HighAvailabilityTest {
         cluster.restart(2);
         awaitStatus("ocf:b +started +n2 ");
         assertThat(Files.getLastModifiedTime(file)).isEqualTo(began);
+        assertThat(cluster.shell(1, "events:timeline --type member,node --limit 1000")
+                        .output())
+                .containsPattern("n1 +info +member.left +n2 ")
+                .containsPattern("n2 +info +node.stopped")
+                .doesNotContainPattern("n2 +error +node.crashed");
         assertThat(cluster.shell(1, "fence:history").output()).doesNotContain("n2");
     }
 

@@ -130,8 +130,38 @@ class SelfFencingTest {
         Await.until("it runs again", () -> services.runsOn("a").size() == 1);
     }
 
+    /** The watchdog is a file, so killing the process takes the place of the reset. */
     @Test
     @Order(5)
+    void theReasonForAResetIsInTheTimelineAfterTheRestart() throws Exception {
+        int node = services.runsOn("a").getFirst();
+        awaitFood(node);
+        var failure = Files.createFile(services.machine(node).resolve("a.stop-fails"));
+        for (int other = 1; other <= 3; other++) {
+            if (other != node) {
+                cluster.kill(other);
+            }
+        }
+        var events = folder.resolve("cluster/n" + node + "/log/events/events-00000001.jsonl");
+        Await.until("the reason is written", () -> Files.readString(events).contains("watchdog.reset"));
+        cluster.kill(node);
+        Files.delete(failure);
+
+        cluster.restart(node);
+        Await.match(
+                "member.lost on n.*-> quorum.lost on n.*-> watchdog.isolated on n.*-> watchdog.reset on n[^\\n]*could not stop [^\\n]*ocf:a",
+                () -> cluster.shell(node, "events:timeline --type watchdog.reset")
+                        .output());
+        for (int other = 1; other <= 3; other++) {
+            if (other != node) {
+                cluster.restart(other);
+            }
+        }
+        cluster.awaitVotes(node, 3);
+    }
+
+    @Test
+    @Order(6)
     void whoHasNoServicesHasNoWatchdog() {
         for (var service : new String[] {"a", "b", "c"}) {
             Await.until(

@@ -1,11 +1,17 @@
 package org.quorate.events;
 
-/** Names the built-in event types and their data fields. Nodes are given by name, and durations in milliseconds. */
+/**
+ * Names the built-in event types and their data fields. Nodes are given by name, and durations in milliseconds. The field {@code seq} is
+ * the version of the cluster file system, which orders events across nodes.
+ */
 public final class EventTypes {
-    /** The node started. Data: {@code pid}, {@code engine}. */
+    /** The node started. Data: {@code pid}, {@code engine}, {@code boot} (the boot id of the machine). */
     public static final String NODE_STARTED = "node.started";
 
     /** The node began an orderly stop. */
+    public static final String NODE_STOPPING = "node.stopping";
+
+    /** The node completed an orderly stop. Data: {@code exit_code}. */
     public static final String NODE_STOPPED = "node.stopped";
 
     /**
@@ -13,7 +19,7 @@ public final class EventTypes {
      */
     public static final String NODE_CRASHED = "node.crashed";
 
-    /** A link to a peer failed. Data: {@code peer}, {@code link}. */
+    /** A link to a peer failed. Data: {@code peer}, {@code link}, {@code remaining} working links to the peer. */
     public static final String LINK_DOWN = "link.down";
 
     /** A failed link works again. Data: {@code peer}, {@code link}, {@code duration_ms} of the outage. */
@@ -21,7 +27,7 @@ public final class EventTypes {
 
     /**
      * A new ring is operational; one event per ring. Data: {@code ring}, {@code members} (names separated by commas), {@code joined} and
-     * {@code left} (counts), and {@code duration_ms} without an operational ring, if known.
+     * {@code left} (counts).
      */
     public static final String MEMBERSHIP_CHANGED = "membership.changed";
 
@@ -31,7 +37,7 @@ public final class EventTypes {
     /** A node left the ring after announcing it. Data: {@code peer}. */
     public static final String MEMBER_LEFT = "member.left";
 
-    /** A node dropped out of the ring unannounced. Data: {@code peer}. */
+    /** A node dropped out of the ring unannounced. Data: {@code peer}, {@code last_view} in which it was a member. */
     public static final String MEMBER_LOST = "member.lost";
 
     /** This node became quorate. Data: {@code votes}, {@code needed}, and after a loss {@code duration_ms} without quorum. */
@@ -40,47 +46,62 @@ public final class EventTypes {
     /** This node lost quorum. Data: {@code votes}, {@code needed}. */
     public static final String QUORUM_LOST = "quorum.lost";
 
-    /** This node began to fence a node. Data: {@code target}, {@code action} (off, reboot or on). */
+    /**
+     * This node began to fence a node. Data: {@code target}, {@code action} (off, reboot or on), {@code member}, whether the target was
+     * in the ring.
+     */
     public static final String FENCE_STARTED = "fence.started";
 
     /**
      * Fencing succeeded. Data: {@code target}, {@code action}, {@code evidence} (power, fabric, watchdog or operator), {@code devices},
-     * {@code duration_ms}.
+     * {@code proof} (the file system version of the proof), {@code duration_ms}.
      */
     public static final String FENCE_CONFIRMED = "fence.confirmed";
 
     /** Fencing was not confirmed; the reason says why. Data: {@code target}, {@code action}, {@code duration_ms}. */
     public static final String FENCE_FAILED = "fence.failed";
 
+    /** The watchdog was started, because services run on this node. */
+    public static final String WATCHDOG_ARMED = "watchdog.armed";
+
+    /** The watchdog was stopped. */
+    public static final String WATCHDOG_DISARMED = "watchdog.disarmed";
+
     /** This node is isolated and stops its services, because its lease has expired. */
     public static final String WATCHDOG_ISOLATED = "watchdog.isolated";
 
+    /** The isolation has ended, and the watchdog is fed. */
+    public static final String WATCHDOG_RENEWED = "watchdog.renewed";
+
     /** The watchdog is about to reset this machine; the reason says why. */
     public static final String WATCHDOG_RESET = "watchdog.reset";
+
+    /** The watchdog cannot be fed, and may reset this machine; the reason says why. */
+    public static final String WATCHDOG_FAILED = "watchdog.failed";
 
     /** This node became the HA master. */
     public static final String HA_MASTER = "ha.master";
 
     /**
-     * The master moved a service off a failed node. Data: {@code service}, {@code from}, {@code to}, and if known {@code duration_ms}
-     * since it began to wait for fencing.
+     * The master moved a service off a fenced node. Data: {@code service}, {@code from}, {@code to}, {@code proof}, {@code seq}, and
+     * {@code duration_ms} since it began to wait for fencing.
      */
     public static final String HA_RECOVERED = "ha.recovered";
 
-    /** The master moved a service for another reason. Data: {@code service}, {@code from}, {@code to}. */
+    /** The master moved a service for another reason. Data: {@code service}, {@code from}, {@code to}, {@code seq}. */
     public static final String HA_MOVED = "ha.moved";
 
     /** The master put a service into the error state. Data: {@code service}. */
     public static final String HA_ERROR = "ha.error";
 
-    /** A service was started on this node. Data: {@code service}, {@code duration_ms}. */
+    /** A service was started on this node. Data: {@code service}, {@code seq}, {@code duration_ms}. */
     public static final String SERVICE_STARTED = "service.started";
 
-    /** A service was stopped on this node. Data: {@code service}, {@code duration_ms}. */
+    /** A service was stopped on this node. Data: {@code service}, {@code seq}, {@code duration_ms}. */
     public static final String SERVICE_STOPPED = "service.stopped";
 
     /**
-     * An operation on a service failed on this node. Data: {@code service}, {@code operation} (start, stop or monitor),
+     * An operation on a service failed on this node. Data: {@code service}, {@code operation} (start, stop or monitor), {@code seq},
      * {@code duration_ms}.
      */
     public static final String SERVICE_FAILED = "service.failed";
@@ -88,7 +109,10 @@ public final class EventTypes {
     /** This node applied a new {@code corosync.conf}. Data: {@code version}. */
     public static final String CONFIG_APPLIED = "config.applied";
 
-    /** A configuration file of the cluster changed. Data: {@code path}. */
+    /** This node did not apply a {@code corosync.conf}, or a part of it; the reason says why. */
+    public static final String CONFIG_REFUSED = "config.refused";
+
+    /** A configuration file of the cluster changed. Data: {@code path}, and {@code version} for {@code corosync.conf}. */
     public static final String CONFIG_COMMITTED = "config.committed";
 
     /** The store of the cluster file system failed; the reason says why. */
@@ -108,6 +132,9 @@ public final class EventTypes {
 
     /** Events were lost, because the disk was full or too slow. Data: {@code count}. */
     public static final String EVENTS_DROPPED = "events.dropped";
+
+    /** The event log was stopped while the node continued to run. */
+    public static final String EVENTS_PAUSED = "events.paused";
 
     /** The data field that holds a duration in milliseconds. */
     public static final String DURATION = "duration_ms";

@@ -8,13 +8,15 @@ import java.util.List;
  * The merged events of several nodes.
  *
  * @param entries oldest first; a cause precedes its effects
+ * @param causes the direct and indirect causes of the entries that the query did not select, oldest first
  * @param sources the nodes, sorted by name, including those that did not answer
  * @param truncated whether older events were left out because of the limit
  */
-public record Timeline(List<Entry> entries, List<Source> sources, boolean truncated) {
+public record Timeline(List<Entry> entries, List<Entry> causes, List<Source> sources, boolean truncated) {
     /** Copies the lists. */
     public Timeline {
         entries = List.copyOf(entries);
+        causes = List.copyOf(causes);
         sources = List.copyOf(sources);
     }
 

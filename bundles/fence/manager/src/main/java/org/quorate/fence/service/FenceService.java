@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -23,6 +24,7 @@ import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 import org.quorate.config.KnownNodes;
+import org.quorate.events.EventLog;
 import org.quorate.fence.FenceAction;
 import org.quorate.fence.FenceAgentInfo;
 import org.quorate.fence.FenceEvidence;
@@ -36,6 +38,7 @@ import org.quorate.fence.config.Step;
 import org.quorate.fence.sequence.Permit;
 import org.quorate.node.NodeIdentity;
 import org.quorate.quorum.Quorum;
+import org.quorate.quorum.QuorumStatus;
 import org.quorate.spi.fence.FenceAgent;
 import org.quorate.status.ClusterLog;
 import org.quorate.threads.Supervised;
@@ -81,6 +84,7 @@ public final class FenceService implements Fencing {
     private final Duration timeout;
     private final Paths paths;
     private final Agents agents = new Agents();
+    private final FenceEvents events = new FenceEvents();
     private final ScheduledExecutorService timer = Supervised.executor(
             Thread.ofPlatform().name("quorate-fence").daemon().factory());
     private volatile @Nullable ClusterLog log;
@@ -124,6 +128,15 @@ public final class FenceService implements Fencing {
 
     void unbindLog(ClusterLog service) {
         log = log == service ? null : log;
+    }
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    void bindEvents(EventLog service) {
+        events.bind(service);
+    }
+
+    void unbindEvents(EventLog service) {
+        events.unbind(service);
     }
 
     @Deactivate
@@ -187,8 +200,15 @@ public final class FenceService implements Fencing {
                     request.user(),
                     request.node(),
                     word(request.action()));
-            var result = attempt.run(request.action(), reason -> logUnknownOutcome(request, reason));
+            var started = events.started(request, isMember(quorum.status(), names.id(request.node())));
+            Consumer<String> failed =
+                    reason -> events.failed(request, started, reason, Duration.ofNanos(System.nanoTime() - began));
+            var result = attempt.run(request.action(), reason -> {
+                failed.accept("the attempt " + reason + "; the outcome is unknown");
+                logUnknownOutcome(request, reason);
+            });
             if (result.calls().isEmpty()) {
+                failed.accept(result.text());
                 tell(Level.ERROR, request.node() + " " + word(request.action()) + " failed: " + result.text());
                 if (!result.operated()) {
                     throw new FenceRefusedException(request.node() + " was not fenced: " + result.text());
@@ -206,7 +226,7 @@ public final class FenceService implements Fencing {
                     version,
                     Instant.now(),
                     Duration.ofNanos(System.nanoTime() - began));
-            keep(proof);
+            keep(proof, started);
             return new FenceOutcome.Confirmed(proof, result.text());
         } catch (TreeException e) {
             throw new FenceRefusedException(request.node() + " was not fenced: " + e.getMessage());
@@ -248,13 +268,14 @@ public final class FenceService implements Fencing {
     }
 
     /** It is done, and known: that it cannot be written down does not undo it. */
-    private void keep(FenceProof proof) throws InterruptedException {
+    private void keep(FenceProof proof, String started) throws InterruptedException {
         var how = switch (proof.evidence()) {
             case POWER, FABRIC -> "by " + String.join(" and ", proof.devices());
             case WATCHDOG -> "self-fenced after losing contact";
             case OPERATOR -> "confirmed by the operator";
         };
         var message = proof.node() + " " + word(proof.action()) + ", " + how;
+        events.confirmed(proof, started, message);
         LOG.log(Level.WARNING, "fence: {0}, requested by {1}", message, proof.user());
         log(ClusterLog.INFO, proof.user(), message);
         try {
@@ -289,7 +310,7 @@ public final class FenceService implements Fencing {
             throws InterruptedException {
         var proof = new FenceProof(
                 node, FenceAction.OFF, evidence, List.of(), self.name(), user, version, Instant.now(), Duration.ZERO);
-        keep(proof);
+        keep(proof, "");
         return proof;
     }
 
@@ -305,11 +326,14 @@ public final class FenceService implements Fencing {
         return proofs.read();
     }
 
+    private static boolean isMember(QuorumStatus status, int nodeId) {
+        return status.nodes().stream().anyMatch(node -> node.nodeId() == nodeId);
+    }
+
     private void permit(FenceRequest request) throws FenceRefusedException {
         var status = quorum.status();
         int id = names.id(request.node());
-        boolean member = status.nodes().stream().anyMatch(node -> node.nodeId() == id);
-        var refusal = Permit.refusal(request, status.quorate(), id == status.localNodeId(), member);
+        var refusal = Permit.refusal(request, status.quorate(), id == status.localNodeId(), isMember(status, id));
         if (refusal.isPresent()) {
             throw new FenceRefusedException(refusal.get());
         }

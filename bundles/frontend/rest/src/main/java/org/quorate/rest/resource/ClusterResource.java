@@ -89,6 +89,7 @@ public final class ClusterResource {
                 "resources",
                 "status",
                 "tasks",
+                "timeline",
                 "versions");
     }
 

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.quorate.events.EventTypes;
 import org.quorate.ha.config.ResourceConfig;
 import org.quorate.ha.manager.Claim;
 import org.quorate.ha.manager.Duty;
@@ -53,6 +54,7 @@ final class LocalServices {
 
         long sinceNanos;
         long calledNanos;
+        long beganNanos;
 
         boolean mayRun() {
             return call == Duty.START || state.mayRun();
@@ -215,6 +217,7 @@ final class LocalServices {
             return;
         }
         known.call = duty;
+        known.beganNanos = host.nanos();
         agents.begin(duty, id, options, answer -> ended(known, id, duty, question, answer, maxFailures));
     }
 
@@ -247,6 +250,9 @@ final class LocalServices {
             known.established |= (duty == Duty.START || duty == Duty.RESUME) && known.state.isRunning();
             known.call = null;
             known.calledNanos = host.nanos();
+            ServiceEvents.of(id, duty, answer, before, known.state)
+                    .ifPresent(event -> host.record(event.with("seq", host.version())
+                            .with(EventTypes.DURATION, (known.calledNanos - known.beganNanos) / 1_000_000)));
             if (known.state.report().orElse(null) instanceof Report.NotStopped(var reason, int attempts)) {
                 if (duty == Duty.STOP && attempts <= Report.NotStopped.MAX_ATTEMPTS) {
                     host.log(Level.ERROR, id + " could not be stopped (attempt " + attempts + "): " + reason);

@@ -11,6 +11,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.quorate.events.EventTypes;
+import org.quorate.events.Occurrence;
+import org.quorate.events.Severity;
 import org.quorate.ha.HaRefusedException;
 import org.quorate.ha.ServiceState;
 import org.quorate.ha.manager.Absences;
@@ -43,6 +46,7 @@ final class Master {
     private final Fences fences;
     private final Ownership ownership;
     private final Absences absences;
+    private final PlanEvents events = new PlanEvents();
     private final Map<String, Long> silentSince = new ConcurrentHashMap<>();
 
     Master(String self, Ports ports, Wanted wanted, Fences fences, Ownership ownership, Absences.Patience delays) {
@@ -88,13 +92,27 @@ final class Master {
             before = request.in(before);
         }
         var next = Manager.plan(world, before);
-        if (!next.equals(plan) || !store.master().equals(self)) {
+        boolean takesOver = !store.master().equals(self);
+        if (!next.equals(plan) || takesOver) {
+            long version = host.version();
             store.write(next, self);
+            if (takesOver) {
+                events.reset();
+                host.record(Occurrence.of(EventTypes.HA_MASTER, Severity.INFO, self + " is the HA master"));
+            }
+            events.changed(plan, next, this::proof, host.nanos())
+                    .forEach(event -> host.record(event.with("seq", version)));
         }
         for (var path : requests.keySet()) {
             store.remove(path);
         }
         return next;
+    }
+
+    /** Returns the version of a node's proof of fencing; 0 if there is none, or the node has run since. */
+    private long proof(String node) {
+        long proof = fences.overUpTo(node);
+        return proof >= store.statusVersion(node) ? proof : 0;
     }
 
     private void fence(

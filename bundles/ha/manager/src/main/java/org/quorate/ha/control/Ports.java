@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.quorate.events.Occurrence;
 import org.quorate.ha.manager.Duty;
 import org.quorate.spi.ha.ResourceAnswer;
 
@@ -26,6 +27,14 @@ public record Ports(Host host, HaStore store, Agents agents, Devices devices, Op
 
         /** Writes to the node's log. */
         void log(Level level, String message);
+
+        /** Writes to the node's event log; does not block. */
+        default void record(Occurrence occurrence) {}
+
+        /** Returns the version of the local replica, which orders the events of different nodes; 0 if it is unknown. */
+        default long version() {
+            return 0;
+        }
 
         /** Schedules {@link Controller#poll} soon; does not block. */
         void wake();

@@ -3,6 +3,9 @@ package org.quorate.ha.control;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import org.quorate.events.EventTypes;
+import org.quorate.events.Occurrence;
+import org.quorate.events.Severity;
 import org.quorate.ha.control.Ports.WatchdogDevice;
 import org.quorate.ha.manager.Lease;
 
@@ -76,6 +79,7 @@ final class SelfFence {
             started = true;
             failedFeeds = 0;
             problem = "";
+            host.record(Occurrence.of(EventTypes.WATCHDOG_ARMED, Severity.INFO, "the watchdog is armed"));
             host.log(
                     Level.INFO,
                     "the watchdog is armed while services run on this node; if the node is isolated, they stop within "
@@ -116,6 +120,9 @@ final class SelfFence {
             if (mayRun()) {
                 device.stop();
             }
+            if (started) {
+                host.record(Occurrence.of(EventTypes.WATCHDOG_DISARMED, Severity.INFO, "the watchdog is disarmed"));
+            }
         } catch (IOException e) {
             host.log(Level.WARNING, "the watchdog cannot be stopped: " + e.getMessage());
         }
@@ -147,6 +154,7 @@ final class SelfFence {
             boolean runs = over && local.end(claims);
             var next = !over ? Phase.HELD : runs && lease.isOverdue(silent()) ? Phase.STARVING : Phase.STOPPING;
             if (next != phase) {
+                host.record(event(next)); // before the log, which may wait for the disk
                 phase = next;
                 log();
             }
@@ -155,6 +163,26 @@ final class SelfFence {
             }
             return runs;
         }
+    }
+
+    private Occurrence event(Phase next) {
+        if (next == Phase.STARVING) {
+            return reset("the node is isolated and could not stop " + String.join(", ", local.mayRun()));
+        }
+        if (next == Phase.HELD) {
+            return Occurrence.of(EventTypes.WATCHDOG_RENEWED, Severity.INFO, "this node is no longer isolated");
+        }
+        return Occurrence.of(
+                        EventTypes.WATCHDOG_ISOLATED, Severity.ERROR, "this node is isolated and stops its services")
+                .withReason(
+                        ending
+                                ? "it exits and cannot notify the other nodes"
+                                : "its lease was last renewed " + silent().toSeconds() + " s ago");
+    }
+
+    private static Occurrence reset(String reason) {
+        return Occurrence.of(EventTypes.WATCHDOG_RESET, Severity.ERROR, "the watchdog will reset this machine")
+                .withReason(reason);
     }
 
     private void log() {
@@ -176,6 +204,13 @@ final class SelfFence {
             device.feed();
             failedFeeds = 0;
         } catch (IOException e) {
+            if (failedFeeds == 0) {
+                host.record(Occurrence.of(
+                                EventTypes.WATCHDOG_FAILED,
+                                Severity.ERROR,
+                                "the watchdog cannot be fed and may reset this machine")
+                        .withReason(String.valueOf(e.getMessage())));
+            }
             host.log(Level.ERROR, "the watchdog cannot be fed, and may reset this machine: " + e.getMessage());
             if (++failedFeeds >= MAX_FAILED_FEEDS && usable) {
                 // The controller publishes that this node has no watchdog, and only then stops the device.
@@ -198,6 +233,7 @@ final class SelfFence {
     /** Stops the watchdog that this process started, unless services run that other nodes may start. */
     synchronized void exit(boolean safe) {
         if (!safe) {
+            host.record(reset("the node exits and could not stop " + String.join(", ", local.mayRun())));
             host.log(
                     Level.ERROR,
                     "the watchdog will reset this machine, because it runs services that other nodes may start");

@@ -5,8 +5,10 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.quorate.config.KnownNodes;
+import org.quorate.events.Occurrence;
 import org.quorate.ha.control.Partition;
 import org.quorate.ha.control.Partition.Trait;
 import org.quorate.ha.control.Ports;
@@ -15,9 +17,17 @@ import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumStatus;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeValues;
+import org.quorate.tree.ClusterTree;
 
 /** Gives the HA logic the clock, the log and the membership of a real node. */
-record NodeHost(KnownNodes known, Quorum quorum, ClusterStatus status, Rings rings, Runnable poll)
+record NodeHost(
+        KnownNodes known,
+        Quorum quorum,
+        ClusterStatus status,
+        Rings rings,
+        ClusterTree tree,
+        Runnable poll,
+        Consumer<Occurrence> events)
         implements Ports.Host {
     private static final System.Logger LOG = System.getLogger(ResourceManager.class.getName());
     private static final String VOTEQUORUM = "corosync_votequorum";
@@ -35,6 +45,16 @@ record NodeHost(KnownNodes known, Quorum quorum, ClusterStatus status, Rings rin
     @Override
     public void log(Level level, String message) {
         LOG.log(level, "ha: {0}", message);
+    }
+
+    @Override
+    public void record(Occurrence occurrence) {
+        events.accept(occurrence);
+    }
+
+    @Override
+    public long version() {
+        return tree.status().version();
     }
 
     @Override

@@ -16,6 +16,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
@@ -27,6 +29,8 @@ import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 import org.quorate.config.KnownNodes;
+import org.quorate.events.EventLog;
+import org.quorate.events.Occurrence;
 import org.quorate.fence.Fencing;
 import org.quorate.ha.HaRefusedException;
 import org.quorate.ha.HaStatus;
@@ -162,6 +166,7 @@ public final class ResourceManager implements HighAvailability {
 
     private final AtomicBoolean waiting = new AtomicBoolean();
     private final CompletableFuture<Boolean> departed = new CompletableFuture<>();
+    private final AtomicReference<@Nullable EventLog> events = new AtomicReference<>();
 
     /** Takes part as soon as there is something to run, and a quorum. */
     @Activate
@@ -193,7 +198,7 @@ public final class ResourceManager implements HighAvailability {
                 Duration.ofSeconds(config.restart_delay_seconds()));
         var lease = new Lease(
                 Duration.ofSeconds(config.lease_seconds()), timeout, Duration.ofSeconds(config.watchdog_seconds()));
-        var host = new NodeHost(nodes, quorum, members, rings, this::lookSoon);
+        var host = new NodeHost(nodes, quorum, members, rings, tree, this::lookSoon, this::record);
         this.watchdogDevice = config.watchdog().isBlank()
                 ? Optional.empty()
                 : Optional.of(new SelectedWatchdog(config.watchdog(), lease.watchdog(), watchdogProviders, memory));
@@ -242,6 +247,22 @@ public final class ResourceManager implements HighAvailability {
 
     void removeRuntime(ResourceRuntime runtime) {
         runtimes.remove(runtime);
+    }
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    void bindEvents(EventLog log) {
+        events.set(log);
+    }
+
+    void unbindEvents(EventLog log) {
+        events.compareAndSet(log, null);
+    }
+
+    private void record(Occurrence occurrence) {
+        var log = events.get();
+        if (log != null) {
+            log.record(occurrence);
+        }
     }
 
     /** What runs goes on, unless the machine is switched off; the others are told that this was no failure. */

@@ -34,11 +34,13 @@ final class Installer {
     private final Exchange.Framework framework;
     private final Bundles bundles;
     private final BuiltIns builtIns;
+    private final SwapEvents events;
 
     Installer(Exchange.Framework framework, BuiltIns builtIns) {
         this.framework = framework;
         this.bundles = framework.bundles();
         this.builtIns = builtIns;
+        this.events = new SwapEvents(framework.context());
     }
 
     /**
@@ -70,8 +72,15 @@ final class Installer {
                     builtIns.remember(bundle);
                 }
                 trial.clear();
-                run(exchange, mode, commit);
-                jars.forEach(jar -> logInstalled(jar, old));
+                long began = System.nanoTime();
+                try {
+                    run(exchange, mode, commit);
+                } catch (PluginException e) {
+                    jars.forEach(jar ->
+                            events.failed(jar.name(), jar.version().toString(), String.valueOf(e.getMessage()), began));
+                    throw e;
+                }
+                jars.forEach(jar -> logInstalled(jar, old, began));
             }
             return List.of();
         } finally {
@@ -107,16 +116,22 @@ final class Installer {
         return unresolved;
     }
 
-    private static void logInstalled(PluginJar jar, List<Bundle> old) {
+    private void logInstalled(PluginJar jar, List<Bundle> old, long beganNanos) {
         var replaced = old.stream()
                 .filter(bundle -> Bundles.name(bundle).equals(jar.name()))
                 .findFirst();
+        events.swapped(
+                jar.name(), version(replaced.stream().toList()), jar.version().toString(), beganNanos);
         LOG.log(
                 Level.INFO,
                 "plugin {0} {1}",
                 jar,
                 replaced.map(bundle -> "replaces version " + bundle.getVersion())
                         .orElse("is installed"));
+    }
+
+    private static String version(List<Bundle> bundle) {
+        return bundle.isEmpty() ? "" : bundle.getFirst().getVersion().toString();
     }
 
     private static void refuseObstacle(Exchange exchange) throws PluginException {
@@ -133,7 +148,9 @@ final class Installer {
         var successors =
                 builtIn.isPresent() ? List.of(bundles.install(builtIn.get().location(), null)) : List.<Bundle>of();
         framework.wiring().resolveOnTrial(successors);
+        long began = System.nanoTime();
         new Exchange(framework, old, successors).force();
+        events.swapped(name, version(old), version(successors), began);
         LOG.log(
                 Level.INFO,
                 "plugin {0} is removed{1}",

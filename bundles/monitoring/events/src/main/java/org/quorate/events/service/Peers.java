@@ -1,0 +1,280 @@
+package org.quorate.events.service;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+import org.quorate.events.EventQuery;
+import org.quorate.events.store.Selection;
+import org.quorate.events.timeline.EventSource;
+import org.quorate.group.GroupException;
+import org.quorate.group.GroupListener;
+import org.quorate.group.GroupMember;
+import org.quorate.group.MembershipChange;
+import org.quorate.group.ProcessGroup;
+import org.quorate.group.ProcessGroups;
+import org.quorate.quorum.Quorum;
+import org.quorate.threads.Supervised;
+
+/**
+ * Exchanges events with the other nodes of the ring, with or without quorum. It uses a group of its own, so corosync and release 0.1.0
+ * discard its messages unread, and it asks only the members of that group.
+ */
+@Component(
+        service = {},
+        immediate = true)
+public final class Peers implements GroupListener {
+    private static final System.Logger LOG = System.getLogger(Peers.class.getName());
+    private static final String GROUP = "quorate.events";
+    private static final Duration SEND_TIMEOUT = Duration.ofSeconds(2);
+    private static final long READ_SECONDS = 8;
+    private static final int MAX_REPLY_BYTES = 256 << 10;
+    private static final int MAX_QUEUED = 256;
+
+    private final Recorder log;
+    private final RingObserver observer;
+    private final Quorum quorum;
+    private final ProcessGroup group;
+    private final int self;
+    private final Map<Long, Pending> pending = new ConcurrentHashMap<>();
+
+    /** Starts at random, so that a late reply to an earlier process is not taken for a new one. */
+    private final AtomicLong requests = new AtomicLong(new Random().nextLong());
+
+    /** Encodes and sends, which may wait for the ring. */
+    private final ScheduledThreadPoolExecutor sender = Supervised.executor(
+            Thread.ofPlatform().name("quorate-events-peers").daemon().factory());
+
+    private volatile Set<Integer> members = Set.of();
+
+    private record Pending(int nodeId, CompletableFuture<PeerMessage> reply) {}
+
+    private interface Io<T> {
+        T get() throws IOException;
+    }
+
+    /** Joins the group. */
+    @Activate
+    public Peers(
+            @Reference Recorder log,
+            @Reference RingObserver observer,
+            @Reference StopObserver stop,
+            @Reference Quorum quorum,
+            @Reference ProcessGroups groups) {
+        this.log = log;
+        this.observer = observer;
+        this.quorum = quorum;
+        this.self = log.localId();
+        sender.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+        this.group = groups.join(GROUP, this);
+        stop.onStop(this::announceStop);
+        log.setPeers(this);
+    }
+
+    @Deactivate
+    void close() {
+        log.setPeers(null);
+        sender.shutdownNow();
+        group.close();
+    }
+
+    private void announceStop() {
+        try {
+            group.send(Duration.ZERO, new PeerMessage(PeerMessage.STOPPING, 0, 0, new byte[0]).encode());
+        } catch (GroupException e) {
+            LOG.log(Level.DEBUG, "events: cannot announce the stop: {0}", e.getMessage());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns the events of another node. */
+    EventSource source(int nodeId, String name) {
+        if (members.contains(nodeId)) {
+            return new Remote(nodeId, name);
+        }
+        boolean inRing = quorum.status().nodes().stream().anyMatch(node -> node.nodeId() == nodeId);
+        return EventSource.unavailable(
+                name,
+                inRing
+                        ? "it has no event log; it runs corosync or release 0.1.0, or its bundle org.quorate.events is stopped"
+                        : "it is offline or in another partition; run 'quorate timeline' there");
+    }
+
+    private final class Remote implements EventSource {
+        private final int nodeId;
+        private final String name;
+
+        Remote(int nodeId, String name) {
+            this.nodeId = nodeId;
+            this.name = name;
+        }
+
+        @Override
+        public String node() {
+            return name;
+        }
+
+        @Override
+        public CompletableFuture<Duration> offset() {
+            var sent = Instant.now();
+            return ask(
+                    PeerMessage.CLOCK,
+                    () -> new byte[0],
+                    reply -> () -> Peers.offset(sent, reply.time(), Instant.now()));
+        }
+
+        @Override
+        public CompletableFuture<Selection> select(EventQuery query) {
+            return ask(PeerMessage.SELECT, () -> PeerMessage.of(query), reply -> reply::selection);
+        }
+
+        private <T> CompletableFuture<T> ask(int kind, Io<byte[]> body, Function<PeerMessage, Io<T>> parse) {
+            long request = requests.incrementAndGet();
+            var reply = new CompletableFuture<PeerMessage>();
+            pending.put(request, new Pending(nodeId, reply));
+            var result = reply.thenCompose(message -> attempt(parse.apply(message)));
+            var _ = result.whenComplete((_, _) -> pending.remove(request));
+            send(kind, nodeId, request, body, reply::completeExceptionally);
+            return result;
+        }
+    }
+
+    /** Returns how far a remote clock is ahead; zero if the round trip explains the difference. */
+    static Duration offset(Instant sent, Instant remote, Instant received) {
+        return remote.isBefore(sent.truncatedTo(ChronoUnit.MILLIS)) || remote.isAfter(received)
+                ? Duration.between(sent.plus(Duration.between(sent, received).dividedBy(2)), remote)
+                        .truncatedTo(ChronoUnit.MILLIS)
+                : Duration.ZERO;
+    }
+
+    private static <T> CompletableFuture<T> attempt(Io<T> action) {
+        try {
+            return CompletableFuture.completedFuture(action.get());
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(new IOException("its reply is malformed (" + e + ")", e));
+        }
+    }
+
+    private void send(int kind, int target, long request, Io<byte[]> body, Consumer<Exception> failed) {
+        if (sender.getQueue().size() >= MAX_QUEUED) {
+            failed.accept(new IOException("too many timelines are being collected; try again"));
+            return;
+        }
+        sender.execute(() -> {
+            try {
+                group.send(SEND_TIMEOUT, new PeerMessage(kind, target, request, body.get()).encode());
+            } catch (IOException | GroupException e) {
+                failed.accept(e);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        });
+    }
+
+    @Override
+    public void delivered(GroupMember from, ByteBuffer bytes) {
+        PeerMessage.decode(bytes).ifPresent(message -> {
+            if (message.kind() == PeerMessage.STOPPING) {
+                observer.announced(from.nodeId());
+            } else if (message.target() == self) {
+                received(from.nodeId(), message);
+            }
+        });
+    }
+
+    private void received(int from, PeerMessage message) {
+        switch (message.kind()) {
+            case PeerMessage.CLOCK -> reply(PeerMessage.REPLY, from, message, () -> PeerMessage.of(Instant.now()));
+            case PeerMessage.SELECT -> select(from, message);
+            case PeerMessage.REPLY, PeerMessage.FAILURE -> {
+                var request = pending.get(message.request());
+                if (request == null || request.nodeId() != from) {
+                    return;
+                }
+                if (message.kind() == PeerMessage.REPLY) {
+                    request.reply().complete(message);
+                } else {
+                    request.reply().completeExceptionally(new IOException(new String(message.body(), UTF_8)));
+                }
+            }
+            default -> {}
+        }
+    }
+
+    private void select(int from, PeerMessage request) {
+        try {
+            var _ = log.local()
+                    .select(request.query())
+                    .orTimeout(READ_SECONDS, TimeUnit.SECONDS)
+                    .whenComplete((events, failure) -> {
+                        if (failure == null) {
+                            reply(
+                                    PeerMessage.REPLY,
+                                    from,
+                                    request,
+                                    () -> PeerMessage.of(events, Math.min(MAX_REPLY_BYTES, group.maxMessageBytes())));
+                        } else {
+                            fail(
+                                    from,
+                                    request,
+                                    failure instanceof TimeoutException
+                                            ? "its disk does not respond"
+                                            : failure.getMessage());
+                        }
+                    });
+        } catch (IOException e) {
+            fail(from, request, "it cannot read the request (" + e + ")");
+        }
+    }
+
+    private void fail(int to, PeerMessage request, @Nullable String reason) {
+        reply(PeerMessage.FAILURE, to, request, () -> String.valueOf(reason).getBytes(UTF_8));
+    }
+
+    private void reply(int kind, int to, PeerMessage request, Io<byte[]> body) {
+        send(kind, to, request.request(), body, e -> LOG.log(Level.DEBUG, "events: cannot reply: {0}", e.toString()));
+    }
+
+    @Override
+    public void membershipChanged(MembershipChange change) {
+        members = change.members().stream().map(GroupMember::nodeId).collect(Collectors.toSet());
+        pending.values().stream()
+                .filter(request -> !members.contains(request.nodeId()))
+                .forEach(request ->
+                        request.reply().completeExceptionally(new IOException("it left the ring during the request")));
+    }
+
+    @Override
+    public void expelled(String reason) {
+        log.setPeers(null);
+        if (!log.isNodeStopping()) {
+            LOG.log(
+                    Level.WARNING,
+                    "events: the timeline shows only this node: {0}; restart the bundle org.quorate.events",
+                    reason);
+        }
+    }
+}
