@@ -47,6 +47,7 @@
     <bnd.version>7.3.0</bnd.version>
     <bnd.testing.version>7.2.0</bnd.testing.version>
     <netty.version>4.2.18.Final</netty.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <sqlite.version>3.54.1.0</sqlite.version>
     <junit.version>5.14.4</junit.version>
     <asm.version>9.10.1</asm.version>
@@ -461,6 +462,22 @@
         <groupId>io.github.java-diff-utils</groupId>
         <artifactId>java-diff-utils</artifactId>
         <version>4.18</version>
+      </dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+        <version>${prometheus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-instrumentation-jvm</artifactId>
+        <version>${prometheus.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>io.prometheus</groupId>
+            <artifactId>prometheus-metrics-tracer-initializer</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.rrd4j</groupId>

@@ -73,6 +73,7 @@
         <exclude>org.osgi.service.jakartars-*</exclude>
         <exclude>org.quorate.access.ldap-*</exclude>
         <exclude>org.quorate.console-*</exclude>
+        <exclude>org.quorate.metrics-*</exclude>
         <exclude>org.quorate.rest-*</exclude>
         <exclude>org.quorate.shell.ssh-*</exclude>
         <exclude>osgi-resource-locator-*</exclude>
@@ -110,6 +111,19 @@
         <include>sshd-*</include>
         <include>unboundid-*</include>
       </includes>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>target/export/quorate</directory>
+      <outputDirectory>metrics</outputDirectory>
+      <includes>
+        <include>org.quorate.metrics-*</include>
+      </includes>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>src/monitoring</directory>
+      <outputDirectory>share/monitoring</outputDirectory>
       <fileMode>0644</fileMode>
     </fileSet>
   </fileSets>

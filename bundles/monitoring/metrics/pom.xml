@@ -21,18 +21,25 @@
       <artifactId>org.quorate.api</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.eclipse.parsson</groupId>
-      <artifactId>jakarta.json</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.spi</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.felix</groupId>
-      <artifactId>org.apache.felix.gogo.runtime</artifactId>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.config</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.osgi</groupId>
+      <artifactId>org.osgi.framework</artifactId>
       <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.prometheus</groupId>
+      <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.prometheus</groupId>
+      <artifactId>prometheus-metrics-instrumentation-jvm</artifactId>
     </dependency>
   </dependencies>
 </project>

@@ -61,6 +61,7 @@ class LayeringTest {
             "org.quorate.health.checks..",
             "org.quorate.events.service..",
             "org.quorate.log..",
+            "org.quorate.metrics..",
             "org.quorate.timeseries.archive..",
             "org.quorate.timeseries.export..",
             "org.quorate.netcheck.cluster..",

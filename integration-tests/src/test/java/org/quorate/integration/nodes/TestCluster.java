@@ -33,6 +33,15 @@ final class TestCluster implements AutoCloseable {
         return cluster;
     }
 
+    /** Each node serves metrics on port 9664 of its address. */
+    static TestCluster startWithMetrics(Path folder) throws IOException, InterruptedException {
+        var cluster = new TestCluster(folder);
+        var result = cluster.program.run(
+                "demo", "--dir", folder.toString(), "--no-rest", "--no-mount", "--metrics", "--detach");
+        assertThat(result.exitCode()).as(result.toString()).isZero();
+        return cluster;
+    }
+
     /** With another token timeout than that of a demo. */
     static TestCluster start(Path folder, int tokenMillis) throws IOException, InterruptedException {
         return start(folder, ofDemo(tokenMillis), new byte[0]);

@@ -29,6 +29,9 @@ import org.quorate.totem.frame.Token;
  * messages (extended virtual synchrony).
  */
 public final class Ring {
+    /** The reason of the phase change when an operational ring loses its token. */
+    public static final String TOKEN_LOST = "token lost";
+
     /** Where a ring is. */
     public enum Phase {
         /** The token rotates and orders messages. */
@@ -512,7 +515,7 @@ public final class Ring {
 
     private void tokenLost() {
         switch (phase) {
-            case OPERATIONAL -> gather("token lost");
+            case OPERATIONAL -> gather(TOKEN_LOST);
             case COMMIT -> gather("commit token lost");
             case RECOVERY -> gather("token lost in recovery");
             case GATHER -> {

@@ -51,6 +51,9 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(names = "--no-rest", description = "Do not start the REST API and the web console.")
     private boolean noRest;
 
+    @Option(names = "--metrics", description = "Serve metrics on port " + DemoMetrics.PORT + " of each node's address.")
+    private boolean metrics;
+
     @Option(names = "--detach", description = "Exit when the cluster is quorate and leave the nodes running.")
     private boolean detach;
 
@@ -74,6 +77,7 @@ public final class DemoCommand implements Callable<Integer> {
                 directory,
                 !noMount,
                 !noRest,
+                metrics,
                 detach,
                 stop);
     }

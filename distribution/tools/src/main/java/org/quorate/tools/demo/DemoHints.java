@@ -2,6 +2,7 @@ package org.quorate.tools.demo;
 
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,6 +12,7 @@ final class DemoHints {
     private final String program;
     private final boolean mounts;
     private final boolean rest;
+    private final DemoMetrics metrics;
     private final PrintStream out;
 
     /**
@@ -20,7 +22,8 @@ final class DemoHints {
      * @param mounts whether nodes are started with {@code --mount}
      * @param rest whether nodes are started with {@code --rest}
      */
-    DemoHints(DemoCluster cluster, Path script, boolean mounts, boolean rest, PrintStream out) {
+    DemoHints(DemoCluster cluster, Path script, boolean mounts, boolean rest, DemoMetrics metrics, PrintStream out) {
+        this.metrics = metrics;
         this.cluster = cluster;
         this.program = Optional.ofNullable(System.getenv("QUORATE_PROGRAM")).orElse(script.toString());
         this.mounts = mounts;
@@ -30,7 +33,9 @@ final class DemoHints {
 
     /** Returns the command that starts a node manually. */
     String start(DemoNode node) {
-        return String.join(" ", node.command(program, mounts, rest));
+        var argv = new ArrayList<>(node.command(program, mounts, rest));
+        argv.addAll(metrics.arguments(node));
+        return String.join(" ", argv);
     }
 
     void print(boolean mounted, boolean detached) {

@@ -56,9 +56,11 @@ public record DemoNode(Path directory, int number) {
         return argv;
     }
 
-    Process start(Path program, boolean mounts, boolean rest) throws StartException {
+    Process start(Path program, boolean mounts, boolean rest, List<String> arguments) throws StartException {
         try {
-            return builder(List.of(), program, mounts, rest).start();
+            var builder = builder(List.of(), program, mounts, rest);
+            builder.command().addAll(arguments);
+            return builder.start();
         } catch (IOException e) {
             throw notStarted(program, e);
         }

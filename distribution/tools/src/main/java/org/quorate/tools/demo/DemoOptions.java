@@ -15,6 +15,7 @@ record DemoOptions(
         Path directory,
         boolean mount,
         boolean rest,
+        boolean metrics,
         boolean detach,
         boolean stop) {
     static final int DEFAULT_NODES = 3;

@@ -27,12 +27,15 @@ final class DemoProgram {
     private final Path program;
     private final boolean mounts;
     private final boolean rest;
+    private final DemoMetrics metrics;
     private final PrintStream out;
     private final Map<DemoNode, Process> children = new HashMap<>();
     private final long startNanos = System.nanoTime();
     private volatile boolean stopping;
 
-    private DemoProgram(DemoCluster cluster, Path program, boolean mounts, boolean rest, PrintStream out) {
+    private DemoProgram(
+            DemoCluster cluster, Path program, boolean mounts, boolean rest, DemoMetrics metrics, PrintStream out) {
+        this.metrics = metrics;
         this.cluster = cluster;
         this.program = program;
         this.mounts = mounts;
@@ -47,11 +50,13 @@ final class DemoProgram {
                 return stop(options.directory(), System.out);
             }
             boolean mounts = options.mount() && Mounts.possible();
+            var cluster = DemoCluster.prepare(options);
             var demo = new DemoProgram(
-                    DemoCluster.prepare(options),
+                    cluster,
                     distribution.resolve("bin/quorate"),
                     mounts,
                     options.rest(),
+                    options.metrics() ? DemoMetrics.of(cluster) : DemoMetrics.NONE,
                     System.out);
             return demo.start(options.detach());
         } catch (InterruptedException _) {
@@ -89,7 +94,7 @@ final class DemoProgram {
         Runtime.getRuntime().addShutdownHook(stopper);
         for (DemoNode node : cluster.nodes()) {
             Mounts.unmount(node.mount());
-            Process process = node.start(program, mounts, rest);
+            Process process = node.start(program, mounts, rest, metrics.arguments(node));
             children.put(node, process);
             out.println(node.name() + ": process " + process.pid() + ", home " + node.home());
         }
@@ -99,7 +104,8 @@ final class DemoProgram {
         out.print(CommandClient.ask(cluster.nodes().getFirst().home(), "pvecm:status")
                 .output());
         out.println();
-        new DemoHints(cluster, program, mounts, rest, out).print(mounted, detach);
+        new DemoHints(cluster, program, mounts, rest, metrics, out).print(mounted, detach);
+        metrics.print(out);
         if (rest) {
             DemoApi.open(cluster).forEach(out::println);
         }
@@ -175,7 +181,7 @@ final class DemoProgram {
                     Mounts.unmount(node.mount());
                     if (!stopping) {
                         out.println(node.name() + " exited with code " + process.exitValue() + "; restart it with "
-                                + new DemoHints(cluster, program, mounts, rest, out).start(node));
+                                + new DemoHints(cluster, program, mounts, rest, metrics, out).start(node));
                     }
                 }
             }

@@ -73,6 +73,9 @@ public final class ClusterTreeService implements ClusterTree {
 
     private static final String NO_ENTRY = ".";
 
+    /** The name of the barrier, which the metrics do not count as a change. */
+    private static final String SYNC = "sync";
+
     @ObjectClassDefinition(name = "Cluster file system")
     @interface Config {
         @AttributeDefinition(
@@ -125,6 +128,7 @@ public final class ClusterTreeService implements ClusterTree {
     private final HistoryDirectory past = new HistoryDirectory();
     private volatile VirtualEntries virtual = new VirtualEntries(null, Map.of(), past);
     private volatile @Nullable Quorum quorum;
+    private volatile int localNodeId;
     private volatile RingVotes votes = RingVotes.NONE;
 
     /** Loads the tree. The group is joined when there is one. */
@@ -220,6 +224,7 @@ public final class ClusterTreeService implements ClusterTree {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     void bindIdentity(NodeIdentity identity) {
         monitor.identify(identity);
+        localNodeId = identity.nodeId();
         var files =
                 new StatusFiles(identity, services, observed, () -> host.tree().guests(), this::quorate);
         virtual = new VirtualEntries(identity.name(), files.byName(), past);
@@ -372,6 +377,18 @@ public final class ClusterTreeService implements ClusterTree {
         return host.members().stream().map(Member::nodeId).toList();
     }
 
+    ReplicaHost host() {
+        return host;
+    }
+
+    Admission admission() {
+        return admission;
+    }
+
+    int localNodeId() {
+        return localNodeId;
+    }
+
     // ---- reads
 
     private TreeReader reader() {
@@ -431,7 +448,12 @@ public final class ClusterTreeService implements ClusterTree {
 
     @Override
     public LockDirectory lock(String name, Duration timeout) throws TreeException, InterruptedException {
-        return LockDirectory.take(this, lockReplica(System::nanoTime), name, timeout);
+        long began = System.nanoTime();
+        try {
+            return LockDirectory.take(this, lockReplica(System::nanoTime), name, timeout);
+        } finally {
+            host.metrics().waitedForLock(System.nanoTime() - began);
+        }
     }
 
     @Override
@@ -632,7 +654,7 @@ public final class ClusterTreeService implements ClusterTree {
     @Override
     public CompletableFuture<Long> sync() {
         var result = new CompletableFuture<Long>();
-        change("sync", null, new Change.SetTime(NO_ENTRY, 0)).whenComplete((_, error) -> {
+        change(SYNC, null, new Change.SetTime(NO_ENTRY, 0)).whenComplete((_, error) -> {
             if (error instanceof TreeException refused && refused.error() == TreeError.ENOENT) {
                 result.complete(host.tree().version());
             } else {
@@ -673,16 +695,25 @@ public final class ClusterTreeService implements ClusterTree {
         if (refused != null) {
             return refused(what, refused);
         }
+        boolean counted = !what.equals(SYNC);
         if (!quorate()) {
+            if (counted) {
+                host.metrics().ended(ReplicaMetrics.Result.NO_QUORUM);
+            }
             return CompletableFuture.failedFuture(Errors.of(Errno.EACCES, what, Errors.NO_QUORUM));
         }
-        var request = new Request(what, steps, temporary, System.nanoTime() + deadlineNanos).onDelivery(onDelivery);
+        long now = System.nanoTime();
+        var request = new Request(what, steps, temporary, now + deadlineNanos).onDelivery(onDelivery);
+        if (counted) {
+            request.measure(host.metrics(), now);
+        }
         deadlines.add(request);
         host.submit(request);
         return request.future();
     }
 
-    private static CompletableFuture<Long> refused(String what, Errno errno) {
+    private CompletableFuture<Long> refused(String what, Errno errno) {
+        host.metrics().ended(ReplicaMetrics.Result.REJECTED);
         return CompletableFuture.failedFuture(Errors.of(errno, what));
     }
 }

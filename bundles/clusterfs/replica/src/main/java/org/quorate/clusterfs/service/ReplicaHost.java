@@ -63,6 +63,7 @@ final class ReplicaHost {
     private static final int MAX_AT_ONCE_BYTES = 256 << 10;
 
     private final Guard guard = new Guard();
+    private final ReplicaMetrics metrics = new ReplicaMetrics();
     private final Damage damage;
     private final FatalErrors errors;
     private final Supplier<RingVotes> votes;
@@ -141,8 +142,8 @@ final class ReplicaHost {
         this.background = new BackgroundTasks(timer);
         this.membership = new GroupMembership(this, guard, background);
         this.outbox = new Outbox(ReplicaHost::seconds, () -> votes.get().quorate(), this::removeLeftOver, background);
-        this.writer =
-                new StoreWriter(store, tree, mark::stored, outbox::stored, this::storeFailed, this::storeRecovered);
+        this.writer = new StoreWriter(
+                store, tree, mark::stored, outbox::stored, this::storeFailed, this::storeRecovered, metrics);
         this.resubmission = new Resubmission(outbox, new Deadlines(timer));
         var stored = mark.lineage().load(message -> health.log(ClusterLog.ERROR, message));
         var origin = new Replica.Origin(
@@ -201,6 +202,10 @@ final class ReplicaHost {
 
     Tree tree() {
         return tree;
+    }
+
+    ReplicaMetrics metrics() {
+        return metrics;
     }
 
     String text() {
@@ -476,8 +481,12 @@ final class ReplicaHost {
     private void perform(Session of, ReplicaEffect effect) {
         switch (effect) {
             case ReplicaEffect.Send(var frame) -> background.execute(() -> send(of, frame));
-            case ReplicaEffect.Submit(var operation) ->
+            case ReplicaEffect.Submit(var operation) -> {
+                if (operation instanceof Operation.Make(Change.Unlock _)) {
+                    metrics.brokeLock();
+                }
                 background.execute(() -> outbox.sendUnasked(operation, SYNC_TIMEOUT));
+            }
             case ReplicaEffect.Made made -> made(of, made);
             // Whatever kept this node from making it, others that were told of it may have made it.
             case ReplicaEffect.Dropped(long count, var _) -> outbox.dropped(count, Errno.EBUSY);
@@ -586,6 +595,7 @@ final class ReplicaHost {
     }
 
     private void moved(Session of, ReplicaEffect.Moved moved) {
+        metrics.moved(moved.to(), System.nanoTime());
         if (WriteGate.closes(moved.to(), replica.lacksTrees())) {
             outbox.close();
         }
@@ -660,6 +670,7 @@ final class ReplicaHost {
 
     private void left(Session of, String why, boolean permanently) {
         gate.left();
+        metrics.moved(Mode.LEFT, System.nanoTime());
         members = List.of();
         text = replica.text();
         armed.values().forEach(future -> future.cancel(false));

@@ -29,6 +29,8 @@ final class Request {
     private final long deadlineNanos;
     private final Optional<Author> author = Author.current();
     private final boolean prompt = Prompt.isPromised();
+    private @Nullable ReplicaMetrics metrics;
+    private long beganNanos;
     private int sent;
     private int unanswered;
     private boolean temporaryExists;
@@ -64,6 +66,12 @@ final class Request {
     Request onDelivery(Consumer<Applied> receiver) {
         onDelivery = receiver;
         return this;
+    }
+
+    /** Records the delivery time and the result. Call it before the request is submitted. */
+    void measure(ReplicaMetrics recorder, long nowNanos) {
+        metrics = recorder;
+        beganNanos = nowNanos;
     }
 
     /** Whether an operation has a result of its own. */
@@ -181,6 +189,9 @@ final class Request {
             rejected = !applied.isChange();
         }
         onDelivery.accept(applied);
+        if (metrics != null && unanswered == 1) {
+            metrics.delivered(System.nanoTime() - beganNanos);
+        }
         return answered(1, applied.error());
     }
 
@@ -214,7 +225,9 @@ final class Request {
             result = error;
         }
         if (result == null) {
-            future.complete(version);
+            if (future.complete(version) && metrics != null) {
+                metrics.ended(ReplicaMetrics.Result.OK);
+            }
         } else {
             refuse(result);
         }
@@ -236,7 +249,9 @@ final class Request {
             unknown = exposed > 0 && !rejected;
             withdrawn |= exposed == 0;
         }
-        future.completeExceptionally(
-                unknown ? Errors.outcomeUnknown(errno, what, reason) : Errors.of(errno, what, reason));
+        var failure = unknown ? Errors.outcomeUnknown(errno, what, reason) : Errors.of(errno, what, reason);
+        if (future.completeExceptionally(failure) && metrics != null) {
+            metrics.ended(ReplicaMetrics.Result.of(errno, reason));
+        }
     }
 }

@@ -47,6 +47,7 @@ final class StoreWriter {
     private final Consumer<Pending<Request>> onDisk;
     private final Consumer<String> failed;
     private final Runnable recovered;
+    private final ReplicaMetrics metrics;
     private final Thread thread;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition work = lock.newCondition();
@@ -93,7 +94,9 @@ final class StoreWriter {
             LongConsumer synced,
             Consumer<Pending<Request>> onDisk,
             Consumer<String> failed,
-            Runnable recovered) {
+            Runnable recovered,
+            ReplicaMetrics metrics) {
+        this.metrics = metrics;
         this.recovered = recovered;
         this.store = store;
         this.synced = synced;
@@ -396,7 +399,9 @@ final class StoreWriter {
             if (found != null) {
                 throw found;
             }
+            long began = System.nanoTime();
             store.commit(changes(batch), sync ? Durability.POWER : Durability.PROCESS);
+            metrics.committed(System.nanoTime() - began, sync);
             if (sync) {
                 syncs.clear();
                 synced.accept(stored.version());

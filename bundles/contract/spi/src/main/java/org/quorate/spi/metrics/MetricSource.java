@@ -10,7 +10,7 @@ import org.osgi.annotation.versioning.ConsumerType;
 @FunctionalInterface
 public interface MetricSource {
     /**
-     * Reports the current values, once per scrape. Read them from memory: if the call throws or takes more than a second, the scrape omits
+     * Reports the current values, once per scrape. Read them from memory: if the call throws or takes more than 2 s, the scrape omits
      * all series of this source. Calls come from any thread, one at a time.
      *
      * @param sink valid only during this call

@@ -23,6 +23,7 @@ final class StatisticsKeys {
             "memb_merge_detect_rx",
             "token_hold_cancel_rx",
             "operational_entered",
+            "operational_token_lost",
             "gather_entered");
 
     private final SortedMap<String, CmapValue> keys = new TreeMap<>();

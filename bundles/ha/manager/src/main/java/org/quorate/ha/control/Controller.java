@@ -272,6 +272,16 @@ public final class Controller {
         return selfFence.filter(SelfFence::isStarted).isPresent();
     }
 
+    /** Returns the time until the lease is over; empty unless the watchdog is running. */
+    public Optional<Duration> leaseMargin() {
+        return selfFence.filter(SelfFence::isStarted).map(SelfFence::margin);
+    }
+
+    /** Returns whether startup fencing keeps services from starting. */
+    public boolean awaitsStartupFencing() {
+        return !gate.hold().isEmpty();
+    }
+
     /** Feeds the watchdog and stops the services if the lease is over. Returns whether a service still has to stop. */
     public boolean guard() {
         return selfFence.filter(SelfFence::guard).isPresent();

@@ -135,6 +135,11 @@ final class SelfFence {
         renewedNanos = nanos - renewedNanos > 0 ? nanos : renewedNanos;
     }
 
+    /** Returns the time until the lease is over; negative afterwards. */
+    synchronized Duration margin() {
+        return lease.silence().minus(silent());
+    }
+
     synchronized boolean isOver() {
         return started && lease.isOver(silent());
     }

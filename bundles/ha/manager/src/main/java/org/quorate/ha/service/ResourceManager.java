@@ -52,6 +52,8 @@ import org.quorate.pve.formats.SectionFile;
 import org.quorate.pve.formats.SectionSyntax;
 import org.quorate.quorum.Quorum;
 import org.quorate.spi.ha.ResourceRuntime;
+import org.quorate.spi.metrics.MetricSink;
+import org.quorate.spi.metrics.MetricSource;
 import org.quorate.spi.watchdog.WatchdogProvider;
 import org.quorate.status.ClusterStatus;
 import org.quorate.threads.Supervised;
@@ -69,7 +71,7 @@ import org.quorate.tree.TreeWatch;
         immediate = true,
         service = {HighAvailability.class, ResourceManager.class})
 @Designate(ocd = ResourceManager.Config.class)
-public final class ResourceManager implements HighAvailability {
+public final class ResourceManager implements HighAvailability, MetricSource {
     private static final System.Logger LOG = System.getLogger(ResourceManager.class.getName());
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
@@ -370,6 +372,11 @@ public final class ResourceManager implements HighAvailability {
 
     Optional<SelectedWatchdog> watchdogDevice() {
         return watchdogDevice;
+    }
+
+    @Override
+    public void collect(MetricSink sink) {
+        SafetyMetrics.collect(controller, sink);
     }
 
     @Override

@@ -21,6 +21,7 @@ final class Counters {
         RETRANSMITS("mcast_retx"),
         RINGS("operational_entered"),
         GATHERS("gather_entered"),
+        TOKENS_LOST("operational_token_lost"),
         DROPPED_GARBAGE("rx_msg_dropped_garbage"),
         DROPPED_BYTE_ORDER("rx_msg_dropped_byte_order"),
         DROPPED_VERSION("rx_msg_dropped_version"),

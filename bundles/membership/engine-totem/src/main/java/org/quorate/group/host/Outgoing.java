@@ -7,6 +7,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.quorate.totem.Sequel;
 
@@ -26,6 +27,7 @@ final class Outgoing {
 
     private final Queue<Message> messages = new ConcurrentLinkedQueue<>();
     private final Semaphore room = new Semaphore(CAPACITY_BYTES, true);
+    private final AtomicLong blockedNanos = new AtomicLong();
     private int freed;
 
     /**
@@ -38,11 +40,30 @@ final class Outgoing {
     /** Adds a message; answers false if there was no room in time. */
     boolean offer(Message message, Duration deadline) throws InterruptedException {
         int needed = cost(message.pieces());
-        if (!room.tryAcquire(needed) && !room.tryAcquire(needed, deadline.toNanos(), TimeUnit.NANOSECONDS)) {
+        if (!room.tryAcquire(needed) && !awaitRoom(needed, deadline)) {
             return false;
         }
         messages.add(message);
         return true;
+    }
+
+    private boolean awaitRoom(int needed, Duration deadline) throws InterruptedException {
+        long began = System.nanoTime();
+        try {
+            return room.tryAcquire(needed, deadline.toNanos(), TimeUnit.NANOSECONDS);
+        } finally {
+            blockedNanos.addAndGet(System.nanoTime() - began);
+        }
+    }
+
+    /** Returns the total time that senders have waited for room. */
+    long blockedNanos() {
+        return blockedNanos.get();
+    }
+
+    /** Counts the queued messages, in linear time. */
+    int size() {
+        return messages.size();
     }
 
     boolean isEmpty() {

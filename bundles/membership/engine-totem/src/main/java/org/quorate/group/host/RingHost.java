@@ -29,6 +29,7 @@ import org.quorate.ring.RingPhase;
 import org.quorate.ring.RingStatus;
 import org.quorate.ring.TransportUse;
 import org.quorate.spi.engine.ServiceEngine;
+import org.quorate.spi.metrics.MetricSink;
 import org.quorate.spi.transport.Transport;
 import org.quorate.threads.Supervised;
 import org.quorate.totem.Ring;
@@ -73,6 +74,7 @@ final class RingHost implements Executive.Host {
     private final Cmap cmap;
     private final Timers timers = new Timers();
     private final Counters counters = new Counters();
+    private final RingMetrics metrics = new RingMetrics();
     private final Outgoing outgoing = new Outgoing();
     private final Receipts receipts = new Receipts();
     private final RelayLog relayLog = new RelayLog(this::schedule, this::log);
@@ -208,6 +210,10 @@ final class RingHost implements Executive.Host {
 
     RingStatus status() {
         return new RingStatus(self, installed, members, phase, wire.openName(), links(), counters.snapshot());
+    }
+
+    void collect(MetricSink sink) {
+        metrics.collect(sink, outgoing, System.nanoTime());
     }
 
     /** A member is reached, also where the transport does not supervise its links. */
@@ -590,7 +596,9 @@ final class RingHost implements Executive.Host {
         long rotation = executive.ring().takeRotation();
         if (rotation >= 0) {
             counters.rotated(rotation);
+            metrics.rotated(rotation);
         }
+        counters.set(Counter.RETRANSMITS, executive.ring().retransmissions());
         if (executive.isSynchronised()
                 && executive.ring().phase() == Ring.Phase.OPERATIONAL) { // a recovery has its own numbers
             receipts.heldByAll(executive.ring().heldByAll());
@@ -647,6 +655,10 @@ final class RingHost implements Executive.Host {
         phase = RingPhase.valueOf(to.name());
         if (to == Ring.Phase.GATHER) {
             counters.count(Counter.GATHERS);
+            metrics.gathering(System.nanoTime());
+            if (why.equals(Ring.TOKEN_LOST)) {
+                counters.count(Counter.TOKENS_LOST);
+            }
         }
         LOG.log(Level.INFO, "ring {0}: {1} -> {2}: {3}", executive.ring().ring(), from, to, why);
     }
@@ -662,7 +674,7 @@ final class RingHost implements Executive.Host {
         installed = published(ring);
         members = List.copyOf(newMembers);
         counters.count(Counter.RINGS);
-        counters.set(Counter.RETRANSMITS, executive.ring().retransmissions());
+        metrics.installed(System.nanoTime());
         LOG.log(Level.INFO, "ring {0}: members {1}", ring, newMembers);
     }
 

@@ -38,6 +38,8 @@ import org.quorate.ring.RingControl;
 import org.quorate.ring.RingStatus;
 import org.quorate.ring.TransportUse;
 import org.quorate.spi.engine.ServiceEngine;
+import org.quorate.spi.metrics.MetricSink;
+import org.quorate.spi.metrics.MetricSource;
 import org.quorate.spi.transport.Transport;
 import org.quorate.totem.service.Cfg;
 
@@ -45,9 +47,10 @@ import org.quorate.totem.service.Cfg;
  * The ring of this node as services. It starts when its transport is there and, if {@code quorum.provider} is set, the
  * engine that counts votes, and goes on without either when they are exchanged. A node with another engine has none.
  */
-@Component(service = {ProcessGroups.class, ClusterRing.class, RingControl.class, ClusterReload.class})
+@Component(
+        service = {ProcessGroups.class, ClusterRing.class, RingControl.class, ClusterReload.class, MetricSource.class})
 public final class TotemGroups
-        implements ProcessGroups, ClusterRing, RingControl, ClusterReload, SynchronousBundleListener {
+        implements ProcessGroups, ClusterRing, RingControl, ClusterReload, MetricSource, SynchronousBundleListener {
     private static final System.Logger LOG = System.getLogger(TotemGroups.class.getName());
 
     private static final String CHOSEN = "(" + NodeHome.ENGINE + "=totem)";
@@ -333,6 +336,11 @@ public final class TotemGroups
     }
 
     // ---- services
+
+    @Override
+    public void collect(MetricSink sink) {
+        host.collect(sink);
+    }
 
     @Override
     public RingStatus status() {

@@ -1,4 +1,4 @@
-/** Serves Prometheus metrics and health endpoints. */
+/** Connects the HTTP server to the sources and to the health checks. */
 @NullMarked
 package org.quorate.metrics.service;
 

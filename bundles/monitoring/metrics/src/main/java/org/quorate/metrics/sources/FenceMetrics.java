@@ -1,0 +1,56 @@
+package org.quorate.metrics.sources;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.quorate.fence.FencePath;
+import org.quorate.fence.FenceRefusedException;
+import org.quorate.fence.Fencing;
+import org.quorate.spi.metrics.MetricSink;
+import org.quorate.spi.metrics.MetricSource;
+
+/** Reports this node's last probe of each fence device. */
+@Component
+public final class FenceMetrics implements MetricSource {
+    private static final String VALID = "quorate_fence_config_valid";
+    private static final String VALID_HELP = "Whether ha/fence.cfg is valid or absent.";
+
+    private final Fencing fencing;
+
+    /** Created by the component runtime. */
+    @Activate
+    public FenceMetrics(@Reference Fencing fencing) {
+        this.fencing = fencing;
+    }
+
+    @Override
+    public void collect(MetricSink sink) {
+        List<FencePath> paths;
+        try {
+            paths = fencing.paths();
+        } catch (FenceRefusedException _) {
+            sink.flag(VALID, VALID_HELP, false);
+            return;
+        }
+        sink.flag(VALID, VALID_HELP, true);
+        var seen = new HashSet<List<String>>(); // a device can be in several levels
+        for (var path : paths) {
+            if (path.look().isPresent() && seen.add(List.of(path.node(), path.device()))) {
+                var probe = path.look().get();
+                String[] labels = {"node", path.node(), "device", path.device(), "agent", path.agent()};
+                sink.flag(
+                        "quorate_fence_test_success",
+                        "Whether the device reported the node's power state at the last probe.",
+                        probe.power() != FencePath.Power.UNKNOWN,
+                        labels);
+                long age = Duration.between(probe.time(), Instant.now()).toMillis();
+                sink.gauge(
+                        "quorate_fence_test_age_seconds", "Time since the last probe.", Math.max(0, age) / 1e3, labels);
+            }
+        }
+    }
+}
