@@ -34,14 +34,15 @@ class MetricsTest {
     private static final Program PROMTOOL = new Program(Path.of("promtool"));
     private static final Pattern NAME = Pattern.compile("\\b((?:quorate|ha_cluster|jvm|process)_[a-z_]*[a-z])\\b");
 
-    /** These need a QDevice, a fence device, a watchdog or a lock. */
+    /** These need a QDevice, a fence device, a watchdog, a lock or a change of quorum. */
     private static final Set<String> CONDITIONAL = Set.of(
             "quorate_witness_up",
             "quorate_witness_voting",
             "quorate_fence_test_success",
             "quorate_fence_test_age_seconds",
             "quorate_watchdog_margin_seconds",
-            "quorate_lock_held");
+            "quorate_lock_held",
+            "quorate_quorum_seconds_since_change");
 
     private final HttpClient client = HttpClient.newHttpClient();
 
@@ -94,6 +95,7 @@ class MetricsTest {
             assertASecondNodeCannotUseThePort(host);
 
             cluster.end(3);
+            awaitSeries(node, "quorate_membership_size 2.0", "quorate_quorum_failures_tolerated 0.0");
             cluster.kill(2);
             awaitSeries(
                     node,
@@ -126,8 +128,8 @@ class MetricsTest {
                 .filter(line -> line.matches("# TYPE (quorate|ha_cluster)_.*"))
                 .forEach(line -> metrics.addAll(names(line)));
         var reference = Files.readString(Path.of("../docs/reference/metrics.md"));
-        assertThat(names(reference.substring(0, reference.indexOf("## Series of the JVM"))))
-                .containsExactlyElementsOf(metrics);
+        var rows = reference.substring(0, reference.indexOf("## Not reported")).replaceAll("(?m)^[^|\\n].*", "");
+        assertThat(names(rows)).containsExactlyElementsOf(metrics);
     }
 
     private void queryThroughPrometheus(String host) throws Exception {
