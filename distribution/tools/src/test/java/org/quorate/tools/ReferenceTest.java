@@ -39,6 +39,7 @@ class ReferenceTest {
                         "migrate",
                         "report",
                         "doctor",
+                        "timeline",
                         "wait-quorate",
                         "version",
                         "netcheck",
