@@ -94,7 +94,11 @@ final class KeyValueStores {
         // The two clients need incompatible Netty versions.
         var classes = store == Store.ETCD ? jars + "/*" : ZOOKEEPER_JAR.toString();
         var argv = new ArrayList<>(namespaces.argv("exec", "1"));
-        argv.addAll(List.of(System.getProperty("java.home") + "/bin/java", "-cp", classes));
+        // The clients are source files, and the runtime of the packages has no compiler.
+        var java = ModuleLayer.boot().findModule("jdk.compiler").isPresent()
+                ? System.getProperty("java.home") + "/bin/java"
+                : "java";
+        argv.addAll(List.of(java, "-cp", classes));
         argv.addAll(List.of(
                 scripts.resolve(store.program).toString(), endpoints.text().strip()));
         argv.addAll(List.of("" + clients, "" + seconds, "" + sizeBytes, store.operation));
