@@ -127,6 +127,7 @@ class LayeringTest {
                 "org.quorate.plugins.rollout..",
                 "org.quorate.events.causes..",
                 "org.quorate.events.observe..",
+                "org.quorate.config.replicated.trial..",
                 "org.quorate.ha.config..",
                 "org.quorate.ha.manager..",
                 "org.quorate.ha.control..",

@@ -112,6 +112,15 @@ public final class EventTypes {
     /** This node did not apply a {@code corosync.conf}, or a part of it; the reason says why. */
     public static final String CONFIG_REFUSED = "config.refused";
 
+    /** This node runs a {@code corosync.conf} that awaits confirmation. Data: {@code version}. */
+    public static final String CONFIG_TRIAL = "config.trial";
+
+    /** That configuration was confirmed. Data: {@code version}. */
+    public static final String CONFIG_CONFIRMED = "config.confirmed";
+
+    /** That configuration was discarded. Data: {@code version}. */
+    public static final String CONFIG_REVERTED = "config.reverted";
+
     /** A configuration file of the cluster changed. Data: {@code path}, and {@code version} for {@code corosync.conf}. */
     public static final String CONFIG_COMMITTED = "config.committed";
 

@@ -1,6 +1,7 @@
 package org.quorate.ring;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -23,6 +24,11 @@ public interface ClusterRing {
     /** Returns whether the thread that drives the ring responds within the timeout; true for an engine without such a thread. */
     default boolean responds(Duration timeout) {
         return true;
+    }
+
+    /** Returns the nodes from whose addresses packets have failed authentication. Never blocks. */
+    default List<AuthenticationFailures> authenticationFailures() {
+        return List.of();
     }
 
     /** Returns how the ring uses the transports of a bundle. Waits a few seconds at most for the ring's thread. */

@@ -58,6 +58,33 @@ public interface ActiveConfiguration extends KnownNodes {
      */
     Plan plan(Path file) throws ConfigurationException;
 
+    /**
+     * Checks that this node could {@linkplain #beginTrial try} a configuration and return from it at run time. May block.
+     *
+     * @throws ConfigurationException with the reasons why not
+     */
+    default void checkTrial(ClusterConfig next) throws ConfigurationException {
+        throw new UnsupportedOperationException("checkTrial");
+    }
+
+    /**
+     * Uses a text without writing it, until {@link #endTrial}, {@link #reload} or {@link #replace} ends the trial. The version in use stays
+     * that of the file, so that any newer file replaces the text. May block.
+     *
+     * @throws ConfigurationException as {@link #checkTrial}; nothing is changed then
+     */
+    default void beginTrial(String text, String name) throws ConfigurationException {
+        throw new UnsupportedOperationException("beginTrial");
+    }
+
+    /** Returns to the configuration that was in use before {@link #beginTrial}. Does nothing without a trial. */
+    default void endTrial() {}
+
+    /** Returns whether the configuration in use is an unconfirmed one, which is not in the file. */
+    default boolean isOnTrial() {
+        return false;
+    }
+
     /** Why the last file was not used, or what of it waits for the next start; a line for each, empty if it is in use. */
     List<String> refused();
 }

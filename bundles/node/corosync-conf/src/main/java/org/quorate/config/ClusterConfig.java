@@ -110,6 +110,7 @@ public record ClusterConfig(
         }
         var quorum = new QuorumReader(document, nodelist, findings).read();
         var logging = LoggingReader.read(document, findings);
+        UnknownKeys.check(document, totem.transport(), findings);
         findings.throwIfAny();
         return new ClusterConfig(
                 document,

@@ -13,4 +13,14 @@ public interface SharedConfiguration {
      * @throws ConfigurationException if it cannot be used, or not be written
      */
     ClusterConfig change(UnaryOperator<CorosyncConf> edit) throws ConfigurationException, InterruptedException;
+
+    /**
+     * Replaces the file with one that has a higher version. Blocks as {@link #change} does.
+     *
+     * @return the configuration in use
+     * @throws ConfigurationException if its version is not higher, or if it cannot be used or written
+     */
+    default ClusterConfig replace(CorosyncConf next) throws ConfigurationException, InterruptedException {
+        throw new UnsupportedOperationException("replace");
+    }
 }

@@ -85,7 +85,7 @@ public final class PvecmProgram {
             case "status" -> new QueryCommands.Status();
             case "nodes" -> new QueryCommands.Nodes();
             case "explain" -> new QueryCommands.Explain();
-            case "config" -> new QueryCommands.Config();
+            case "config" -> new ConfigCommand();
             case NETCHECK -> new QueryCommands.Netcheck();
             case "expected" -> new UpdateCommands.Expected();
             case "token" -> new UpdateCommands.Token();

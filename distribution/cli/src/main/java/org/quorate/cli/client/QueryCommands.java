@@ -1,6 +1,5 @@
 package org.quorate.cli.client;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -46,25 +45,6 @@ final class QueryCommands {
         @Override
         ShellCommand shellCommand() throws StartException {
             return new ShellCommand("explain").option("--without", without);
-        }
-    }
-
-    @Command(header = "Show how the cluster would apply a new corosync.conf.")
-    static final class Config extends RemoteCommand {
-        @Parameters(index = "0", paramLabel = "plan", description = "The action; plan is the only one.")
-        private String action = "";
-
-        @Parameters(index = "1", paramLabel = "FILE", description = "The new corosync.conf.")
-        private String file = "";
-
-        @Override
-        ShellCommand shellCommand() throws StartException {
-            if (!action.equals("plan")) {
-                throw StartException.usage("pvecm config: found " + action + ", must be plan");
-            }
-            return new ShellCommand("config")
-                    .argument(action)
-                    .argument(Path.of(file).toAbsolutePath().toString());
         }
     }
 

@@ -25,6 +25,8 @@ class PvecmProgramTest {
                 "addnode n2 -ring1_addr localhost,priority=3 --force 1 -votes 2 | pvecm:addnode --link1 '127.0.0.1,priority=3' --votes '2' --force 'n2'",
                 "delnode -- @n2 | pvecm:delnode '@n2'",
                 "updatecerts --force=0 -silent | pvecm:updatecerts --silent",
+                "config apply /a/b --confirm-within 2m | pvecm:config 'apply' '/a/b' --confirm-within '2m'",
+                "config confirm --force | pvecm:config 'confirm' --force",
                 "config plan /a/b | pvecm:config 'plan' '/a/b'",
                 "netcheck n1 --json --count 7 n2 --long | pvecm:netcheck --json --count '7' --long 'n1' 'n2'"
             })
@@ -47,7 +49,11 @@ class PvecmProgramTest {
                 "status n1 | 1 | unexpected n1",
                 "delnode | 1 | NODE is missing",
                 "delnode a'b | 1 | must not contain a single quote",
-                "config apply f | 1 | must be plan",
+                "config try f | 1 | must be plan, apply, confirm, revert or status",
+                "config apply | 1 | FILE is missing",
+                "config confirm f | 1 | takes no FILE",
+                "config plan f --confirm-within 2m | 1 | only for apply",
+                "config apply f --force | 1 | only for confirm",
                 "keygen f -s 1 | 1 | -s: found 1",
                 "netcheck --count 0 | 2 | --count: found 0",
                 "--home /missing netcheck --count 0 | 2 | --count: found 0"

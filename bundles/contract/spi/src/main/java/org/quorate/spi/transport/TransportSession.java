@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import org.osgi.annotation.versioning.ConsumerType;
+import org.quorate.ring.AuthenticationFailures;
 import org.quorate.ring.LinkStatus;
 
 /** The open links to all configured nodes. Methods are called on the session's I/O thread unless they state otherwise. */
@@ -78,6 +79,11 @@ public interface TransportSession extends AutoCloseable {
      */
     default Map<Integer, String> linkProblems() {
         return Map.of();
+    }
+
+    /** Returns the nodes from whose addresses packets have failed authentication. Callable from any thread. */
+    default List<AuthenticationFailures> authenticationFailures() {
+        return List.of();
     }
 
     /** Closes all sockets before it returns. */

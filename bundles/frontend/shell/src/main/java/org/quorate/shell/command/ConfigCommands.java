@@ -1,9 +1,13 @@
 package org.quorate.shell.command;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.apache.felix.service.command.Descriptor;
+import org.apache.felix.service.command.Parameter;
 import org.apache.felix.service.command.annotations.GogoCommand;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
@@ -12,8 +16,11 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.config.ActiveConfiguration;
+import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
-import org.quorate.config.plan.Plan;
+import org.quorate.config.ConfigurationTrials;
+import org.quorate.config.SharedConfiguration;
+import org.quorate.shell.result.PlanReport;
 import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.Required;
@@ -22,36 +29,133 @@ import org.quorate.spi.command.Required;
 @Component(service = ConfigCommands.class)
 @GogoCommand(
         scope = "config",
-        function = {"status", "plan", "reload", "warnings"})
+        function = {"status", "plan", "apply", "confirm", "revert", "reload", "warnings"})
 public final class ConfigCommands {
+    /** The value of {@code --confirm-within} when the option is absent. Not empty, so that an unset variable in a script is an error. */
+    static final String PERMANENT = "(none)";
+
+    private static final Pattern WINDOW = Pattern.compile("([0-9]{1,9})([smh])");
+
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
             policy = ReferencePolicy.DYNAMIC,
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable ActiveConfiguration configuration;
 
-    /** What is used, and why something else is not. */
-    @Descriptor("Shows the active configuration version, and why the last file was rejected")
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable SharedConfiguration shared;
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable ConfigurationTrials trials;
+
+    /** Returns the version in use, a pending confirmation, and why another file is not used. */
+    @Descriptor("Shows the active configuration version, a pending confirmation, and why the last file was rejected")
     public List<String> status() throws CommandFailedException {
         var lines = new ArrayList<String>();
-        lines.add("version " + Long.toUnsignedString(configuration().cluster().configVersion()) + " is in use");
+        var inUse = "version " + Long.toUnsignedString(configuration().cluster().configVersion()) + " is in use";
+        var service = Optional.ofNullable(trials);
+        var pending = service.flatMap(ConfigurationTrials::pending).orElse(null);
+        if (pending == null) {
+            lines.add(inUse);
+            service.flatMap(ConfigurationTrials::lastOutcome).ifPresent(outcome -> lines.add("last trial: " + outcome));
+        } else {
+            lines.add(inUse + ", with the unconfirmed changes of version " + Long.toUnsignedString(pending.version()));
+            lines.add("reverts in " + pending.remaining().toSeconds() + " s unless you run 'pvecm config confirm'");
+            pending.objections().forEach(objection -> lines.add("not ready to confirm: " + objection));
+        }
         configuration().refused().forEach(problem -> lines.add("not used: " + problem));
         return lines;
     }
 
-    /** Nothing is done. */
+    /** Changes nothing. */
     @Descriptor("Shows the steps from the active configuration to the one in a file, without applying them")
-    public Plan plan(@Descriptor("path of the file") String file) throws CommandFailedException {
-        return planned(configuration(), file);
-    }
-
-    /** For all surfaces. */
-    static Plan planned(ActiveConfiguration configuration, String file) throws CommandFailedException {
+    public PlanReport plan(@Descriptor("path of the file") String file) throws CommandFailedException {
         try {
-            return configuration.plan(Path.of(file));
+            return PlanReport.of(
+                    configuration().plan(Path.of(file)),
+                    ClusterConfig.load(Path.of(file)).warnings());
         } catch (ConfigurationException e) {
             throw new CommandFailedException(e.getMessage() + "\nnothing was changed");
         }
+    }
+
+    /** Applies a file permanently, or on trial. */
+    @Descriptor("Applies a corosync.conf on all nodes")
+    @Audited
+    public List<String> apply(
+            @Descriptor("revert unless config:confirm follows within this time, such as 90s, 2m or 1h")
+                    @Parameter(names = "--confirm-within", absentValue = PERMANENT)
+                    String within,
+            @Descriptor("path of the file") String file)
+            throws CommandFailedException, InterruptedException {
+        try {
+            var next = ClusterConfig.load(Path.of(file));
+            var version = "version " + Long.toUnsignedString(next.configVersion());
+            var lines = new ArrayList<String>();
+            next.warnings().forEach(warning -> lines.add("warning: " + warning));
+            if (within.equals(PERMANENT)) {
+                Required.service(shared, "shared configuration").replace(next.document());
+                lines.addAll(status());
+            } else {
+                var window = window(within);
+                trials().begin(next.document(), window);
+                lines.add(version + " is applied on all members; run 'pvecm config confirm' within " + within
+                        + ", or they revert");
+            }
+            return lines;
+        } catch (ConfigurationException e) {
+            throw new CommandFailedException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    static Duration window(String text) throws CommandFailedException {
+        var matcher = WINDOW.matcher(text);
+        if (!matcher.matches()) {
+            throw new CommandFailedException(
+                    "--confirm-within: found \"" + text + "\", must be a number with a unit, such as 90s, 2m or 1h");
+        }
+        long amount = Long.parseLong(matcher.group(1));
+        return switch (matcher.group(2)) {
+            case "h" -> Duration.ofHours(amount);
+            case "m" -> Duration.ofMinutes(amount);
+            default -> Duration.ofSeconds(amount);
+        };
+    }
+
+    /** Needs quorum. */
+    @Descriptor("Makes the configuration that awaits confirmation permanent")
+    @Audited
+    public String confirm(
+            @Descriptor("confirm even if a node is missing or the ring has not switched")
+                    @Parameter(names = "--force", presentValue = "true", absentValue = "false")
+                    boolean force)
+            throws CommandFailedException, InterruptedException {
+        try {
+            return "version " + Long.toUnsignedString(trials().confirm(force)) + " is confirmed";
+        } catch (ConfigurationException e) {
+            throw new CommandFailedException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Needs no quorum. */
+    @Descriptor("Discards the configuration that awaits confirmation")
+    @Audited
+    public String revert() throws CommandFailedException, InterruptedException {
+        try {
+            return "version " + Long.toUnsignedString(trials().revert()) + " is reverted";
+        } catch (ConfigurationException e) {
+            throw new CommandFailedException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private ConfigurationTrials trials() throws CommandFailedException {
+        return Required.service(trials, "shared configuration");
     }
 
     /** As {@code corosync-cfgtool -R}, but for this node alone. */

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.Parameter;
 import org.apache.felix.service.command.annotations.GogoCommand;
@@ -19,13 +20,14 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.AuthKey;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.plan.Plan;
 import org.quorate.inventory.ClusterNode;
 import org.quorate.inventory.NodeDirectory;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumExplainer;
 import org.quorate.quorum.QuorumExplanation;
 import org.quorate.quorum.QuorumRefusedException;
+import org.quorate.ring.AuthenticationFailures;
+import org.quorate.ring.ClusterRing;
 import org.quorate.shell.result.ClusterReport;
 import org.quorate.shell.result.ClusterReport.ClusterInformation;
 import org.quorate.shell.result.MembershipReport;
@@ -38,7 +40,7 @@ import org.quorate.tree.ClusterTree;
 @Component(service = PvecmCommands.class)
 @GogoCommand(
         scope = "pvecm",
-        function = {"status", "nodes", "expected", "explain", "config", "keygen"})
+        function = {"status", "nodes", "expected", "explain", "keygen"})
 public final class PvecmCommands {
     private static final String USUAL_BYTES = "" + AuthKey.USUAL_BYTES;
 
@@ -71,6 +73,12 @@ public final class PvecmCommands {
             policy = ReferencePolicy.DYNAMIC,
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable NodeDirectory directory;
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable ClusterRing ring;
 
     /** The whole report. */
     @Descriptor("Shows cluster, votes and members, as Proxmox VE does")
@@ -115,7 +123,28 @@ public final class PvecmCommands {
                 gone.add(nodeId(node.strip()));
             }
         }
-        return Required.service(explainer, "quorum").explain(gone);
+        return withKeyMismatches(Required.service(explainer, "quorum").explain(gone));
+    }
+
+    /** The vote tally cannot tell a node with another key from one that is off. */
+    private QuorumExplanation withKeyMismatches(QuorumExplanation plain) {
+        var mismatches = Optional.ofNullable(ring).stream()
+                .flatMap(service -> service.authenticationFailures().stream())
+                .filter(AuthenticationFailures::keyMismatch)
+                .map(peer -> peer.problem() + "; " + AuthenticationFailures.REMEDY);
+        return new QuorumExplanation(
+                plain.quorate(),
+                plain.reason(),
+                plain.present(),
+                plain.required(),
+                plain.expected(),
+                plain.sources(),
+                plain.tolerated(),
+                plain.fatal(),
+                plain.blocked(),
+                Stream.concat(mismatches, plain.remedies().stream()).toList(),
+                plain.since(),
+                plain.event());
     }
 
     private int nodeId(String node) throws CommandFailedException {
@@ -127,16 +156,6 @@ public final class PvecmCommands {
                 .map(ClusterNode::nodeId)
                 .orElseThrow(() -> new CommandFailedException("explain: unknown node " + node + "; the nodes are "
                         + nodes.stream().map(ClusterNode::name).collect(Collectors.joining(", "))));
-    }
-
-    /** {@code config plan FILE}. */
-    @Descriptor("Shows the steps from the active configuration to the one in a file, without applying them")
-    public Plan config(@Descriptor("plan") String verb, @Descriptor("path of the file") String file)
-            throws CommandFailedException {
-        if (!verb.equals("plan")) {
-            throw new CommandFailedException("config: found \"" + verb + "\", must be plan");
-        }
-        return ConfigCommands.planned(Required.service(configuration, "configuration"), file);
     }
 
     /** On this machine; the other nodes need a copy of it. */

@@ -45,7 +45,10 @@ public final class RingCommands {
     @Descriptor("Lists the links to all nodes")
     public List<LinkRow> links() throws CommandFailedException {
         var service = Required.service(ring, "ring");
-        return LinkRow.of(service.status(), service.linkProblems());
+        var failures = service.authenticationFailures();
+        return LinkRow.of(service.status(), service.linkProblems()).stream()
+                .map(row -> row.with(failures))
+                .toList();
     }
 
     /** Of all nodes that tell. */

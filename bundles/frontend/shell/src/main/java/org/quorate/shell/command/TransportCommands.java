@@ -153,6 +153,10 @@ public final class TransportCommands {
 
     private void write(String name, String otherwise) throws CommandFailedException {
         var active = Required.service(configuration, "configuration");
+        if (active.isOnTrial()) {
+            throw new CommandFailedException(
+                    "a change of corosync.conf awaits confirmation; confirm or revert it first");
+        }
         long version = active.cluster().configVersion() + 1;
         var next = active.cluster()
                 .document()

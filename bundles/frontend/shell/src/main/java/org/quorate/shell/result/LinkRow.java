@@ -3,14 +3,15 @@ package org.quorate.shell.result;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.ring.AuthenticationFailures;
 import org.quorate.ring.LinkQuality;
 import org.quorate.ring.LinkStatus;
 import org.quorate.ring.RingStatus;
 
 /**
- * A row of {@code ring:links}: the fields of a {@link LinkStatus}, and the reason if the local end of the link is down.
+ * A row of {@code ring:links}: the fields of a {@link LinkStatus}, and the reason if the link is down.
  *
- * @param problem why the address of this node is not bound; present only in the rows of this node
+ * @param problem in a row of this node, why its address is not bound; in a row of another node, a key mismatch
  */
 public record LinkRow(
         int link,
@@ -24,6 +25,15 @@ public record LinkRow(
         return ring.links().stream()
                 .map(link -> of(link, link.nodeId() == ring.localNodeId() ? problems : Map.of()))
                 .toList();
+    }
+
+    /** Returns this row with the key mismatch of its node, if there is one. */
+    public LinkRow with(List<AuthenticationFailures> failures) {
+        var mismatch = failures.stream()
+                .filter(peer -> peer.nodeId() == nodeId && peer.keyMismatch())
+                .findFirst()
+                .map(peer -> peer.problem() + "; " + AuthenticationFailures.REMEDY);
+        return new LinkRow(link, nodeId, address, connected, quality, problem.or(() -> mismatch));
     }
 
     static LinkRow of(LinkStatus link, Map<Integer, String> problems) {

@@ -73,6 +73,7 @@ public final class ResultConverter implements Converter {
             case LinkMatrix matrix -> MatrixText.of(matrix);
             case RingStatus status -> ResultText.ring(status);
             case Invitation invitation -> ResultText.invitation(invitation);
+            case PlanReport report -> report.text();
             case Plan plan -> ResultText.plan(plan);
             case TreeReport report -> ResultText.tree(report);
             case TreeStatus status -> ResultText.tree(TreeReport.of(status, List.of(), 0));

@@ -64,8 +64,10 @@ final class ResultText {
             table.row(cells.toArray(String[]::new));
         }
         var text = new StringBuilder(table.toString());
-        links.forEach(
-                link -> link.problem().ifPresent(problem -> text.append(problem).append('\n')));
+        links.stream()
+                .flatMap(link -> link.problem().stream())
+                .distinct()
+                .forEach(problem -> text.append(problem).append('\n'));
         return text.toString();
     }
 

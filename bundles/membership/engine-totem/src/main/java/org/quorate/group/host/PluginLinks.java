@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.quorate.ring.AuthenticationFailures;
 import org.quorate.ring.LinkStatus;
 import org.quorate.spi.transport.TransportSession;
 
@@ -11,6 +12,11 @@ import org.quorate.spi.transport.TransportSession;
 final class PluginLinks {
     private volatile List<LinkStatus> links = List.of();
     private volatile Map<Integer, String> problems = Map.of();
+    private volatile List<AuthenticationFailures> failures = List.of();
+
+    List<AuthenticationFailures> failures() {
+        return failures;
+    }
 
     List<LinkStatus> links() {
         return links;
@@ -37,6 +43,7 @@ final class PluginLinks {
             Objects.requireNonNull(link.address(), "the address of a link is null");
             Objects.requireNonNull(link.quality(), "the quality of a link is null");
         }
+        failures = List.copyOf(plugin.authenticationFailures());
         links = copy;
         problems = Map.copyOf(reasons);
         return true;

@@ -24,6 +24,7 @@ import org.quorate.containment.PluginFaultException;
 import org.quorate.containment.PluginFaults;
 import org.quorate.containment.PluginOrigin;
 import org.quorate.containment.PluginWatch;
+import org.quorate.ring.AuthenticationFailures;
 import org.quorate.ring.LinkStatus;
 import org.quorate.spi.transport.FrameReceiver;
 import org.quorate.spi.transport.SharedSockets;
@@ -216,6 +217,11 @@ final class PluginSession implements GuardedSession {
     @Override
     public List<LinkStatus> links() {
         return links.links();
+    }
+
+    @Override
+    public List<AuthenticationFailures> authenticationFailures() {
+        return links.failures();
     }
 
     @Override

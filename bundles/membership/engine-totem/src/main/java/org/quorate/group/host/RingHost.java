@@ -24,6 +24,7 @@ import org.quorate.containment.PluginCalls;
 import org.quorate.containment.PluginFaultException;
 import org.quorate.containment.PluginOrigin;
 import org.quorate.group.host.Counters.Counter;
+import org.quorate.ring.AuthenticationFailures;
 import org.quorate.ring.LinkStatus;
 import org.quorate.ring.RingPhase;
 import org.quorate.ring.RingStatus;
@@ -223,6 +224,10 @@ final class RingHost implements Executive.Host {
                         ? new LinkStatus(link.link(), link.nodeId(), link.address(), true)
                         : link)
                 .toList();
+    }
+
+    List<AuthenticationFailures> authenticationFailures() {
+        return wire.authenticationFailures();
     }
 
     Map<Integer, String> linkProblems() {

@@ -17,6 +17,7 @@ import org.quorate.containment.PluginFaultException;
 import org.quorate.containment.PluginFaults;
 import org.quorate.containment.PluginOrigin;
 import org.quorate.containment.PluginWatch;
+import org.quorate.ring.AuthenticationFailures;
 import org.quorate.ring.LinkStatus;
 import org.quorate.spi.transport.FrameReceiver;
 import org.quorate.spi.transport.SharedSockets;
@@ -191,6 +192,11 @@ final class RingThreadSession implements GuardedSession {
     @Override
     public List<LinkStatus> links() {
         return links.links();
+    }
+
+    @Override
+    public List<AuthenticationFailures> authenticationFailures() {
+        return links.failures();
     }
 
     @Override

@@ -32,6 +32,7 @@ import org.quorate.group.ProcessGroups;
 import org.quorate.group.guard.OpenGroups;
 import org.quorate.node.FatalErrors;
 import org.quorate.node.NodeHome;
+import org.quorate.ring.AuthenticationFailures;
 import org.quorate.ring.ClusterReload;
 import org.quorate.ring.ClusterRing;
 import org.quorate.ring.RingControl;
@@ -345,6 +346,11 @@ public final class TotemGroups
     @Override
     public RingStatus status() {
         return host.status();
+    }
+
+    @Override
+    public List<AuthenticationFailures> authenticationFailures() {
+        return host.authenticationFailures();
     }
 
     @Override

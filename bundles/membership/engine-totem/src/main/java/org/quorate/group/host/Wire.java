@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.quorate.ring.AuthenticationFailures;
 import org.quorate.ring.LinkStatus;
 import org.quorate.spi.transport.FrameReceiver;
 import org.quorate.spi.transport.Transport;
@@ -76,6 +77,11 @@ final class Wire {
         var current = active;
         var failed = failure;
         return current != null ? current.session().links() : failed == null ? List.of() : failed.links();
+    }
+
+    List<AuthenticationFailures> authenticationFailures() {
+        var current = active;
+        return current == null ? List.of() : current.session().authenticationFailures();
     }
 
     Map<Integer, String> linkProblems() {

@@ -121,6 +121,11 @@ public final class ReplicatedNodes implements ClusterNodes, SharedConfiguration,
         });
     }
 
+    @Override
+    public ClusterConfig replace(CorosyncConf next) throws ConfigurationException, InterruptedException {
+        return file.change(_ -> file.checkSuccessor(next).document());
+    }
+
     // ---- who comes
 
     @Override

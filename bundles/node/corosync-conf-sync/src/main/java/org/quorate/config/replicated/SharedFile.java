@@ -127,6 +127,32 @@ final class SharedFile {
 
     /** Whether the cluster can go to it while it runs. */
     void check(CorosyncConf next) throws ConfigurationException {
+        check(next, NAME);
+    }
+
+    /** Checks an operator's file, which must have a higher version than the present one. */
+    ClusterConfig checkSuccessor(CorosyncConf next) throws ConfigurationException {
+        check(next, next.fileName());
+        var parsed = ClusterConfig.of(next);
+        var present = presentConfiguration();
+        if (!parsed.isNewerThan(present)) {
+            throw new ConfigurationException(List.of(new Problem(
+                    next.fileName(),
+                    0,
+                    "totem.config_version",
+                    Long.toUnsignedString(parsed.configVersion()),
+                    "must be higher than the present version " + Long.toUnsignedString(present.configVersion()),
+                    "increase it")));
+        }
+        return parsed;
+    }
+
+    private void check(CorosyncConf next, String name) throws ConfigurationException {
+        if (configuration.isOnTrial()) {
+            throw refused(
+                    "cannot be changed while a change awaits confirmation",
+                    "run 'pvecm config confirm' or 'pvecm config revert' first");
+        }
         if (ClusterConfig.of(next).totem().options().containsKey("key")) {
             throw refused(
                     "would expose the cluster key to every reader of the cluster file system",
@@ -138,8 +164,9 @@ final class SharedFile {
                 Files.writeString(file, next.text());
                 configuration.plan(file);
             } catch (ConfigurationException e) {
-                throw new ConfigurationException(
-                        e.problems().stream().map(SharedFile::inTree).toList());
+                throw new ConfigurationException(e.problems().stream()
+                        .map(problem -> renamed(problem, name))
+                        .toList());
             } finally {
                 Files.delete(file);
             }
@@ -181,6 +208,7 @@ final class SharedFile {
     private boolean mustPublish() {
         var own = configuration.cluster();
         return own.nodes().size() == 1
+                && !configuration.isOnTrial()
                 && !own.totem().options().containsKey("key")
                 && Long.compareUnsigned(own.configVersion(), sharedVersion()) > 0;
     }
@@ -221,8 +249,8 @@ final class SharedFile {
         }
     }
 
-    private static Problem inTree(Problem problem) {
-        return new Problem(NAME, problem.line(), problem.key(), problem.found(), problem.message(), problem.nextStep());
+    private static Problem renamed(Problem problem, String name) {
+        return new Problem(name, problem.line(), problem.key(), problem.found(), problem.message(), problem.nextStep());
     }
 
     static ConfigurationException refused(String why, String nextStep) {

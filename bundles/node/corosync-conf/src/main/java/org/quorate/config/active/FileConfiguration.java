@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceRegistration;
@@ -20,6 +21,7 @@ import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterMembers;
 import org.quorate.config.ConfigurationException;
+import org.quorate.config.CorosyncConf;
 import org.quorate.config.KnownNodes;
 import org.quorate.config.Problem;
 import org.quorate.config.plan.Configured;
@@ -110,7 +112,19 @@ public final class FileConfiguration {
     /** Thread safe; one change at a time. */
     private final class InUse implements ActiveConfiguration {
         private volatile Configured loaded;
-        private volatile List<String> refused = List.of();
+
+        /** Why the node's own file was not reloaded. */
+        private volatile List<String> fileProblems = List.of();
+
+        /** Why the last text that was offered is not used. */
+        private volatile List<String> textProblems = List.of();
+
+        /** What is written to the file, and waits for a restart or a reload. */
+        private volatile List<String> waiting = List.of();
+
+        /** The configuration to which a trial reverts. */
+        private volatile @Nullable Configured beforeTrial;
+
         private final AwaitedRestart restart = new AwaitedRestart();
         private long reloads;
 
@@ -133,7 +147,9 @@ public final class FileConfiguration {
 
         @Override
         public List<String> refused() {
-            return refused;
+            return Stream.of(fileProblems, textProblems, waiting)
+                    .flatMap(List::stream)
+                    .toList();
         }
 
         @Override
@@ -147,8 +163,49 @@ public final class FileConfiguration {
                 var next = loading.read(home.configFile(), loaded);
                 use(next, Planner.plan(loaded, next));
             } catch (ConfigurationException e) {
-                throw refused(e);
+                fileProblems = lines(e);
+                throw e;
             }
+        }
+
+        @Override
+        public void checkTrial(ClusterConfig next) throws ConfigurationException {
+            Reversibility.check(loaded, loading.of(next, loaded));
+        }
+
+        @Override
+        public synchronized void beginTrial(String text, String name) throws ConfigurationException {
+            if (beforeTrial != null || !waiting.isEmpty()) {
+                throw new ConfigurationException(List.of(
+                        new Problem(name, 0, "", "", "an earlier change is not complete", "see config:status")));
+            }
+            var document = CorosyncConf.parse(text, name)
+                    .with(
+                            "totem.config_version",
+                            Long.toUnsignedString(cluster().configVersion()));
+            var next = loading.of(ClusterConfig.parse(document.text(), name, loading.transports()), loaded);
+            Reversibility.check(loaded, next);
+            var plan = Planner.plan(loaded, next);
+            beforeTrial = loaded;
+            loaded = next;
+            warn(next);
+            announce("configuration: trying " + name + " without writing it", plan);
+        }
+
+        @Override
+        public synchronized void endTrial() {
+            var previous = beforeTrial;
+            if (previous != null) {
+                loaded = previous;
+                beforeTrial = null;
+                LOG.log(INFO, "configuration: returning to " + home.configFile());
+                changed(++reloads);
+            }
+        }
+
+        @Override
+        public boolean isOnTrial() {
+            return beforeTrial != null;
         }
 
         @Override
@@ -164,7 +221,9 @@ public final class FileConfiguration {
         private synchronized boolean write(String text, String name, boolean useNow) throws ConfigurationException {
             try {
                 var cluster = ClusterConfig.parse(text, name, loading.transports());
-                if (!cluster.isNewerThan(staged == null ? cluster() : staged)) {
+                var written = staged != null ? staged : beforeTrial != null ? beforeTrial.cluster() : cluster();
+                if (!cluster.isNewerThan(written)) {
+                    textProblems = ignored(cluster, written);
                     return false;
                 }
                 var next = loading.of(cluster, loaded);
@@ -174,7 +233,8 @@ public final class FileConfiguration {
                     use(next, plan);
                 } else {
                     staged = cluster;
-                    refused = List.of("version " + Long.toUnsignedString(cluster.configVersion()) + " is written to "
+                    textProblems = List.of();
+                    waiting = List.of("version " + Long.toUnsignedString(cluster.configVersion()) + " is written to "
                             + home.configFile() + " and waits for the reload of the corosync members; if none"
                             + " follows, run corosync-cfgtool -R");
                 }
@@ -193,21 +253,42 @@ public final class FileConfiguration {
         }
 
         private ConfigurationException refused(ConfigurationException why) {
-            refused = why.problems().stream().map(Problem::toString).toList();
+            textProblems = lines(why);
             return why;
+        }
+
+        private static List<String> lines(ConfigurationException why) {
+            return why.problems().stream().map(Problem::toString).toList();
+        }
+
+        /** An older text is normal while the node catches up; an edit with the same version is a mistake. */
+        private static List<String> ignored(ClusterConfig offered, ClusterConfig written) {
+            return written.isNewerThan(offered)
+                            || offered.document()
+                                    .text()
+                                    .equals(written.document().text())
+                    ? List.of()
+                    : List.of(offered.document().fileName() + ": ignored, because its config_version is still "
+                            + Long.toUnsignedString(written.configVersion()) + "; increase it");
         }
 
         private void use(Configured next, Plan plan) {
             loaded = next;
             staged = null;
-            refused = restart.after(plan.steps());
+            beforeTrial = null;
+            fileProblems = List.of();
+            textProblems = List.of();
+            waiting = restart.after(plan.steps());
             warn(next);
-            LOG.log(
-                    INFO,
+            announce(
                     "configuration " + home.configFile() + ": read again, version "
                             + Long.toUnsignedString(plan.nextVersion()) + " follows version "
-                            + Long.toUnsignedString(plan.version()) + "; "
-                            + plan.steps().size() + " steps");
+                            + Long.toUnsignedString(plan.version()),
+                    plan);
+        }
+
+        private void announce(String what, Plan plan) {
+            LOG.log(INFO, what + "; " + plan.steps().size() + " steps");
             plan.steps()
                     .forEach(step ->
                             LOG.log(step.moment() == Moment.RESTART ? WARNING : INFO, "configuration: " + step));

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.config.ActiveConfiguration;
+import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.KnownNodes;
 import org.quorate.node.NodeHome;
@@ -297,5 +298,72 @@ class ActiveConfigurationTest {
         assertThat(home.configFile()).hasContent(ONE_NODE);
         assertThat(active.replace(next.replace("secauth: on", ""), "next")).isTrue();
         component.close();
+    }
+
+    private static String version(int version, String totem) {
+        return ONE_NODE.replace("  secauth", "  config_version: " + version + "\n  " + totem + "\n  secauth");
+    }
+
+    private ActiveConfiguration started(String text) throws Exception {
+        var _ = new FileConfiguration(framework.context(Map.of()), home(text, "n1"));
+        return (ActiveConfiguration) framework.services.getFirst();
+    }
+
+    @Test
+    void aRejectionIsForgottenWhenTheTextIsRestored() throws Exception {
+        var active = started(version(1, ""));
+        active.replace(version(2, "netmtu: 1400"), "shared");
+        var waiting = active.refused();
+        assertThatThrownBy(() -> active.replace(version(3, "token: soon"), "shared"))
+                .isInstanceOf(ConfigurationException.class);
+        assertThat(active.refused()).hasSize(2).containsAll(waiting);
+        assertThat(active.replace(version(2, "netmtu: 1400"), "shared")).isFalse();
+        assertThat(active.refused()).isEqualTo(waiting);
+        assertThat(active.replace(version(2, "token: 5000"), "shared")).isFalse();
+        assertThat(active.refused().getFirst()).contains("config_version is still 2");
+    }
+
+    @Test
+    void anUnknownKeyIsAWarning() throws Exception {
+        assertThat(ClusterConfig.parse(version(1, "tokn: 10000\ncolour: red"), "f")
+                        .warnings())
+                .containsExactly(
+                        "f:4: totem.tokn: is an unknown key and has no effect; did you mean token?",
+                        "f:5: totem.colour: is an unknown key and has no effect; remove it");
+        assertThat(ClusterConfig.parse(version(1, "transport: radio\nfrequency: 7"), "f")
+                        .warnings())
+                .noneMatch(line -> line.contains("frequency"));
+    }
+
+    @Test
+    void aTrialLeavesFileAndVersionAloneUntilANewerFileEndsIt() throws Exception {
+        var active = started(version(1, ""));
+        var next = version(2, "token: 5000");
+        active.beginTrial(next, "next");
+        assertThat(active.cluster().totem().tokenMillis()).isEqualTo(5000);
+        assertThat(active.cluster().configVersion()).isEqualTo(1);
+        assertThat(folder.resolve("corosync.conf")).hasContent(version(1, ""));
+        active.endTrial();
+        assertThat(active.cluster().document().text()).isEqualTo(version(1, ""));
+
+        active.beginTrial(next, "next");
+        assertThat(active.replace(next, "shared")).isTrue();
+        assertThat(active.isOnTrial()).isFalse();
+        active.endTrial(); // a deadline that comes just too late
+        assertThat(active.cluster().document().text()).isEqualTo(next);
+    }
+
+    @Test
+    void aChangeThatCannotBeRevertedIsNotTried() throws Exception {
+        var active = started(version(1, ""));
+        assertThatThrownBy(() -> active.beginTrial(version(2, "netmtu: 1400"), "next"))
+                .hasMessageContaining("needs a restart");
+        assertThatThrownBy(() ->
+                        active.beginTrial(version(2, "").replace("nodeid: 1", "nodeid: 1\nquorum_votes: 2"), "next"))
+                .hasMessageContaining("votes");
+        Files.writeString(folder.resolve("authkey"), "k".repeat(128));
+        assertThatThrownBy(() -> active.beginTrial(version(2, ""), "next"))
+                .hasMessageContaining("cannot restore the old key");
+        assertThat(active.isOnTrial()).isFalse();
     }
 }

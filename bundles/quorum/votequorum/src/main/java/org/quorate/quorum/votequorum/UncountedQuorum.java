@@ -7,7 +7,6 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.quorate.config.ActiveConfiguration;
-import org.quorate.config.ClusterMembers;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumListener;
 import org.quorate.quorum.QuorumRefusedException;
@@ -22,14 +21,14 @@ import org.quorate.ring.ClusterRing;
 public final class UncountedQuorum implements Quorum {
     static final String NAME = "org.quorate.quorum.none";
 
-    private final ClusterMembers members;
+    private final ActiveConfiguration configuration;
     private final ClusterRing ring;
     private final QuorumListeners listeners;
 
     /** Says yes. */
     @Activate
     public UncountedQuorum(@Reference ActiveConfiguration configuration, @Reference ClusterRing ring) {
-        this.members = configuration.members();
+        this.configuration = configuration;
         this.ring = ring;
         this.listeners = new QuorumListeners(status());
     }
@@ -47,6 +46,7 @@ public final class UncountedQuorum implements Quorum {
     @Override
     public QuorumStatus status() {
         var now = ring.status();
+        var members = configuration.members();
         int count = now.members().size();
         return new QuorumStatus(
                 QuorumStatus.NO_PROVIDER,

@@ -71,6 +71,7 @@ public final class VotequorumEngine implements ServiceEngine, Quorum, DeviceVote
 
     // On the ring thread.
     private @Nullable VoteQuorum votes;
+    private @Nullable VoteCount published;
     private RingId ring = RingId.NONE;
     private int storedVotes;
     private long window;
@@ -101,11 +102,14 @@ public final class VotequorumEngine implements ServiceEngine, Quorum, DeviceVote
     void reload(ActiveConfiguration configuration) {
         try {
             var next = ConfiguredRules.of(configuration);
+            var previous = members;
             members = configuration.members();
             if (!next.equals(rules)) {
                 rules = next;
                 next.notes().forEach(note -> LOG.log(Level.WARNING, note));
                 follow();
+            } else if (!members.equals(previous)) {
+                Optional.ofNullable(context).ifPresent(attached -> attached.execute(this::publishNamesAndAddresses));
             }
         } catch (UnusableRulesException e) {
             LOG.log(
@@ -118,7 +122,10 @@ public final class VotequorumEngine implements ServiceEngine, Quorum, DeviceVote
     private void follow() {
         var attached = context;
         if (attached != null) {
-            attached.execute(() -> on(new VoteEvent.RulesChanged(rulesInForce())));
+            attached.execute(() -> {
+                on(new VoteEvent.RulesChanged(rulesInForce()));
+                publishNamesAndAddresses();
+            });
         }
     }
 
@@ -347,7 +354,19 @@ public final class VotequorumEngine implements ServiceEngine, Quorum, DeviceVote
         }
     }
 
+    /** The core knows neither names nor addresses, so it publishes nothing when only those change. */
+    private void publishNamesAndAddresses() {
+        var shown = listeners.status();
+        if (published != null) {
+            var next = CountedStatus.of(published, shown.ring(), members);
+            if (!next.equals(shown)) {
+                listeners.tell(next);
+            }
+        }
+    }
+
     private void publish(VoteCount count) {
+        published = count;
         LOG.log(Level.INFO, () -> CountedStatus.line(count, ring));
         listeners.tell(CountedStatus.of(count, ring, members));
     }

@@ -66,6 +66,13 @@ final class Nodes {
         return new Loaded(cluster, new ClusterMembers(localNodeId, resolved));
     }
 
+    /** Returns the configuration of a single node with another address. */
+    static ActiveConfiguration moved(ActiveConfiguration single, String address) throws UnknownHostException {
+        var link = new TreeMap<>(Map.of(0, new InetSocketAddress(InetAddress.getByName(address), 5405)));
+        return new Loaded(
+                single.cluster(), new ClusterMembers(1, List.of(new ClusterMembers.ResolvedNode(1, "n1", 1, link))));
+    }
+
     static NodeHome home(Path root) {
         return new NodeHome(root, root.resolve("corosync.conf"), Optional.empty(), Optional.empty());
     }

@@ -86,6 +86,17 @@ class VotequorumEngineTest {
     }
 
     @Test
+    void theStatusFollowsAChangeOfAddresses() throws Exception {
+        var engine = attached(1, 1);
+        ring.form();
+        engine.reload(Nodes.moved(Nodes.configuration(1, 1, PROVIDER), "198.51.100.1"));
+        ring.runTask();
+        assertThat(engine.status().nodes())
+                .extracting(QuorumStatus.Node::address)
+                .containsExactly("198.51.100.1");
+    }
+
+    @Test
     void aNodeWithAReasonNotToVoteHasNoVotesUntilTheReasonIsGone() throws Exception {
         Abstention reason = () -> "its tree is an old copy";
         attached(1, 3);

@@ -30,6 +30,7 @@ import org.quorate.link.LinkReport;
 import org.quorate.link.LinkSettings;
 import org.quorate.link.Position;
 import org.quorate.link.compress.Compression;
+import org.quorate.ring.AuthenticationFailures;
 import org.quorate.ring.LinkQuality;
 import org.quorate.ring.LinkStatus;
 import org.quorate.spi.transport.FrameReceiver;
@@ -55,6 +56,7 @@ public final class LinkSession implements TransportSession, LinkOutput {
     private final int[] reached = new int[LinkSettings.MOST_LINKS];
 
     private final LinkLayer layer;
+    private final KeyMismatches mismatches;
     private volatile TransportSettings settings;
     private Routes routes;
     private long nextPollNanos = System.nanoTime() + POLL_NANOS;
@@ -90,6 +92,7 @@ public final class LinkSession implements TransportSession, LinkOutput {
         this.loop = new DatagramLoop(settings.localNodeId());
         this.sockets = new LinkSockets(kind.name(), this::bind, HostAddresses::isMissing);
         this.routes = new Routes(settings);
+        this.mismatches = new KeyMismatches(line -> LOG.log(Level.WARNING, "{0}: {1}", kind.name(), line));
         this.layer =
                 new LinkLayer(kind.version(), links, this, new SecureRandom(), kind.compressions(), System.nanoTime());
     }
@@ -136,6 +139,7 @@ public final class LinkSession implements TransportSession, LinkOutput {
         if (now - nextPollNanos >= 0) {
             nextPollNanos = now + POLL_NANOS;
             sockets.poll();
+            mismatches.poll(settings.nodes(), layer.status().links(), now);
         }
         for (var next = told.poll(); next != null; next = told.poll()) {
             next.accept(layer);
@@ -210,6 +214,11 @@ public final class LinkSession implements TransportSession, LinkOutput {
                         new LinkStatus(number, local.nodeId(), text(address.getAddress()), !unbound.contains(number))));
         layer.status().links().forEach(link -> links.add(status(link)));
         return links;
+    }
+
+    @Override
+    public List<AuthenticationFailures> authenticationFailures() {
+        return mismatches.failures();
     }
 
     @Override

@@ -73,6 +73,7 @@ class LinkSessionTest {
         Arrays.fill(other, (byte) 1);
         open(2, Optional.of(new Encryption("aes256", "sha256", other)), Map.of());
         until(() -> drops(1).size() > 3);
+        until(() -> first.authenticationFailures().stream().anyMatch(peer -> peer.nodeId() == 2 && peer.keyMismatch()));
         assertThat(drops(1)).containsOnly(FrameReceiver.Drop.UNAUTHENTICATED);
         assertThat(first.links()).filteredOn(link -> link.nodeId() == 2).noneMatch(LinkStatus::connected);
     }

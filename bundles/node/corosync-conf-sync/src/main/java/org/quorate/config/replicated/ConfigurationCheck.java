@@ -1,0 +1,52 @@
+package org.quorate.config.replicated;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.quorate.config.ActiveConfiguration;
+import org.quorate.config.ConfigurationTrials;
+import org.quorate.health.Finding;
+import org.quorate.health.Severity;
+import org.quorate.spi.health.HealthCheck;
+
+/** Reports a {@code corosync.conf} that is refused, not yet applied, unconfirmed or has warnings. */
+@Component(property = HealthCheck.NAME + "=configuration")
+public final class ConfigurationCheck implements HealthCheck {
+    private final ActiveConfiguration configuration;
+    private final ConfigurationTrials trials;
+
+    /** Called by the component runtime. */
+    @Activate
+    public ConfigurationCheck(@Reference ActiveConfiguration configuration, @Reference ConfigurationTrials trials) {
+        this.configuration = configuration;
+        this.trials = trials;
+    }
+
+    @Override
+    public List<Finding> check() {
+        var findings = new ArrayList<Finding>();
+        for (var problem : configuration.refused()) {
+            findings.add(Finding.ofNode(
+                    Severity.WARNING,
+                    "configuration not applied: " + problem,
+                    "correct corosync.conf, or restart or reload if the change waits for that; see config:status"));
+        }
+        trials.pending()
+                .ifPresent(pending -> findings.add(Finding.ofCluster(
+                        Severity.WARNING,
+                        "corosync.conf version " + Long.toUnsignedString(pending.version())
+                                + " awaits confirmation, and reverts without it",
+                        "run 'pvecm config confirm' or 'pvecm config revert'")));
+        var cluster = configuration.cluster();
+        for (var warning : cluster.warnings()) {
+            // The path differs between nodes, which would list the warning once for each.
+            findings.add(Finding.ofCluster(
+                    Severity.WARNING,
+                    warning.replace(cluster.document().fileName(), "corosync.conf"),
+                    "edit corosync.conf, and increase config_version"));
+        }
+        return findings;
+    }
+}

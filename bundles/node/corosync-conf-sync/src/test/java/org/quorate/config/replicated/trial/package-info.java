@@ -1,0 +1,4 @@
+@NullMarked
+package org.quorate.config.replicated.trial;
+
+import org.jspecify.annotations.NullMarked;

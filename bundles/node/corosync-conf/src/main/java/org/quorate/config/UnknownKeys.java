@@ -1,0 +1,83 @@
+package org.quorate.config;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** Warns about keys that neither Quorate nor any release of corosync reads, which are usually typing errors. */
+final class UnknownKeys {
+    private static final int MAX_TYPOS = 2;
+
+    /** The keys by section. Other sections may contain anything. */
+    private static final Map<String, List<String>> KNOWN = Map.of(
+            "totem", words("""
+                    version cluster_name config_version transport ip_version link_mode block_unlisted_ips relay netmtu knet_mtu
+                    knet_pmtud_interval secauth crypto_cipher crypto_hash crypto_model keyfile key knet_compression_model
+                    knet_compression_threshold knet_compression_level token token_coefficient token_retransmits_before_loss_const
+                    token_retransmit token_warning hold join send_join consensus merge downcheck fail_recv_const seqno_unchanged_const
+                    window_size max_messages miss_count_const heartbeat_failures_allowed max_network_delay threads ip_dscp
+                    cancel_token_hold_on_retransmit clear_node_high_bit nodeid vsftype rrp_mode rrp_problem_count_timeout
+                    rrp_problem_count_threshold rrp_problem_count_mcast_threshold rrp_token_expired_timeout rrp_autorecovery_check_timeout
+                    """),
+            "totem.interface", words("""
+                    linknumber ringnumber mcastport mcastaddr ttl broadcast bindnetaddr knet_link_priority knet_ping_interval
+                    knet_ping_timeout knet_ping_precision knet_pong_count knet_transport
+                    """),
+            "nodelist.node", words("""
+                    name nodeid quorum_votes votes_to_come come_by ring0_addr ring1_addr ring2_addr ring3_addr ring4_addr ring5_addr
+                    ring6_addr ring7_addr
+                    """),
+            "quorum", words("""
+                    provider expected_votes votes two_node wait_for_all last_man_standing last_man_standing_window auto_tie_breaker
+                    auto_tie_breaker_node allow_downscale expected_votes_tracking
+                    """),
+            "logging", words("""
+                    timestamp fileline function_name blackbox to_stderr to_logfile to_syslog logfile logfile_priority syslog_facility
+                    syslog_priority debug
+                    """));
+
+    private UnknownKeys() {}
+
+    private static List<String> words(String text) {
+        return List.of(text.strip().split("\\s+"));
+    }
+
+    /** Checks a file. The transport of a plugin may read any key in {@code totem}, so only near misses are reported there. */
+    static void check(CorosyncConf document, String transport, Findings findings) {
+        boolean builtIn = List.of("knet", "udpu", "udp").contains(transport);
+        KNOWN.forEach((path, known) -> document.sections(path).stream()
+                .flatMap(section -> section.entries().stream())
+                .filter(entry -> !known.contains(entry.key()))
+                .forEach(entry -> {
+                    var similar = known.stream()
+                            .filter(key -> Math.abs(key.length() - entry.key().length()) <= MAX_TYPOS
+                                    && distance(key, entry.key()) <= MAX_TYPOS)
+                            .min(Comparator.comparingInt(key -> distance(key, entry.key())));
+                    if (builtIn || similar.isPresent() || !path.startsWith("totem")) {
+                        // Without the value, which may be a misplaced secret.
+                        findings.warning(
+                                entry.line(),
+                                path + "." + entry.key(),
+                                "",
+                                "is an unknown key and has no effect",
+                                similar.map(key -> "did you mean " + key + "?").orElse("remove it"));
+                    }
+                }));
+    }
+
+    /** Returns the Levenshtein distance. */
+    private static int distance(String from, String to) {
+        int[] row = IntStream.rangeClosed(0, to.length()).toArray();
+        for (int i = 1; i <= from.length(); i++) {
+            int diagonal = row[0];
+            row[0] = i;
+            for (int j = 1; j <= to.length(); j++) {
+                int replaced = diagonal + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1);
+                diagonal = row[j];
+                row[j] = Math.min(replaced, Math.min(row[j], row[j - 1]) + 1);
+            }
+        }
+        return row[to.length()];
+    }
+}
