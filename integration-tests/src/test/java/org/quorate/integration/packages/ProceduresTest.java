@@ -91,6 +91,7 @@ class ProceduresTest {
                 systemctl is-active corosync pve-cluster pvedaemon pveproxy
                 mountpoint /etc/pve
                 """);
+        machines.await(1, "quorate shell -c rest:port </dev/null", "^8006");
     }
 
     private void createAndAdd() throws IOException {

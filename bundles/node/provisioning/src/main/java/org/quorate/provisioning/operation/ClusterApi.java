@@ -32,6 +32,8 @@ final class ClusterApi {
     /** A membership change can take 30 seconds. */
     private static final int READ_MILLIS = (int) Duration.ofSeconds(90).toMillis();
 
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
+    private static final long POLL_MILLIS = 500;
     private static final int MAX_RESPONSE_BYTES = 4 * 1024 * 1024;
 
     private final String address;
@@ -62,21 +64,39 @@ final class ClusterApi {
     static String fingerprint(String address) throws ProvisioningException {
         var unpinned = new ClusterApi(address, Optional.empty());
         try {
-            unpinned.checkCertificate();
+            unpinned.awaitReady();
         } catch (ProvisioningException e) { // without a fingerprint the handshake always fails
             return unpinned.server.found().orElseThrow(() -> e);
         }
         return unpinned.server.found().orElseThrow();
     }
 
-    /** Fails if the server cannot be reached or presents another certificate. Sends no request. */
-    void checkCertificate() throws ProvisioningException {
+    /**
+     * Checks the certificate, and waits while the server is starting. A starting node opens its port before its routes exist.
+     *
+     * @throws ProvisioningException if the server cannot be reached or presents another certificate
+     */
+    void awaitReady() throws ProvisioningException {
+        long start = System.nanoTime();
         try {
-            var connection = connect("GET", "version");
-            connection.connect();
-            connection.disconnect();
+            while (isStarting() && System.nanoTime() - start < START_TIMEOUT.toNanos()) {
+                Thread.sleep(POLL_MILLIS);
+            }
         } catch (IOException e) {
             throw unreachable(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw ProvisioningException.environment("interrupted; nothing was changed");
+        }
+    }
+
+    private boolean isStarting() throws IOException {
+        var connection = connect("GET", "version");
+        try {
+            int status = connection.getResponseCode();
+            return status == HttpURLConnection.HTTP_NOT_FOUND || status == HttpURLConnection.HTTP_UNAVAILABLE;
+        } finally {
+            connection.disconnect();
         }
     }
 

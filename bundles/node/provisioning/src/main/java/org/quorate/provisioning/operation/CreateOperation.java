@@ -33,12 +33,17 @@ final class CreateOperation {
         if (running.isPresent()) {
             local.checkConfiguration(files.text(), name);
         }
+        boolean hadApi = running.isPresent() && running.get().hasApi();
         files.write(COMMAND, home);
         var text = "Cluster " + cluster + " has one node, " + name + ", with the files " + ClusterFiles.file(home)
                 + " and " + ClusterFiles.key(home) + ".\n";
         if (running.isPresent()) {
             progress.step("Restarting the node as a cluster member");
             running.get().restartAsMember(COMMAND);
+            if (hadApi && !running.get().awaitApi(COMMAND)) {
+                progress.warning(
+                        "the REST API has not started again, so no node can join yet; see " + home.resolve("log"));
+            }
             text += "'pvecm token' shows how other machines join it.";
         } else {
             text += "Start it with 'quorate node --home " + home + " --name " + name

@@ -145,10 +145,10 @@ final class JoinOperation {
                 case PASSWORD, PROMPT -> new JoinTarget(host + ":" + port, request.fingerprint(), Optional.empty());
             };
             var cluster = new ClusterApi(target.address(), Optional.of(trustedFingerprint(target)));
+            cluster.awaitReady();
             if (target.token().isPresent()) {
                 cluster.useToken(target.token().get());
             } else {
-                cluster.checkCertificate();
                 cluster.login("root@pam", password(credentials));
             }
             return cluster;

@@ -69,6 +69,23 @@ record StandaloneNode(LocalNode node, long pid, String name) {
         }
     }
 
+    /** Returns whether the REST API, through which other nodes join, is available. */
+    boolean hasApi() throws ProvisioningException {
+        return node.execute("rest:port").exitCode() == 0;
+    }
+
+    /** Waits for the REST API, which starts last, and returns whether it is available. */
+    boolean awaitApi(String command) throws ProvisioningException {
+        long start = System.nanoTime();
+        while (!hasApi()) {
+            if (System.nanoTime() - start > TIMEOUT.toNanos()) {
+                return false;
+            }
+            pause(command);
+        }
+        return true;
+    }
+
     /** Returns whether a node runs in a home without a cluster, and its cluster file system is ready. */
     static boolean isStandalone(LocalNode node) {
         try {
