@@ -33,11 +33,18 @@ final class TestCluster implements AutoCloseable {
         return cluster;
     }
 
-    /** Each node serves metrics on port 9664 of its address. */
+    /** With knet. Each node serves metrics on port 9664 of its address. */
     static TestCluster startWithMetrics(Path folder) throws IOException, InterruptedException {
         var cluster = new TestCluster(folder);
         var result = cluster.program.run(
-                "demo", "--dir", folder.toString(), "--no-rest", "--no-mount", "--metrics", "--detach");
+                "demo",
+                "--dir",
+                folder.toString(),
+                "--no-rest",
+                "--no-mount",
+                "--transport=knet",
+                "--metrics",
+                "--detach");
         assertThat(result.exitCode()).as(result.toString()).isZero();
         return cluster;
     }

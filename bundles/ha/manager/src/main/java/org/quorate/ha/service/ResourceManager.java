@@ -69,7 +69,7 @@ import org.quorate.tree.TreeWatch;
         name = "org.quorate.ha",
         configurationPolicy = ConfigurationPolicy.REQUIRE,
         immediate = true,
-        service = {HighAvailability.class, ResourceManager.class})
+        service = {HighAvailability.class, ResourceManager.class, MetricSource.class})
 @Designate(ocd = ResourceManager.Config.class)
 public final class ResourceManager implements HighAvailability, MetricSource {
     private static final System.Logger LOG = System.getLogger(ResourceManager.class.getName());
