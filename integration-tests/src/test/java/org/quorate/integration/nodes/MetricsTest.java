@@ -36,6 +36,8 @@ class MetricsTest {
 
     /** These need a QDevice, a fence device, a watchdog, a lock or a change of quorum. */
     private static final Set<String> CONDITIONAL = Set.of(
+            "quorate_peer_authentication_failures_total",
+            "quorate_peer_key_mismatch",
             "quorate_witness_up",
             "quorate_witness_voting",
             "quorate_fence_test_success",
