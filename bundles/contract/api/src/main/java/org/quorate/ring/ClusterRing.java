@@ -21,11 +21,6 @@ public interface ClusterRing {
         return Map.of();
     }
 
-    /** Returns whether the thread that drives the ring responds within the timeout; true for an engine without such a thread. */
-    default boolean responds(Duration timeout) {
-        return true;
-    }
-
     /** Returns the nodes from whose addresses packets have failed authentication. Never blocks. */
     default List<AuthenticationFailures> authenticationFailures() {
         return List.of();

@@ -39,6 +39,7 @@ public final class ReportCommand implements Callable<Integer> {
             "node:state",
             "pvecm:status",
             "pvecm:explain",
+            "status:versions",
             "ring:status",
             "ring:links",
             "ring:matrix",

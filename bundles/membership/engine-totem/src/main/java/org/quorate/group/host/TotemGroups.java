@@ -359,14 +359,6 @@ public final class TotemGroups
     }
 
     @Override
-    public boolean responds(Duration timeout) {
-        var response = new CompletableFuture<Boolean>();
-        host.execute(() -> response.complete(true));
-        return response.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
-                .join();
-    }
-
-    @Override
     public TransportUse transportUse(long bundleId) {
         var result = TransportUse.UNUSED;
         for (var entry : transports.entrySet()) {

@@ -31,7 +31,7 @@ public final class RingCheck implements HealthCheck {
 
     @Override
     public List<Finding> check() {
-        return ring.responds(TIMEOUT)
+        return ring.respondsWithin(TIMEOUT)
                 ? List.of()
                 : List.of(Finding.ofNode(
                         Severity.CRITICAL,
