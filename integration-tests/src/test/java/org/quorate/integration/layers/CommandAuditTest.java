@@ -21,6 +21,7 @@ class CommandAuditTest {
     /** Commands that change nothing, and {@code status:write}, whose only effect is a cluster log entry in the user's name. */
     private static final Set<String> EXEMPT = Set.of("""
             bench:await bench:latency bench:listen bench:throughput
+            events:timeline
             health:doctor
             bundle:list config:plan config:status config:warnings
             fence:agent fence:agents fence:check fence:history fence:status ha:status ha:types inventory:list node:state plugin:list
