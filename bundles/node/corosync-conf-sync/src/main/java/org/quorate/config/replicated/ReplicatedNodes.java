@@ -185,7 +185,15 @@ public final class ReplicatedNodes implements ClusterNodes, SharedConfiguration,
                     "cannot remove " + name + ", which is this node",
                     "run this command on another node, or 'pvecm leave' on this one");
         }
+        // The quorum status no longer has the name once the new file is loaded.
+        var ids = file.inUse().members().nodes().stream()
+                .filter(node -> node.name().equals(name))
+                .map(node -> node.nodeId())
+                .toList();
         var next = file.change(present -> NodelistEdit.without(present, name), () -> end(name));
+        file.await(
+                name + " is removed, and still a member of the ring",
+                () -> arrivals.status().nodes().stream().noneMatch(node -> ids.contains(node.nodeId())));
         expectNoMoreThan(next, name);
         tidy(name);
         return next;
@@ -231,7 +239,6 @@ public final class ReplicatedNodes implements ClusterNodes, SharedConfiguration,
 
     /** As long as the votes of the one that goes are there, they are expected, too. */
     private void expectNoMoreThan(ClusterConfig next, String gone) throws ConfigurationException, InterruptedException {
-        file.await(gone + " is removed, and still a member of the ring", () -> !arrivals.isMember(gone));
         int votes = next.nodes().stream().mapToInt(NodeEntry::votes).sum()
                 + arrivals.status().device().map(QuorumStatus.Device::votes).orElse(0);
         if (next.quorum().expectedVotes().isEmpty() && arrivals.status().highestExpected() > votes) {
