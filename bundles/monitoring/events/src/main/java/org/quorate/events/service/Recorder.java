@@ -21,11 +21,8 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
 import org.quorate.config.KnownNodes;
 import org.quorate.events.Event;
-import org.quorate.events.EventListener;
 import org.quorate.events.EventLog;
 import org.quorate.events.EventQuery;
 import org.quorate.events.EventTypes;
@@ -120,15 +117,6 @@ public final class Recorder implements EventLog {
         }
     }
 
-    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
-    void addListener(EventListener listener) {
-        listeners.add(listener);
-    }
-
-    void removeListener(EventListener listener) {
-        listeners.remove(listener);
-    }
-
     @Deactivate
     void close() throws InterruptedException {
         if (isNodeStopping()) {
@@ -219,6 +207,10 @@ public final class Recorder implements EventLog {
 
     int localId() {
         return localId;
+    }
+
+    Listeners listeners() {
+        return listeners;
     }
 
     LocalSource local() {
