@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import org.quorate.launcher.StartException;
 
@@ -118,15 +120,27 @@ record SshSetup(Path user, Path system, Path mount, Machine machine) {
     /** Takes the lock under which the nodes rewrite the file. */
     private void merge(List<String> lines) throws IOException {
         var lock = Files.createDirectories(mount.resolve("priv/lock")).resolve("file-authorized_keys");
-        try {
-            Files.createDirectory(lock);
-        } catch (FileAlreadyExistsException e) {
-            throw new IOException("another node holds the lock " + lock, e);
-        }
+        acquire(lock);
         try {
             append(shared(), missing(shared(), lines));
         } finally {
             Files.delete(lock);
+        }
+    }
+
+    /** Waits up to 30 s, because operators run the command on all nodes at once. */
+    private static void acquire(Path lock) throws IOException {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+        while (true) {
+            try {
+                Files.createDirectory(lock);
+                return;
+            } catch (FileAlreadyExistsException e) {
+                if (System.nanoTime() - deadline > 0) {
+                    throw new IOException("another node holds the lock " + lock, e);
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+            }
         }
     }
 

@@ -67,10 +67,11 @@ class TransportCommandsTest {
             checks.add(arguments[0]);
             return failsAfterTheTest && checks.size() > 1 ? Optional.of(FAULT) : Optional.empty();
         });
-        var configuration = fake(
-                ActiveConfiguration.class,
-                (_, method, arguments) ->
-                        method.getName().equals("cluster") ? versions.getLast() : replace((String) arguments[0]));
+        var configuration = fake(ActiveConfiguration.class, (_, method, arguments) -> switch (method.getName()) {
+            case "cluster" -> versions.getLast();
+            case "isOnTrial" -> false;
+            default -> replace((String) arguments[0]);
+        });
         var context = fake(BundleContext.class, (_, _, _) -> new ServiceReference<?>[] {service});
         return new TransportCommands(context, () -> status, control, configuration, Duration.ZERO);
     }
