@@ -52,7 +52,7 @@ class GrowingClusterTest {
                         "Authorization: QuorateJoinToken " + token[token.length - 1],
                         "-d",
                         "link0=" + machines.address(0, 8),
-                        "https://" + token[2] + "/api2/json/cluster/config/nodes/n8")
+                        "https://" + token[4] + "/api2/json/cluster/config/nodes/n8")
                 .run();
         assertThat(asked.output()).contains("corosync_conf", "come_by");
         assertThat(machines.pvecm(1, "status").exitCode()).isZero();
