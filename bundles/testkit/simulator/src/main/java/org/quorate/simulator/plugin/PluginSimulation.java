@@ -12,7 +12,7 @@ import org.quorate.spi.ha.ResourceRuntime;
  * Runs a plugin's real code under the production HA and fencing logic, in simulated clusters whose size and faults follow
  * from a seed. Each result of the plugin is compared with the true state of the simulated device or machine.
  *
- * <p>Calls are made one at a time, and simulated time stands still during a call. A seed gives the same run each time
+ * <p>Calls are made one at a time, and simulated time is paused during a call. A seed gives the same run each time
  * unless the plugin's results depend on randomness or real time. Instances are immutable.
  */
 public final class PluginSimulation {
