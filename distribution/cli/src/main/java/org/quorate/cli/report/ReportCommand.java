@@ -190,7 +190,9 @@ public final class ReportCommand implements Callable<Integer> {
     private void addLogs(Archive archive, Path home) throws IOException {
         var logs = new ArrayList<>(FileTrees.children(home.resolve("log")));
         logs.removeIf(log -> !log.getFileName().toString().matches("quorate\\.log(\\.[0-9]+)?"));
-        logs.addAll(FileTrees.children(home.resolve("log/events")));
+        FileTrees.children(home.resolve("log/events")).stream()
+                .filter(log -> log.toString().endsWith(".jsonl"))
+                .forEach(logs::add);
         for (var log : logs) {
             var name = home.relativize(log).toString();
             if (!Files.isRegularFile(log, LinkOption.NOFOLLOW_LINKS)) {

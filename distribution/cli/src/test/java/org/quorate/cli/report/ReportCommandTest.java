@@ -65,9 +65,11 @@ class ReportCommandTest {
         for (var log : new String[] {"quorate.log", "quorate.log.1", "events/events.jsonl"}) {
             write(home.resolve("log/" + log), leaks);
         }
+        write(home.resolve("log/events/.reserve"), "filler");
 
         var files = report();
 
+        assertThat(files).doesNotContainKey("quorate-report/log/events/.reserve");
         assertThat(files.toString()).doesNotContain("ZQ", "987654321", encoded.replace("=", ""));
         assertThat(files.get("quorate-report/log/quorate.log.1")).startsWith("link 0 to 10.0.0.5 is down; ***");
         assertThat(files.get("quorate-report/log/events/events.jsonl")).startsWith("link 0");
