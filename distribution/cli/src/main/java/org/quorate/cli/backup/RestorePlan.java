@@ -25,6 +25,13 @@ final class RestorePlan {
             "etc/qdevice",
             "state/rollout");
 
+    /**
+     * The directories of corosync's packages, which the home has if {@code etc} is a link to {@code /etc/corosync}. A backup records no
+     * owners, so a restored copy would be unreadable for corosync-qnetd.
+     */
+    private static final List<String> FOREIGN =
+            List.of("etc/qnetd", "etc/qdevice/net", "etc/uidgid.d", "etc/service.d");
+
     private static final String VERSION_MARK = "state/tree-version";
 
     private final Path home;
@@ -93,6 +100,10 @@ final class RestorePlan {
             keepOwnFiles();
         }
         keep("state/rrd");
+        for (var name : FOREIGN) {
+            FileTrees.delete(staged.resolve(name));
+            keep(name);
+        }
         Counters.raise(home.resolve("state"), staged.resolve("state"));
         FileTrees.delete(staged.resolve("state/tree-lineage"));
         // The backup of a node that was never admitted must not roll back to files that no longer exist.
@@ -149,6 +160,7 @@ final class RestorePlan {
 
     private void keep(String name) throws IOException {
         if (Files.exists(home.resolve(name))) {
+            FileTrees.createPrivate(FileTrees.parent(staged.resolve(name)));
             FileTrees.copy(home.resolve(name), staged.resolve(name));
         }
     }

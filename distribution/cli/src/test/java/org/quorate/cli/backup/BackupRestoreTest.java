@@ -135,6 +135,25 @@ class BackupRestoreTest {
     }
 
     @Test
+    void theFilesOfCorosyncPackagesInEtcStayAsTheyAre() throws Exception {
+        var names = new String[] {"etc/qnetd/nssdb/key4.db", "etc/uidgid.d/user", "etc/qdevice/net/nssdb/key4.db"};
+        write(home.resolve(names[0]), "saved");
+        var second = directory.resolve("second.tar.gz");
+        quorate("backup", "--home", home, second);
+        for (var name : names) {
+            write(home.resolve(name), "later");
+        }
+
+        quorate("restore", "--home", home, second);
+        quorate("restore", "--home", home, "--shared", archive);
+
+        for (var name : names) {
+            assertThat(home.resolve(name)).hasContent("later");
+        }
+        assertThat(home.resolve("etc/qdevice/qnetd-cacert.crt")).hasContent("saved");
+    }
+
+    @Test
     void aWholeClusterGoesBackExceptForItsRingNumbers() throws Exception {
         advance();
         quorate("restore", "--home", home, "--cluster", archive);
