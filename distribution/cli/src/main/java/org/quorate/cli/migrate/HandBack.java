@@ -56,7 +56,8 @@ final class HandBack {
                                 + " is not installed, or is only an alias of Quorate; remove the package quorate-compat, and install the original");
             }
         }
-        boolean withDatabase = record.masked().contains(Unit.PMXCFS);
+        // A unit that was masked before the takeover is not on record, but its database must not stay outdated.
+        boolean withDatabase = record.masked().contains(Unit.PMXCFS) || Files.exists(machine.pmxcfsDatabase());
         plan.step("stop and disable " + Unit.QUORATE, () -> retire(quorate));
         if (record.copied()) {
             check(quorate, originals, withDatabase);
@@ -98,8 +99,9 @@ final class HandBack {
     }
 
     private void check(Unit quorate, List<Unit> originals, boolean withDatabase) {
+        boolean withPmxcfs = originals.stream().anyMatch(unit -> unit.name().equals(Unit.PMXCFS));
         for (var unit : originals) {
-            if (unit.active() && unit.name().equals(withDatabase ? Unit.PMXCFS : Unit.COROSYNC)) {
+            if (unit.active() && unit.name().equals(withPmxcfs ? Unit.PMXCFS : Unit.COROSYNC)) {
                 plan.error(unit.name() + " is already running; if this node is not handed back yet, stop it first");
             }
         }

@@ -168,6 +168,19 @@ class MigrateCommandTest {
     }
 
     @Test
+    void pmxcfsGetsTheCurrentDataEvenIfItWasMaskedBeforeTheTakeover() throws Exception {
+        Files.delete(root.resolve("units/pve-cluster.service/active"));
+        mark("pve-cluster", "masked");
+        takeOverWithoutStart();
+        store(home().resolve("db/config.db"), Map.of("storage.cfg", "of Quorate"));
+
+        migrate("--back", "--apply", "--force");
+
+        assertThat(stored(pmxcfs(), "storage.cfg")).isEqualTo("of Quorate");
+        assertThat(root.resolve("units/pve-cluster.service/masked")).exists();
+    }
+
+    @Test
     void withoutPmxcfsTheHomeKeepsItsDatabase() throws Exception {
         Files.delete(pmxcfs());
         store(home().resolve("db/config.db"), Map.of("storage.cfg", "of Quorate"));
