@@ -7,7 +7,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.quorate.launcher.ProvisioningBridge;
 import org.quorate.launcher.StartException;
 import org.quorate.provisioning.ProvisioningException;
 import org.quorate.provisioning.operation.LinkAddresses;
@@ -124,13 +123,13 @@ final class LegacyOptions {
     }
 
     /** In corosync 2, ring 0 always exists. In contrast, {@code --link1} alone means a cluster with only that link. */
-    private void defaultRingZero() throws StartException {
+    private void defaultRingZero() {
         boolean isLocalNode = normalized.contains("create") || normalized.contains("add");
         if (hasRingOption && isLocalNode && !links().isEmpty() && !links().contains(LINK + 0)) {
             try {
                 normalized.addFirst(LINK + "0=" + addresses.defaultAddress("pvecm: ring 0"));
             } catch (ProvisioningException e) {
-                throw ProvisioningBridge.translate(e);
+                warnings.accept(e.getMessage() + "; continuing without link 0"); // release 0.1.0 accepted this
             }
         }
     }

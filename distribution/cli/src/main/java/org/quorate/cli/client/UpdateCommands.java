@@ -123,7 +123,8 @@ final class UpdateCommands {
             }
             try {
                 var address = LinkAddresses.system()
-                        .resolve(option, link.get().address(), MembershipCommands.warnings("pvecm addnode")::warning);
+                        .resolveForCluster(
+                                option, link.get().address(), MembershipCommands.warnings("pvecm addnode")::warning);
                 return address + value.replaceFirst("^[^,]*", "");
             } catch (ProvisioningException e) {
                 throw StartException.usage("pvecm addnode: " + e.getMessage());

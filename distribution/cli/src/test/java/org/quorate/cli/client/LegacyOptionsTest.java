@@ -57,6 +57,14 @@ class LegacyOptionsTest {
     }
 
     @Test
+    void ringOneAloneIsAcceptedIfRingZeroHasNoDefault() throws StartException {
+        var addresses = new LinkAddresses("one", _ -> List.of(InetAddress.ofLiteral("127.0.1.1")), new Machine());
+        assertThat(new LegacyOptions(addresses, warnings::add).normalized(List.of("create", "c", "-ring1_addr", "b")))
+                .containsExactly("create", "c", "--link1", "b");
+        assertThat(warnings).singleElement().asString().contains("127.0.1.1", "without link 0");
+    }
+
+    @Test
     void aSwitchIsOnOrOff() {
         assertThatThrownBy(() -> normalized("add h --force=maybe"))
                 .hasMessageContaining("--force: found maybe, must be 0 or 1");

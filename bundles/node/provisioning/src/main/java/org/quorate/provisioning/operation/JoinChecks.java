@@ -73,8 +73,9 @@ final class JoinChecks {
             }
             var address = link.address();
             try {
-                address = system.resolve("--link" + number, address, warnings::add);
-                addresses.put(number, system.requireLocal("--link" + number, address));
+                address = system.resolveForCluster("--link" + number, address, warnings::add);
+                var literal = system.resolve("--link" + number, address, warnings::add);
+                addresses.put(number, system.requireLocal("--link" + number, literal));
             } catch (ProvisioningException e) {
                 problems.addAll(e.lines());
             }

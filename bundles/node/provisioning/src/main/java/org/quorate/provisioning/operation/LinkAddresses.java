@@ -68,6 +68,31 @@ public record LinkAddresses(String hostName, NameResolver resolver, LocalAddress
         return address.getHostAddress();
     }
 
+    /**
+     * Resolves an address for an existing cluster. A name with both IPv4 and IPv6 addresses is returned unchanged, because the
+     * {@code ip_version} of the cluster must choose between them.
+     *
+     * @throws ProvisioningException if the name does not resolve
+     */
+    public String resolveForCluster(String option, String text, Consumer<String> warnings)
+            throws ProvisioningException {
+        if (isLiteral(text) || !isDualStack(text)) {
+            return resolve(option, text, warnings);
+        }
+        warnings.accept(option + ": " + text + " has IPv4 and IPv6 addresses, so the name is stored and the ip_version"
+                + " of the cluster chooses; give an IP address to be independent of DNS");
+        return text;
+    }
+
+    private boolean isDualStack(String name) {
+        return resolver.resolve(name).stream()
+                        .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
+                        .map(address -> address instanceof Inet4Address)
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
     /** Refuses a resolved address that does not belong to this machine. */
     InetAddress requireLocal(String option, String address) throws ProvisioningException {
         var parsed = InetAddress.ofLiteral(address);

@@ -50,6 +50,14 @@ class LinkAddressesTest {
                 .hasMessageContainingAll("host name a resolves to the loopback address 127.0.1.1", "--link0 ADDRESS");
     }
 
+    @ParameterizedTest
+    @CsvSource({"10.0.0.1 fd00::1, a, 1", "10.0.0.1 fe80::1, 10.0.0.1, 0", "127.0.1.1 fd00::1, fd00:0:0:0:0:0:0:1, 0"})
+    void anExistingClusterChoosesTheAddressFamily(String found, String expected, int warningCount) throws Exception {
+        assertThat(resolvingTo(found.split(" ")).resolveForCluster("--link0", "a", warnings::add))
+                .isEqualTo(expected);
+        assertThat(warnings).hasSize(warningCount);
+    }
+
     @Test
     void anUnknownNameIsRefused() {
         assertThatThrownBy(() -> resolvingTo().resolve("--link1", "b", warnings::add))
