@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -35,6 +36,7 @@ import org.quorate.tree.TreeException;
         })
 public final class LeakProbe {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration RETRY = Duration.ofMillis(10);
 
     /** The serial collector removes all garbage only in every fourth full collection. */
     private static final int COLLECTIONS = 5;
@@ -104,10 +106,13 @@ public final class LeakProbe {
     public void settle() throws Exception {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!write()) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
             if (System.nanoTime() - deadline > 0) {
                 throw new IllegalStateException("the file system accepts no write");
             }
-            Thread.sleep(10);
+            LockSupport.parkNanos(RETRY.toNanos());
         }
     }
 
