@@ -50,7 +50,7 @@ record BundleSettings(HomeDirectories home, Optional<String> json, List<Settings
             throw new StartException(
                     StartException.CONFIGURATION,
                     result.problems().stream()
-                            .map(problem -> (problem.error() ? "" : "warning: ") + settings.line(problem))
+                            .map(problem -> (problem.error() ? "" : StartException.WARNING) + settings.line(problem))
                             .toList());
         }
         return settings;

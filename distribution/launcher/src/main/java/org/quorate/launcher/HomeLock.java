@@ -50,6 +50,15 @@ public final class HomeLock implements AutoCloseable {
         }
     }
 
+    /** Returns whether the pid file names another live process. It does not take the lock, which would make a concurrent start fail. */
+    static boolean isHeldByAnotherProcess(HomeDirectories home) {
+        var pid = holder(pidFile(home));
+        return pid.matches("[0-9]{1,18}")
+                && ProcessHandle.of(Long.parseLong(pid))
+                        .filter(holder -> !holder.equals(ProcessHandle.current()))
+                        .isPresent();
+    }
+
     private static Path pidFile(HomeDirectories home) {
         return home.run().resolve("quorate.pid");
     }

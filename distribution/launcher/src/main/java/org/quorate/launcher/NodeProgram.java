@@ -44,6 +44,15 @@ public final class NodeProgram {
      * @param distribution the directory that contains {@code system/}
      */
     public static int run(Path distribution, NodeRequest request) throws StartException {
+        try {
+            return runUntilStopped(distribution, request);
+        } catch (StartException e) {
+            RefusalLog.write(new HomeDirectories(request.home()), e);
+            throw e;
+        }
+    }
+
+    private static int runUntilStopped(Path distribution, NodeRequest request) throws StartException {
         var metrics = distribution.resolve(NodeFramework.METRICS);
         if (request.metrics().isPresent() && !Files.isDirectory(metrics)) {
             throw StartException.environment("--metrics needs the bundles in " + metrics

@@ -10,6 +10,9 @@ public final class StartException extends Exception {
     /** Exit code for invalid configuration or arguments. */
     public static final int CONFIGURATION = 2;
 
+    /** Starts a line that is not itself a reason for the failure. */
+    static final String WARNING = "warning: ";
+
     private static final long serialVersionUID = 1L;
 
     private final int exitCode;

@@ -56,6 +56,37 @@ class NodeProgramTest {
     }
 
     @Test
+    void aRefusedStartIsAppendedToTheLog() throws IOException {
+        var first = refuseSettings();
+        refuseSettings();
+        assertThat(Files.readAllLines(folder.resolve("log/quorate.log")))
+                .hasSize(2)
+                .allSatisfy(
+                        line -> assertThat(line).contains(" ERROR ").endsWith("cannot start: " + first.getMessage()));
+    }
+
+    @Test
+    void aLogThatCannotBeWrittenDoesNotHideTheRefusal() throws IOException {
+        Files.createDirectories(folder.resolve("log/quorate.log"));
+        assertThat(refuseSettings()).hasMessageContaining("quorate.json:1");
+    }
+
+    @Test
+    void aRefusedStartLeavesTheLogOfARunningNodeAlone() throws IOException {
+        long other = ProcessHandle.current().parent().orElseThrow().pid();
+        Files.writeString(Files.createDirectories(folder.resolve("run")).resolve("quorate.pid"), other + "\n");
+        refuseSettings();
+        assertThat(folder.resolve("log")).doesNotExist();
+    }
+
+    private StartException refuseSettings() throws IOException {
+        Files.writeString(Files.createDirectories(folder.resolve("etc")).resolve("quorate.json"), "{ \"a\": {}, }");
+        return catchThrowableOfType(
+                StartException.class,
+                () -> NodeProgram.run(folder, request(folder, Optional.empty(), Optional.empty())));
+    }
+
+    @Test
     void aMissingConfigurationIsNamed() {
         var file = folder.resolve("etc/corosync.conf").toString();
         assertThatThrownBy(() -> NodeProgram.run(folder, request(folder, Optional.of(Path.of(file)), Optional.empty())))
