@@ -16,6 +16,7 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.config.ActiveConfiguration;
+import org.quorate.config.ClusterMembers;
 import org.quorate.config.ClusterMembers.ResolvedNode;
 import org.quorate.quorum.QuorumExplainer;
 import org.quorate.quorum.QuorumExplanation;
@@ -70,15 +71,17 @@ public final class Explainer implements QuorumExplainer {
 
     @Override
     public QuorumExplanation explain(Set<Integer> without) {
-        var nodes = configuration.members().nodes();
+        var members = configuration.members();
+        var nodes = members.nodes();
         check(without, nodes);
         return memory.known()
-                .map(known -> explain(known, nodes, without))
+                .map(known -> explain(known, members, without))
                 .orElseGet(() -> Reasoning.uncounted(
                         false, "no votes are counted yet; see bundle:list and the log", nodes, Optional.empty()));
     }
 
-    private QuorumExplanation explain(Known known, List<ResolvedNode> nodes, Set<Integer> without) {
+    private QuorumExplanation explain(Known known, ClusterMembers members, Set<Integer> without) {
+        var nodes = members.nodes();
         var counted = known.status();
         if (!counted.provider().equals(CountedStatus.PROVIDER)) {
             return Reasoning.uncounted(
@@ -95,7 +98,7 @@ public final class Explainer implements QuorumExplainer {
         impairments.forEach(source -> impaired.putAll(QuorumInputs.impaired(source)));
         var reasons = abstentions.stream().map(QuorumInputs::reason).toList();
         try {
-            return new Reasoning(counted, nodes, ConfiguredRules.of(configuration), proofs(known), reasons, impaired)
+            return new Reasoning(counted, members, ConfiguredRules.of(configuration), proofs(known), reasons, impaired)
                     .explain(without, known.change());
         } catch (UnusableRulesException e) {
             return Reasoning.uncounted(

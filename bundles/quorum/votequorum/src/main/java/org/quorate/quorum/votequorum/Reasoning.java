@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.quorate.config.ClusterMembers;
 import org.quorate.config.ClusterMembers.ResolvedNode;
 import org.quorate.quorum.QuorumExplanation;
 import org.quorate.quorum.QuorumExplanation.Proof;
@@ -27,14 +28,14 @@ import org.quorate.quorum.votes.VoteRules;
  * Puts a count into words, as it is or as it would be if some members failed.
  *
  * @param status of a ring that was counted
- * @param configured all nodes
+ * @param configuration all nodes, and which of them is this one
  * @param proofs that nodes are there, or were
  * @param abstentions why this node casts no votes
  * @param impaired why members that vote cannot store changes, by node id
  */
 record Reasoning(
         QuorumStatus status,
-        List<ResolvedNode> configured,
+        ClusterMembers configuration,
         VoteRules rules,
         Map<Integer, Proof> proofs,
         List<String> abstentions,
@@ -160,7 +161,7 @@ record Reasoning(
         }
         status.device()
                 .ifPresent(device -> sources.add(source(DEVICE, "Qdevice", device.votes(), device.cast(), proofs)));
-        for (var node : configured) {
+        for (var node : configuration.nodes()) {
             if (!members.contains(node.nodeId())) {
                 sources.add(source(node.nodeId(), node.name(), node.votes(), false, proofs));
             }
@@ -217,7 +218,7 @@ record Reasoning(
                 ? failures
                 : Math.min(
                         failures,
-                        new Reasoning(status, configured, rules, proofs, abstentions, Map.of())
+                        new Reasoning(status, configuration, rules, proofs, abstentions, Map.of())
                                 .tolerated(survival, left));
     }
 
@@ -236,10 +237,18 @@ record Reasoning(
     }
 
     private List<String> remedies(Set<Integer> left, int present, int needed) {
-        var absent = configured.stream()
+        var absent = configuration.nodes().stream()
                 .filter(node -> !left.contains(node.nodeId()) && node.votes() > 0)
                 .toList();
-        var remedies = new ArrayList<String>();
+        var loopback = new LoopbackNodes(configuration);
+        var cutOff = absent.stream()
+                .filter(node -> status.nodes().stream().noneMatch(member -> member.nodeId() == node.nodeId()))
+                .filter(loopback::isCutOff)
+                .toList();
+        var remedies = new ArrayList<>(loopback.remedies(cutOff));
+        if (cutOff.size() == absent.size() && !cutOff.isEmpty()) {
+            return remedies;
+        }
         int missing = needed - present;
         var enough = absent.stream().filter(node -> node.votes() >= missing).toList();
         if (rules.waitForAll() && !absent.isEmpty()) {
@@ -250,7 +259,8 @@ record Reasoning(
         } else if (!absent.isEmpty()) {
             remedies.add("start or connect enough of " + names(absent, ", ") + " to add " + missing + " more votes");
         }
-        if (present > 0 && missing > 0) {
+        // Nodes that are cut off by an address are probably running, and may be quorate.
+        if (present > 0 && missing > 0 && cutOff.isEmpty()) {
             remedies.add("pvecm expected " + present
                     + ", only if the other nodes are powered off and stay off until they can reach this partition");
         }

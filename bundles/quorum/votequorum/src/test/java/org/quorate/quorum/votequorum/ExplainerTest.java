@@ -160,6 +160,45 @@ class ExplainerTest {
     }
 
     @Test
+    void aLoopbackAddressOfThisNodeIsTheOnlyRemedy() throws Exception {
+        assertThat(remediesAlone("127.0.1.1", "192.0.2.2", "192.0.2.3"))
+                .singleElement()
+                .asString()
+                .startsWith(
+                        "ring0_addr of this node (n1) resolves to the loopback address 127.0.1.1, which n2, n3 cannot reach");
+    }
+
+    @Test
+    void aLoopbackAddressOfAnotherNodeIsNamed() throws Exception {
+        assertThat(remediesAlone("192.0.2.1", "127.0.1.1", "192.0.2.3"))
+                .anyMatch(remedy -> remedy.startsWith("ring0_addr of n2 resolves to the loopback address"))
+                .anyMatch(remedy -> remedy.startsWith("start or connect"))
+                .noneMatch(remedy -> remedy.contains("pvecm expected"));
+    }
+
+    @Test
+    void loopbackIsNotBlamedWhileALinkIsUsable() throws Exception {
+        var usual = remediesAlone("192.0.2.1", "192.0.2.2", "192.0.2.3");
+        assertThat(usual).anyMatch(remedy -> remedy.startsWith("pvecm expected 1"));
+        assertThat(remediesAlone("127.0.0.1", "127.0.0.2", "127.0.0.3")).isEqualTo(usual);
+        assertThat(remediesAlone("127.0.1.1 192.0.2.11", "192.0.2.2 192.0.2.12", "192.0.2.3 192.0.2.13"))
+                .isEqualTo(usual);
+    }
+
+    private List<String> remediesAlone(String... addresses) throws Exception {
+        var configuration = Nodes.resolvedTo(Nodes.configuration(1, 3, "provider: corosync_votequorum"), addresses);
+        var engine = new VotequorumEngine(configuration, Nodes.home(Files.createTempDirectory(folder, "node")));
+        var memory = new CountMemory();
+        engine.addListener(memory);
+        var ring = new FakeRing();
+        ring.attach(1, engine);
+        ring.form();
+        var remedies = new Explainer(configuration, memory).explain(Set.of()).remedies();
+        engine.close();
+        return remedies;
+    }
+
+    @Test
     void beforeAnythingIsCountedItSaysSo() throws Exception {
         var explainer = new Explainer(Nodes.configuration(1, 3, "provider: corosync_votequorum"), new CountMemory());
         var explanation = explainer.explain(Set.of());

@@ -73,6 +73,21 @@ final class Nodes {
                 single.cluster(), new ClusterMembers(1, List.of(new ClusterMembers.ResolvedNode(1, "n1", 1, link))));
     }
 
+    /** Returns the configuration with other addresses: for each node, those of its links, separated by spaces. */
+    static ActiveConfiguration resolvedTo(ActiveConfiguration configuration, String... addresses) {
+        var nodes = new ArrayList<ClusterMembers.ResolvedNode>();
+        for (var node : configuration.members().nodes()) {
+            var links = new TreeMap<Integer, InetSocketAddress>();
+            for (var address : addresses[nodes.size()].split(" ", -1)) {
+                links.put(links.size(), new InetSocketAddress(InetAddress.ofLiteral(address), 5405));
+            }
+            nodes.add(new ClusterMembers.ResolvedNode(node.nodeId(), node.name(), node.votes(), links));
+        }
+        return new Loaded(
+                configuration.cluster(),
+                new ClusterMembers(configuration.members().localNodeId(), nodes));
+    }
+
     static NodeHome home(Path root) {
         return new NodeHome(root, root.resolve("corosync.conf"), Optional.empty(), Optional.empty());
     }
