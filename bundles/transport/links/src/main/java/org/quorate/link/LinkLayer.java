@@ -221,6 +221,7 @@ public final class LinkLayer implements AutoCloseable {
             drop(Drop.UNASKED, link);
             return;
         }
+        output.pingAnswered(link.number(), now - link.monitor().sentAt(number));
         if (peer.freshness()
                 .proven(keys.session(), keys.number(), link.monitor().sentAt(number))) {
             peer.restarted();

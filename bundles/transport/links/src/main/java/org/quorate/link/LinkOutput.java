@@ -47,6 +47,9 @@ public interface LinkOutput {
     /** A node that has the key answered that this one is not in its nodelist, which has that version. Told again and again. */
     default void isStrangerTo(int nodeId, long configVersion) {}
 
+    /** Reports the round-trip time of a ping in nanoseconds, also of a late reply. */
+    default void pingAnswered(int link, long roundTripNanos) {}
+
     /** A link came up or went down. */
     void linkChanged(int nodeId, int link, boolean up, LinkChange why);
 }

@@ -5,6 +5,7 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -95,6 +96,11 @@ public final class Replica {
     /** The tree as it is. */
     public Tree tree() {
         return tree;
+    }
+
+    /** Returns whether the checksum matched that of the lowest member in the last hourly verification; empty before the first. */
+    public Optional<Boolean> checksumMatched() {
+        return verification.matched();
     }
 
     /** Where the replica is. */

@@ -1,6 +1,7 @@
 package org.quorate.clusterfs.replica;
 
 import java.security.MessageDigest;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.wire.Epoch;
@@ -15,6 +16,7 @@ final class Verification {
 
     private long lastId;
     private @Nullable Asked asked;
+    private Optional<Boolean> matched = Optional.empty();
 
     long nextId() {
         return ++lastId;
@@ -32,9 +34,16 @@ final class Verification {
     boolean differs(Frame.Verify verify) {
         var mine = asked;
         asked = null;
-        return mine != null
-                && mine.id() == verify.id()
-                && mine.epoch().equals(verify.epoch())
-                && !MessageDigest.isEqual(mine.tree().checksum(), verify.checksum());
+        if (mine == null || mine.id() != verify.id() || !mine.epoch().equals(verify.epoch())) {
+            return false;
+        }
+        boolean equal = MessageDigest.isEqual(mine.tree().checksum(), verify.checksum());
+        matched = Optional.of(equal);
+        return !equal;
+    }
+
+    /** Returns the result of the last comparison; empty before the first. */
+    Optional<Boolean> matched() {
+        return matched;
     }
 }

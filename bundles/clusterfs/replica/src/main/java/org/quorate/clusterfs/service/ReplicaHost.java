@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
@@ -219,6 +220,12 @@ final class ReplicaHost {
     List<LockAge> locks() {
         try (var _ = guard.enter()) {
             return replica.locks(now());
+        }
+    }
+
+    Optional<Boolean> checksumMatched() {
+        try (var _ = guard.enter()) {
+            return replica.checksumMatched();
         }
     }
 

@@ -36,6 +36,12 @@ public final class TreeMetrics implements MetricSource {
                 "quorate_store_failed",
                 "Whether this node cannot store changes.",
                 service.problems().stream().anyMatch(problem -> problem.nodeId() == self && problem.blocksWrites()));
+        service.host()
+                .checksumMatched()
+                .ifPresent(matched -> sink.flag(
+                        "quorate_store_replica_hash_match",
+                        "Whether the checksum matched in the last hourly verification.",
+                        matched));
         service.host().metrics().collect(sink);
         service.locks().stream()
                 .filter(lock -> lock.holder() == self && !lock.expired())

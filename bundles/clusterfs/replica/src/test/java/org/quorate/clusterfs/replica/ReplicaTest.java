@@ -290,9 +290,11 @@ class ReplicaTest {
     void theHourlyVerificationFindsATreeThatIsOther() {
         var group = SimulatedGroup.of(1, 2, 3).start();
         group.node(1).ask(new Create("x"));
+        assertThat(group.node(3).replica.checksumMatched()).isEmpty();
         group.settle().pass(3700);
         group.agreed();
         assertThat(group.node(2).reports).isEmpty();
+        assertThat(group.node(3).replica.checksumMatched()).contains(true);
         var lost = SimulatedGroup.change(new Create("lost"), 1);
         group.node(3)
                 .inbox
@@ -302,6 +304,10 @@ class ReplicaTest {
         group.pass(3700);
         assertThat(group.node(3).reports).anyMatch(line -> line.contains("differs from that of node 1"));
         group.agreed();
+        assertThat(group.node(2).replica.checksumMatched()).contains(true);
+        assertThat(group.node(3).replica.checksumMatched()).contains(false);
+        group.pass(3700);
+        assertThat(group.node(3).replica.checksumMatched()).contains(true);
     }
 
     @Test

@@ -36,6 +36,7 @@ import org.quorate.ring.LinkStatus;
 import org.quorate.spi.transport.FrameReceiver;
 import org.quorate.spi.transport.TransportSession;
 import org.quorate.spi.transport.TransportSettings;
+import org.quorate.transport.session.metrics.LinkTraffic;
 
 /** Sockets for each link, and the link layer between them and the ring. */
 public final class LinkSession implements TransportSession, LinkOutput {
@@ -267,6 +268,7 @@ public final class LinkSession implements TransportSession, LinkOutput {
             if (wire != null && !addresses.isEmpty()) {
                 datagrams.position(begin);
                 boolean everyone = addresses.size() > 1 && addresses.size() == reached[link];
+                LinkTraffic.OF_NODE.sent(link, (long) datagrams.remaining() * addresses.size());
                 wire.send(datagrams, segmentBytes, addresses, everyone);
             }
         }
@@ -305,6 +307,7 @@ public final class LinkSession implements TransportSession, LinkOutput {
         if (wire != null && local != null) {
             speaks = true;
             var to = new InetSocketAddress(address, local.getPort());
+            LinkTraffic.OF_NODE.sent(link, datagram.remaining());
             wire.send(datagram, datagram.remaining(), List.of(to), false);
         }
     }
@@ -312,6 +315,11 @@ public final class LinkSession implements TransportSession, LinkOutput {
     @Override
     public void isStrangerTo(int nodeId, long configVersion) {
         receiver.isStrangerTo(nodeId, configVersion);
+    }
+
+    @Override
+    public void pingAnswered(int link, long roundTripNanos) {
+        LinkTraffic.OF_NODE.pingAnswered(link, roundTripNanos);
     }
 
     @Override
@@ -343,6 +351,7 @@ public final class LinkSession implements TransportSession, LinkOutput {
 
         @Override
         public void received(InetSocketAddress from, ByteBuffer datagram) {
+            LinkTraffic.OF_NODE.received(link, datagram.remaining());
             layer.received(link, from.getAddress(), datagram, System.nanoTime());
         }
 

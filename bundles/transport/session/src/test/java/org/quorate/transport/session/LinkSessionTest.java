@@ -24,12 +24,15 @@ import org.quorate.datagram.DatagramListener;
 import org.quorate.datagram.DatagramLoop;
 import org.quorate.datagram.DatagramOptions;
 import org.quorate.ring.LinkStatus;
+import org.quorate.spi.metrics.DurationHistogram;
+import org.quorate.spi.metrics.MetricSink;
 import org.quorate.spi.transport.Encryption;
 import org.quorate.spi.transport.FrameReceiver;
 import org.quorate.spi.transport.TransportSession;
 import org.quorate.spi.transport.TransportSettings;
 import org.quorate.transport.kit.Received;
 import org.quorate.transport.kit.TestNodes;
+import org.quorate.transport.session.metrics.LinkMetrics;
 
 class LinkSessionTest {
     private static final int TOKEN_MILLIS = 1000;
@@ -64,6 +67,49 @@ class LinkSessionTest {
                 .filteredOn(link -> link.nodeId() != 1)
                 .allSatisfy(link -> assertThat(link.quality().orElseThrow().roundTripNanos())
                         .isPositive());
+    }
+
+    @Test
+    void bytesAndPingsAreCountedByLink() throws IOException {
+        var before = metrics();
+        var options = Map.of("interface.1.knet_link_priority", "9");
+        var first = open(1, Optional.empty(), options);
+        open(2, Optional.empty(), options);
+        until(() -> first.links().stream().filter(link -> link.nodeId() == 2).allMatch(LinkStatus::connected));
+        for (var pings : List.of("quorate_link_ping_seconds[link, 0]", "quorate_link_ping_seconds[link, 1]")) {
+            assertThat(metrics().get(pings)).isGreaterThan(before.getOrDefault(pings, 0.0));
+        }
+
+        var sent = "quorate_link_bytes_total[link, 1, direction, sent]";
+        var arrived = "quorate_link_bytes_total[link, 1, direction, received]";
+        var idle = metrics();
+        first.send(2, ByteBuffer.allocate(400).order(ByteOrder.LITTLE_ENDIAN));
+        first.flush();
+        assertThat(metrics().getOrDefault(sent, 0.0) - idle.getOrDefault(sent, 0.0))
+                .isBetween(400.0, 450.0);
+        until(() -> metrics().getOrDefault(arrived, 0.0) >= idle.getOrDefault(arrived, 0.0) + 400);
+    }
+
+    /** Returns the value of each counter, and the number of samples of each histogram. */
+    private static Map<String, Double> metrics() {
+        var series = new TreeMap<String, Double>();
+        new LinkMetrics().collect(new MetricSink() {
+            @Override
+            public void gauge(String name, String help, double value, String... labels) {
+                series.put(name + List.of(labels), value);
+            }
+
+            @Override
+            public void counter(String name, String help, double value, String... labels) {
+                gauge(name, help, value, labels);
+            }
+
+            @Override
+            public void histogram(String name, String help, DurationHistogram histogram, String... labels) {
+                gauge(name, help, (double) Arrays.stream(histogram.counts()).sum(), labels);
+            }
+        });
+        return series;
     }
 
     @Test
