@@ -1,14 +1,12 @@
 package org.quorate.rest.resource;
 
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.QueryParam;
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -18,18 +16,12 @@ import org.quorate.rest.response.Reply;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 import org.quorate.timeseries.TimeSeries;
-import org.quorate.timeseries.TimeSeries.Consolidation;
-import org.quorate.timeseries.TimeSeries.Timeframe;
 
 /** {@code rrddata} below a node, a guest or a storage. */
 @Component(service = RrdDataResource.class)
 @JakartarsResource
 @Path("nodes/{node}")
 public final class RrdDataResource {
-    private static final String TIMEFRAMES = "hour|day|week|month|year";
-    private static final String TIMEFRAME_RULE = "hour, day, week, month or year";
-    private static final String FUNCTIONS = "AVERAGE|MAX";
-    private static final String FUNCTION_RULE = "AVERAGE or MAX";
 
     /** One interval, which ends at {@code time}. Unknown values are omitted. */
     public record Row(long time, @Inline Map<String, Object> values) implements Reply {}
@@ -46,16 +38,9 @@ public final class RrdDataResource {
     @GET
     @Path("rrddata")
     @Allowed(value = "Sys.Audit", path = "/nodes/{node}")
-    public List<Row> node(
-            @PathParam("node") @Field("node name") String node,
-            @QueryParam("timeframe") @Field(value = "period", pattern = TIMEFRAMES, rule = TIMEFRAME_RULE)
-                    String timeframe,
-            @QueryParam("cf")
-                    @Field(value = "consolidation", optional = true, pattern = FUNCTIONS, rule = FUNCTION_RULE)
-                    @Nullable
-                    String cf)
+    public List<Row> node(@PathParam("node") @Field("node name") String node, @BeanParam RrdPeriod period)
             throws IOException {
-        return rows(series.node(node, timeframe(timeframe), consolidation(cf)));
+        return rows(series.node(node, period.timeframe(), period.consolidation()));
     }
 
     /** Returns the recorded measurements of a virtual machine. */
@@ -65,14 +50,9 @@ public final class RrdDataResource {
     public List<Row> qemu(
             @PathParam("node") @Field("node name") String node,
             @PathParam("vmid") @Field(value = "guest ID", least = 100) long vmid,
-            @QueryParam("timeframe") @Field(value = "period", pattern = TIMEFRAMES, rule = TIMEFRAME_RULE)
-                    String timeframe,
-            @QueryParam("cf")
-                    @Field(value = "consolidation", optional = true, pattern = FUNCTIONS, rule = FUNCTION_RULE)
-                    @Nullable
-                    String cf)
+            @BeanParam RrdPeriod period)
             throws IOException {
-        return rows(series.guest(vmid, timeframe(timeframe), consolidation(cf)));
+        return rows(series.guest(vmid, period.timeframe(), period.consolidation()));
     }
 
     /** Returns the recorded measurements of a container. */
@@ -82,14 +62,9 @@ public final class RrdDataResource {
     public List<Row> lxc(
             @PathParam("node") @Field("node name") String node,
             @PathParam("vmid") @Field(value = "guest ID", least = 100) long vmid,
-            @QueryParam("timeframe") @Field(value = "period", pattern = TIMEFRAMES, rule = TIMEFRAME_RULE)
-                    String timeframe,
-            @QueryParam("cf")
-                    @Field(value = "consolidation", optional = true, pattern = FUNCTIONS, rule = FUNCTION_RULE)
-                    @Nullable
-                    String cf)
+            @BeanParam RrdPeriod period)
             throws IOException {
-        return rows(series.guest(vmid, timeframe(timeframe), consolidation(cf)));
+        return rows(series.guest(vmid, period.timeframe(), period.consolidation()));
     }
 
     /** Returns the recorded measurements of a storage on the node. */
@@ -101,22 +76,9 @@ public final class RrdDataResource {
             @PathParam("storage")
                     @Field(value = "storage ID", pattern = "[A-Za-z][A-Za-z0-9_.-]*", rule = "a storage ID")
                     String storage,
-            @QueryParam("timeframe") @Field(value = "period", pattern = TIMEFRAMES, rule = TIMEFRAME_RULE)
-                    String timeframe,
-            @QueryParam("cf")
-                    @Field(value = "consolidation", optional = true, pattern = FUNCTIONS, rule = FUNCTION_RULE)
-                    @Nullable
-                    String cf)
+            @BeanParam RrdPeriod period)
             throws IOException {
-        return rows(series.storage(node, storage, timeframe(timeframe), consolidation(cf)));
-    }
-
-    private static Timeframe timeframe(String name) {
-        return Timeframe.valueOf(name.toUpperCase(Locale.ROOT));
-    }
-
-    private static Consolidation consolidation(@Nullable String name) {
-        return name == null ? Consolidation.AVERAGE : Consolidation.valueOf(name);
+        return rows(series.storage(node, storage, period.timeframe(), period.consolidation()));
     }
 
     private static List<Row> rows(List<TimeSeries.Row> rows) {
