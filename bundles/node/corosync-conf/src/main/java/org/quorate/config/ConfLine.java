@@ -27,6 +27,23 @@ sealed interface ConfLine {
 
     /** What the line is; its terminator may still be there. */
     static ConfLine of(String raw) {
+        var line = parse(raw);
+        return line instanceof Malformed malformed ? namingInvisible(raw, malformed) : line;
+    }
+
+    /** A quoted line with an invisible character looks correct. Such a line stays invalid, because older nodes refuse it. */
+    private static Malformed namingInvisible(String raw, Malformed malformed) {
+        return raw.codePoints()
+                .filter(c -> c != ' ' && (Character.isSpaceChar(c) || Character.getType(c) == Character.FORMAT))
+                .mapToObj(c -> new Malformed(
+                        malformed.message() + ", and contains the invisible character U+%04X".formatted(c),
+                        c == 0xFEFF ? "save the file as UTF-8 without a byte order mark" : "type the line again",
+                        malformed.bracesUnclear()))
+                .findFirst()
+                .orElse(malformed);
+    }
+
+    private static ConfLine parse(String raw) {
         String line = trim(raw);
         if (line.isEmpty() || line.startsWith("#")) {
             return new Blank();

@@ -16,6 +16,14 @@ import org.quorate.config.CorosyncConf.Entry;
 
 class CorosyncConfTest {
     @Test
+    void anInvisibleCharacterInAnInvalidLineIsNamed() {
+        assertThatThrownBy(() -> CorosyncConf.parse("\uFEFFtotem {\n}\n", "corosync.conf"))
+                .hasMessageContainingAll("U+FEFF", "without a byte order mark");
+        assertThatThrownBy(() -> CorosyncConf.parse("totem {\n\u00A0version: 2\n}\n", "corosync.conf"))
+                .hasMessageContainingAll("corosync.conf:2", "U+00A0");
+    }
+
+    @Test
     void keysNeedNoBlankAndBlanksAroundThemAreDropped() throws Exception {
         var conf = CorosyncConf.parse("totem{\r\n\ttransport:udpu \t\r\n  name  :  a  b  \n}  \n", "c");
         assertThat(conf.sections("totem").getFirst().entries())
