@@ -32,70 +32,72 @@ class HistoryTest {
     }
 
     @Test
-    void whatOneNodeChangedIsKnownComparedAndRestoredOnAnother() throws Exception {
+    void changesAreRestoredAndMerged() throws Exception {
         try (var cluster = TestCluster.start(folder)) {
-            Files.createDirectories(cluster.file(1, "priv/keys"));
-            Files.writeString(cluster.file(1, "storage.cfg"), "dir: local\n\tpath /srv\n");
-            Files.writeString(cluster.file(1, "priv/keys/one"), "secret");
-            cluster.awaitContent(2, "priv/keys/one", "secret");
-            var good = version(cluster, 2, "storage.cfg");
-            var all = version(cluster, 2, "priv/keys/one");
-            Files.writeString(cluster.file(3, "storage.cfg"), "dir: local\n\tpath /tmp\n");
-            Files.delete(cluster.file(3, "priv/keys/one"));
-            Files.delete(cluster.file(3, "priv/keys"));
-            cluster.awaitContent(2, "storage.cfg", "dir: local\n\tpath /tmp\n");
-
-            assertThat(shell(cluster, 2, "tree:diff storage.cfg " + good)).contains("-    path /srv\n+    path /tmp\n");
-            assertThat(shell(cluster, 2, "tree:restore storage.cfg@" + good))
-                    .contains("1 files written", "to undo, restore version");
-            cluster.awaitContent(1, "storage.cfg", "dir: local\n\tpath /srv\n");
-            Await.until("the folder is gone on n1", () -> Files.notExists(cluster.file(1, "priv/keys")));
-            assertThat(shell(cluster, 1, "tree:rollback " + all)).contains("1 directories created");
-            cluster.awaitContent(3, "priv/keys/one", "secret");
-            assertThat(shell(cluster, 3, "status:log"))
-                    .contains("the cluster file system was restored from version " + all + " as");
-
-            var past = cluster.file(2, ".history").resolve(good);
-            assertThat(Files.readString(past.resolve("storage.cfg"))).isEqualTo("dir: local\n\tpath /srv\n");
-            assertThat(shell(cluster, 2, "tree:history 'no such file'")).contains("not found in any retained version");
+            whatOneNodeChangedIsKnownComparedAndRestoredOnAnother(cluster);
+            changesInLocalModeAreMergedAndConflictsAreKeptUntilAcknowledged(cluster);
         }
     }
 
-    @Test
-    void changesInLocalModeAreMergedAndConflictsAreKeptUntilAcknowledged() throws Exception {
-        try (var cluster = TestCluster.start(folder)) {
-            Files.writeString(cluster.file(1, "common"), "common");
-            cluster.awaitContent(3, "common", "common");
-            cluster.kill(3);
-            changeAlone(cluster, 3, "made on n3 alone", "mine", "both");
-            Files.writeString(cluster.file(1, "both"), "made by the others");
-            for (int i = 0; i < 40; i++) {
-                Files.writeString(cluster.file(1, "theirs"), "made by the others " + i);
-            }
-            cluster.restart(3);
-            cluster.awaitContent(3, "theirs", "made by the others 39");
-            cluster.awaitContent(1, "mine", "made on n3 alone\n");
+    private void whatOneNodeChangedIsKnownComparedAndRestoredOnAnother(TestCluster cluster) throws Exception {
+        Files.createDirectories(cluster.file(1, "priv/keys"));
+        Files.writeString(cluster.file(1, "storage.cfg"), "dir: local\n\tpath /srv\n");
+        Files.writeString(cluster.file(1, "priv/keys/one"), "secret");
+        cluster.awaitContent(2, "priv/keys/one", "secret");
+        var good = version(cluster, 2, "storage.cfg");
+        var all = version(cluster, 2, "priv/keys/one");
+        Files.writeString(cluster.file(3, "storage.cfg"), "dir: local\n\tpath /tmp\n");
+        Files.delete(cluster.file(3, "priv/keys/one"));
+        Files.delete(cluster.file(3, "priv/keys"));
+        cluster.awaitContent(2, "storage.cfg", "dir: local\n\tpath /tmp\n");
 
-            Await.until(
-                    "n1 reports the conflict",
-                    () -> shell(cluster, 1, "tree:status").contains("has 1 conflict"));
-            Await.until("it is logged", () -> shell(cluster, 2, "status:log").contains("conflicts: 1"));
-            var conflicts = shell(cluster, 1, "tree:conflicts");
-            assertThat(conflicts).contains("/both: changed on both sides");
-            var id = conflicts.split(" ")[1];
-            assertThat(cluster.file(1, "both")).hasContent("made by the others");
-            assertThat(cluster.file(1, "priv/merge-conflicts/" + id + "/files/both"))
-                    .hasContent("made on n3 alone");
-            shell(cluster, 1, "tree:acknowledge " + id);
-            assertThat(shell(cluster, 1, "tree:status")).doesNotContain("conflict");
+        assertThat(shell(cluster, 2, "tree:diff storage.cfg " + good)).contains("-    path /srv\n+    path /tmp\n");
+        assertThat(shell(cluster, 2, "tree:restore storage.cfg@" + good))
+                .contains("1 files written", "to undo, restore version");
+        cluster.awaitContent(1, "storage.cfg", "dir: local\n\tpath /srv\n");
+        Await.until("the folder is gone on n1", () -> Files.notExists(cluster.file(1, "priv/keys")));
+        assertThat(shell(cluster, 1, "tree:rollback " + all)).contains("1 directories created");
+        cluster.awaitContent(3, "priv/keys/one", "secret");
+        assertThat(shell(cluster, 3, "status:log"))
+                .contains("the cluster file system was restored from version " + all + " as");
 
-            assertThat(shell(cluster, 3, "tree:snapshots")).contains("lost1");
-            assertThat(shell(cluster, 1, "tree:snapshots")).doesNotContain("lost");
-            assertThat(shell(cluster, 3, "tree:diff / lost1")).contains("both", "added", "theirs");
-            assertThat(Files.readString(cluster.file(3, ".history/lost1/mine"))).isEqualTo("made on n3 alone\n");
-            shell(cluster, 3, "tree:restore both@lost1");
-            cluster.awaitContent(1, "both", "made on n3 alone\n");
+        var past = cluster.file(2, ".history").resolve(good);
+        assertThat(Files.readString(past.resolve("storage.cfg"))).isEqualTo("dir: local\n\tpath /srv\n");
+        assertThat(shell(cluster, 2, "tree:history 'no such file'")).contains("not found in any retained version");
+    }
+
+    private void changesInLocalModeAreMergedAndConflictsAreKeptUntilAcknowledged(TestCluster cluster) throws Exception {
+        Files.writeString(cluster.file(1, "common"), "common");
+        cluster.awaitContent(3, "common", "common");
+        cluster.kill(3);
+        changeAlone(cluster, 3, "made on n3 alone", "mine", "both");
+        Files.writeString(cluster.file(1, "both"), "made by the others");
+        for (int i = 0; i < 40; i++) {
+            Files.writeString(cluster.file(1, "theirs"), "made by the others " + i);
         }
+        cluster.restart(3);
+        cluster.awaitContent(3, "theirs", "made by the others 39");
+        cluster.awaitContent(1, "mine", "made on n3 alone\n");
+
+        Await.until(
+                "n1 reports the conflict",
+                () -> shell(cluster, 1, "tree:status").contains("has 1 conflict"));
+        Await.until("it is logged", () -> shell(cluster, 2, "status:log").contains("conflicts: 1"));
+        var conflicts = shell(cluster, 1, "tree:conflicts");
+        assertThat(conflicts).contains("/both: changed on both sides");
+        var id = conflicts.split(" ")[1];
+        assertThat(cluster.file(1, "both")).hasContent("made by the others");
+        assertThat(cluster.file(1, "priv/merge-conflicts/" + id + "/files/both"))
+                .hasContent("made on n3 alone");
+        shell(cluster, 1, "tree:acknowledge " + id);
+        assertThat(shell(cluster, 1, "tree:status")).doesNotContain("conflict");
+
+        assertThat(shell(cluster, 3, "tree:snapshots")).contains("lost1");
+        assertThat(shell(cluster, 1, "tree:snapshots")).doesNotContain("lost");
+        assertThat(shell(cluster, 3, "tree:diff / lost1")).contains("both", "added", "theirs");
+        assertThat(Files.readString(cluster.file(3, ".history/lost1/mine"))).isEqualTo("made on n3 alone\n");
+        shell(cluster, 3, "tree:restore both@lost1");
+        cluster.awaitContent(1, "both", "made on n3 alone\n");
     }
 
     /** As an administrator who cannot reach the others and needs to go on. */

@@ -107,120 +107,128 @@ class LiveConfigurationTest {
                 .toList();
     }
 
+    /** The steps share one cluster, and each continues with the configuration of the previous one. */
     @Test
-    void aKeyThatIsSetAtOneNodeIsUsedByAllAndTheLogHasWhoChangedTheVotes() throws Exception {
+    void theConfigurationChangesWhileTheClusterRuns() throws Exception {
         try (var cluster = TestCluster.start(folder, configuration(1, "aes256", 0), key(1))) {
-            assertThat(cluster.shell(2, "corosync-cmapctl -s totem.token u32 4000")
-                            .exitCode())
-                    .isZero();
-            awaitInUse(cluster, 2);
-            for (int node : NODES) {
-                assertThat(cluster.shell(node, "corosync-cmapctl -q -g totem.token")
-                                .output())
-                        .isEqualTo("4000\n");
-            }
-            assertThat(cluster.shell(1, "corosync-cmapctl -s totem.link_mode str both")
-                            .output())
-                    .contains("CS_ERR_INVALID_PARAM", "link_mode");
-            assertThat(cluster.shell(3, "pvecm:expected 3").exitCode()).isZero();
-            Await.until(
-                    "n1 has it in its log",
-                    () -> cluster.shell(1, "status:log").output().contains("pvecm:expected 3: done"));
+            linksAndKeyChangeUnderLoadAndABadFileChangesNothing(cluster);
+            returnToLinkZero(cluster);
+            theClusterGoesToAnotherNetworkAsAWholeOrNodeByNodeWithARestart(cluster);
+            aKeyThatIsSetAtOneNodeIsUsedByAllAndTheLogHasWhoChangedTheVotes(cluster);
+            theTransportChangesUnderLoadAndTheRingStays(cluster);
         }
     }
 
-    @Test
-    void linksAndKeyChangeUnderLoadAndABadFileChangesNothing() throws Exception {
-        try (var cluster = TestCluster.start(folder, configuration(1, "aes256", 0), key(1))) {
-            var before = ring(cluster, 1);
-            assertThat(before).contains("Ring ID", "rx_msg_dropped_unauthenticated: 0");
-            var over = new AtomicBoolean();
-            var written = new AtomicInteger();
-            var load = CompletableFuture.runAsync(() -> write(cluster, written, over));
-
-            publish(cluster, 1, configuration(2, "aes256", 0, 1));
-            awaitInUse(cluster, 2);
+    private static void returnToLinkZero(TestCluster cluster) throws Exception {
+        publish(cluster, 1, configuration(7, "aes256", 0, 1));
+        awaitInUse(cluster, 7);
+        for (int node : NODES) {
             Await.until(
-                    "both links are up",
-                    () -> links(cluster, 2).equals(List.of("0 up", "0 up", "0 up", "1 up", "1 up", "1 up")));
-            for (int node : NODES) {
-                assertThat(Files.readString(cluster.configuration(node))).isEqualTo(configuration(2, "aes256", 0, 1));
-            }
-
-            publish(cluster, 2, configuration(3, "aes256", 1));
-            awaitInUse(cluster, 3);
-            assertThat(links(cluster, 1)).containsOnly("1 up").hasSize(3);
-
-            cluster.giveKey(key(2));
-            publish(cluster, 3, configuration(4, "aes256", 1));
-            awaitInUse(cluster, 4);
-
-            publish(cluster, 1, configuration(5, "aes512", 1));
-            var refusal = "corosync.conf in the cluster file system:5: totem.crypto_cipher: found \"aes512\"";
-            for (int node : NODES) {
-                Await.until("n" + node + " says why", () -> cluster.log(node).contains(refusal));
-                assertThat(Files.readString(cluster.configuration(node))).isEqualTo(configuration(4, "aes256", 1));
-            }
-            assertThat(cluster.shell(2, "config:status").output())
-                    .contains("version 4 is in use", "not used: " + refusal);
-            var moved = configuration(6, "aes256", 1).replace("127.91.71.3", "127.91.72.3");
-            assertThat(plan(cluster, moved)).contains("at the next start  move node n3 (3) on link 1");
-
-            over.set(true);
-            load.join();
-            assertThat(written.get()).isPositive();
-            assertThat(ring(cluster, 1)).isEqualTo(before);
-            assertThat(ring(cluster, 2)).contains("rx_msg_dropped_unauthenticated: 0");
-            cluster.awaitContent(3, "load", "load " + written.get());
+                    "both links of n" + node + " are up",
+                    () -> links(cluster, node).equals(List.of("0 up", "0 up", "0 up", "1 up", "1 up", "1 up")));
         }
+        publish(cluster, 1, configuration(8, "aes256", 0));
+        awaitInUse(cluster, 8);
+    }
+
+    private void aKeyThatIsSetAtOneNodeIsUsedByAllAndTheLogHasWhoChangedTheVotes(TestCluster cluster) throws Exception {
+        assertThat(cluster.shell(2, "corosync-cmapctl -s totem.token u32 4000").exitCode())
+                .isZero();
+        awaitInUse(cluster, 11);
+        for (int node : NODES) {
+            assertThat(cluster.shell(node, "corosync-cmapctl -q -g totem.token").output())
+                    .isEqualTo("4000\n");
+        }
+        assertThat(cluster.shell(1, "corosync-cmapctl -s totem.link_mode str both")
+                        .output())
+                .contains("CS_ERR_INVALID_PARAM", "link_mode");
+        assertThat(cluster.shell(3, "pvecm:expected 3").exitCode()).isZero();
+        Await.until(
+                "n1 has it in its log",
+                () -> cluster.shell(1, "status:log").output().contains("pvecm:expected 3: done"));
+    }
+
+    private void linksAndKeyChangeUnderLoadAndABadFileChangesNothing(TestCluster cluster) throws Exception {
+        var before = ring(cluster, 1);
+        assertThat(before).contains("Ring ID", "rx_msg_dropped_unauthenticated: 0");
+        var over = new AtomicBoolean();
+        var written = new AtomicInteger();
+        var load = CompletableFuture.runAsync(() -> write(cluster, written, over));
+
+        publish(cluster, 1, configuration(2, "aes256", 0, 1));
+        awaitInUse(cluster, 2);
+        Await.until(
+                "both links are up",
+                () -> links(cluster, 2).equals(List.of("0 up", "0 up", "0 up", "1 up", "1 up", "1 up")));
+        for (int node : NODES) {
+            assertThat(Files.readString(cluster.configuration(node))).isEqualTo(configuration(2, "aes256", 0, 1));
+        }
+
+        publish(cluster, 2, configuration(3, "aes256", 1));
+        awaitInUse(cluster, 3);
+        assertThat(links(cluster, 1)).containsOnly("1 up").hasSize(3);
+
+        cluster.giveKey(key(2));
+        publish(cluster, 3, configuration(4, "aes256", 1));
+        awaitInUse(cluster, 4);
+
+        publish(cluster, 1, configuration(5, "aes512", 1));
+        var refusal = "corosync.conf in the cluster file system:5: totem.crypto_cipher: found \"aes512\"";
+        for (int node : NODES) {
+            Await.until("n" + node + " says why", () -> cluster.log(node).contains(refusal));
+            assertThat(Files.readString(cluster.configuration(node))).isEqualTo(configuration(4, "aes256", 1));
+        }
+        assertThat(cluster.shell(2, "config:status").output()).contains("version 4 is in use", "not used: " + refusal);
+        var moved = configuration(6, "aes256", 1).replace("127.91.71.3", "127.91.72.3");
+        assertThat(plan(cluster, moved)).contains("at the next start  move node n3 (3) on link 1");
+
+        over.set(true);
+        load.join();
+        assertThat(written.get()).isPositive();
+        assertThat(ring(cluster, 1)).isEqualTo(before);
+        assertThat(ring(cluster, 2)).contains("rx_msg_dropped_unauthenticated: 0");
+        cluster.awaitContent(3, "load", "load " + written.get());
     }
 
     /** The manual's separate cluster network, which has it that all nodes are restarted; that is needed only if some stay where they are. */
-    @Test
-    void theClusterGoesToAnotherNetworkAsAWholeOrNodeByNodeWithARestart() throws Exception {
-        try (var cluster = TestCluster.start(folder, configuration(1, "aes256", 0), key(1))) {
-            var before = ring(cluster, 1);
-            var separate = configuration(2, "aes256", 0).replace("127.91.70.", "127.91.80.");
-            publish(cluster, 1, separate);
-            awaitInUse(cluster, 2);
-            assertThat(ring(cluster, 1)).isEqualTo(before);
-            assertThat(cluster.shell(2, "ring:links").output()).contains("127.91.80.1", "127.91.80.3");
+    private void theClusterGoesToAnotherNetworkAsAWholeOrNodeByNodeWithARestart(TestCluster cluster) throws Exception {
+        var before = ring(cluster, 1);
+        var separate = configuration(9, "aes256", 0).replace("127.91.70.", "127.91.80.");
+        publish(cluster, 1, separate);
+        awaitInUse(cluster, 9);
+        assertThat(ring(cluster, 1)).isEqualTo(before);
+        assertThat(cluster.shell(2, "ring:links").output()).contains("127.91.80.1", "127.91.80.3");
 
-            var partly =
-                    separate.replace("config_version: 2", "config_version: 3").replace("127.91.80.3", "127.91.81.3");
-            publish(cluster, 3, partly);
-            for (int node : NODES) {
-                Await.until(
-                        "n" + node + " waits for a restart",
-                        () -> cluster.log(node)
-                                .contains("others would have no link during the change; restart all nodes"));
-                assertThat(Files.readString(cluster.configuration(node))).isEqualTo(partly);
-            }
-            assertThat(cluster.shell(2, "config:status").output())
-                    .contains(
-                            "not used: move node n3 (3) on link 0: 127.91.80.3,5405 -> 127.91.81.3,5405, before the next start");
-            assertThat(ring(cluster, 1)).isEqualTo(before);
-
-            Files.writeString(cluster.file(1, "kept"), "kept");
-            for (int node : NODES) {
-                cluster.kill(node);
-                cluster.restart(node);
-            }
-            for (int node : NODES) {
-                cluster.awaitVotes(node, NODES.size());
-                cluster.awaitContent(node, "kept", "kept");
-            }
-            assertThat(cluster.shell(2, "ring:links").output()).contains("127.91.80.1", "127.91.81.3");
-            Files.writeString(cluster.file(3, "kept"), "changed");
-            cluster.awaitContent(1, "kept", "changed");
+        var partly = separate.replace("config_version: 9", "config_version: 10").replace("127.91.80.3", "127.91.81.3");
+        publish(cluster, 3, partly);
+        for (int node : NODES) {
+            Await.until(
+                    "n" + node + " waits for a restart",
+                    () -> cluster.log(node).contains("others would have no link during the change; restart all nodes"));
+            assertThat(Files.readString(cluster.configuration(node))).isEqualTo(partly);
         }
+        assertThat(cluster.shell(2, "config:status").output())
+                .contains(
+                        "not used: move node n3 (3) on link 0: 127.91.80.3,5405 -> 127.91.81.3,5405, before the next start");
+        assertThat(ring(cluster, 1)).isEqualTo(before);
+
+        Files.writeString(cluster.file(1, "kept"), "kept");
+        for (int node : NODES) {
+            cluster.kill(node);
+            cluster.restart(node);
+        }
+        for (int node : NODES) {
+            cluster.awaitVotes(node, NODES.size());
+            cluster.awaitContent(node, "kept", "kept");
+        }
+        assertThat(cluster.shell(2, "ring:links").output()).contains("127.91.80.1", "127.91.81.3");
+        Files.writeString(cluster.file(3, "kept"), "changed");
+        cluster.awaitContent(1, "kept", "changed");
     }
 
     /** Cluster-wide by a file in the tree, and node by node from the shell. */
-    @Test
-    void theTransportChangesUnderLoadAndTheRingStays() throws Exception {
-        try (var cluster = TestCluster.start(folder, configuration(1, "aes256", 0), key(1));
-                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+    private void theTransportChangesUnderLoadAndTheRingStays(TestCluster cluster) throws Exception {
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var over = new AtomicBoolean();
             try {
                 swapsUnderLoad(cluster, threads, over);
@@ -234,7 +242,7 @@ class LiveConfigurationTest {
         var before = ring(cluster, 1, "Ring ID|gather_entered");
         var written = new AtomicInteger();
         var load = CompletableFuture.runAsync(() -> write(cluster, written, over), threads);
-        int version = 1;
+        int version = 11;
         for (int swap = 0; swap < SWAPS; swap++) {
             var transport = List.of("udpu", "udp", "knet").get(swap % 3);
             version++;
@@ -265,8 +273,11 @@ class LiveConfigurationTest {
         }
     }
 
+    /** Returns the configuration with another transport, and with the addresses that the move to another network has left. */
     private static String over(String transport, int version) {
         return configuration(version, "aes256", 0)
+                .replace("127.91.70.3", "127.91.81.3")
+                .replace("127.91.70.", "127.91.80.")
                 .replace("  version: 2\n", "  version: 2\n  transport: " + transport + "\n");
     }
 

@@ -67,24 +67,28 @@ class PluginExchangeTest {
     Path folder;
 
     @Test
-    void theTransportIsStoppedAndStartedAndTheRingDoesNotNotice() throws Exception {
+    void bundlesAreStoppedStartedAndReplacedAndTheRingStays() throws Exception {
         try (var cluster = TestCluster.start(folder, TOKEN_MILLIS)) {
-            var ring = cluster.status(1, "Ring ID");
-            var script = "bundle:stop " + TRANSPORT + "; bundle:start " + TRANSPORT;
-            assertThat(cluster.shell(2, script).exitCode()).isZero();
-            Files.writeString(cluster.file(2, "after"), "the exchange");
-            cluster.awaitContent(1, "after", "the exchange");
-            cluster.awaitContent(3, "after", "the exchange");
-            assertThat(cluster.status(1, "Ring ID")).isEqualTo(ring);
-            assertThat(cluster.status(2, "Ring ID")).isEqualTo(ring);
+            theFileSystemIsStoppedAndStartedAndTheRingStays(cluster);
+            theTransportIsStoppedAndStartedAndTheRingDoesNotNotice(cluster);
+            aSecondTransportTakesOverWhenTheFirstIsStopped(cluster);
         }
     }
 
-    @Test
-    void aSecondTransportTakesOverWhenTheFirstIsStopped() throws Exception {
-        try (var cluster = TestCluster.start(folder, TOKEN_MILLIS);
-                var jars = Files.newDirectoryStream(
-                        Path.of("examples/transport/target"), "org.quorate.example.transport-*.jar")) {
+    private void theTransportIsStoppedAndStartedAndTheRingDoesNotNotice(TestCluster cluster) throws Exception {
+        var ring = cluster.status(1, "Ring ID");
+        var script = "bundle:stop " + TRANSPORT + "; bundle:start " + TRANSPORT;
+        assertThat(cluster.shell(2, script).exitCode()).isZero();
+        Files.writeString(cluster.file(2, "after"), "the exchange");
+        cluster.awaitContent(1, "after", "the exchange");
+        cluster.awaitContent(3, "after", "the exchange");
+        assertThat(cluster.status(1, "Ring ID")).isEqualTo(ring);
+        assertThat(cluster.status(2, "Ring ID")).isEqualTo(ring);
+    }
+
+    private void aSecondTransportTakesOverWhenTheFirstIsStopped(TestCluster cluster) throws Exception {
+        try (var jars =
+                Files.newDirectoryStream(Path.of("examples/transport/target"), "org.quorate.example.transport-*.jar")) {
             var jar = jars.iterator().next();
             Files.copy(jar, cluster.home(2).resolve("deploy").resolve(jar.getFileName()));
             Await.until(
@@ -176,8 +180,12 @@ class PluginExchangeTest {
         cluster.awaitContent(node, "restarted", "n" + node);
     }
 
-    /** The nodes are updated one after another, each by a file in its folder, while one of them writes. */
+    /**
+     * The nodes are updated one after another, each by a file in its folder, while one of them writes.
+     * {@code TransportUpdateTest} is the short case.
+     */
     @Test
+    @Tag("extended")
     void aNewerVersionOfTheTransportTakesOverUnderLoadAndTheRingDoesNotNotice() throws Exception {
         var over = new AtomicBoolean();
         var written = new AtomicInteger();
@@ -239,22 +247,19 @@ class PluginExchangeTest {
         Files.move(newer, cluster.home(node).resolve("deploy/newer.jar"), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    @Test
-    void theFileSystemIsStoppedAndStartedAndTheRingStays() throws Exception {
-        try (var cluster = TestCluster.start(folder, TOKEN_MILLIS)) {
-            Files.writeString(cluster.file(1, "kept"), "kept");
-            var ring = cluster.status(1, "Ring ID");
-            var counts = counts(cluster);
-            assertThat(cluster.shell(3, "bundle:stop " + TREE).exitCode()).isZero();
-            assertThat(cluster.status(3, "Ring ID")).isEqualTo(ring);
-            assertThat(cluster.status(3, "Quorate")).isEqualTo("Yes");
-            Files.writeString(cluster.file(1, "meanwhile"), "meanwhile");
-            assertThat(cluster.shell(3, "bundle:start " + TREE).exitCode()).isZero();
-            cluster.awaitContent(3, "kept", "kept");
-            cluster.awaitContent(3, "meanwhile", "meanwhile");
-            assertThat(cluster.status(3, "Ring ID")).isEqualTo(ring);
-            assertThat(counts(cluster)).as("n3 has voted all the time").isEqualTo(counts);
-        }
+    private void theFileSystemIsStoppedAndStartedAndTheRingStays(TestCluster cluster) throws Exception {
+        Files.writeString(cluster.file(1, "kept"), "kept");
+        var ring = cluster.status(1, "Ring ID");
+        var counts = counts(cluster);
+        assertThat(cluster.shell(3, "bundle:stop " + TREE).exitCode()).isZero();
+        assertThat(cluster.status(3, "Ring ID")).isEqualTo(ring);
+        assertThat(cluster.status(3, "Quorate")).isEqualTo("Yes");
+        Files.writeString(cluster.file(1, "meanwhile"), "meanwhile");
+        assertThat(cluster.shell(3, "bundle:start " + TREE).exitCode()).isZero();
+        cluster.awaitContent(3, "kept", "kept");
+        cluster.awaitContent(3, "meanwhile", "meanwhile");
+        assertThat(cluster.status(3, "Ring ID")).isEqualTo(ring);
+        assertThat(counts(cluster)).as("n3 has voted all the time").isEqualTo(counts);
     }
 
     /** What n1 has told of the votes. */
