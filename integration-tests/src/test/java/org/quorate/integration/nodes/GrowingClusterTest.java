@@ -1,11 +1,14 @@
 package org.quorate.integration.nodes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +18,7 @@ import org.quorate.integration.corosync.Command;
 @Tag("system")
 class GrowingClusterTest {
     private static final int NETWORK = 92;
+    private static final Pattern PORT = Pattern.compile("port: '([0-9]+)'\n");
 
     @TempDir
     Path folder;
@@ -84,6 +88,7 @@ class GrowingClusterTest {
             assertThat(machines.pvecm(2, "delnode", "n2").output()).contains("which is this node");
             assertThat(machines.pvecm(2, "delnode", "n9").output()).contains("its nodes are n1, n2, n3");
 
+            receiveAGuest(machines);
             loseAJoiner(machines);
             machines.done(2, "delnode", "n3");
             machines.awaitVotes(1, 2);
@@ -96,6 +101,27 @@ class GrowingClusterTest {
 
             leaveAndCreateAnotherCluster(machines);
         }
+    }
+
+    /** Runs the commands that the source node of a migration sends over SSH. */
+    private void receiveAGuest(BareMachines machines) throws Exception {
+        assertThat(machines.done(1, "mtunnel")).isEqualTo("tunnel online\n");
+        assertThat(machines.done(1, "mtunnel", "--get_migration_ip"))
+                .isEqualTo("ip: '" + machines.address(0, 1) + "'\n");
+        assertThat(machines.done(1, "mtunnel", "--get_migration_ip", "--migration_network", "127.0.0.0/8"))
+                .isEqualTo("ip: '127.0.0.1'\n");
+
+        var output = folder.resolve("received");
+        var home = machines.home(1).toString();
+        var receiver =
+                Program.ofDistribution().start(output, "pvecm", "--home", home, "mtunnel", "--run-command", "cat");
+        Await.until("it listens", () -> PORT.matcher(Files.readString(output)).find());
+        var port = PORT.matcher(Files.readString(output)).results().findFirst().orElseThrow();
+        try (var sender = new Socket(machines.address(0, 1), Integer.parseInt(port.group(1)))) {
+            sender.getOutputStream().write("memory of a guest\n".getBytes(UTF_8));
+        }
+        assertThat(receiver.onExit().join().exitValue()).isZero();
+        assertThat(output).content().endsWith("memory of a guest\n");
     }
 
     /** The second of two nodes leaves; the first must keep its quorum. */
@@ -118,8 +144,9 @@ class GrowingClusterTest {
         machines.awaitVotes(2, 1);
     }
 
-    /** Its files are those of a member, and nobody who is one takes its packets. */
+    /** Its files are those of a member, and nobody who is one takes its packets. {@code RemovedNodesTest} is the short case. */
     @Test
+    @Tag("extended")
     void aNodeThatWasRemovedWhileItWasOffIsToldSoWhenItStarts() throws Exception {
         try (var machines = new BareMachines(folder, NETWORK)) {
             machines.done(1, "create", "shrink", "--name", "n1", "--link0", machines.address(0, 1));

@@ -1,28 +1,27 @@
 package org.quorate.integration.nodes;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The chapters of Proxmox VE's manual about the cluster, typed as they are there, in the mounts of three machines. */
+/**
+ * The chapters of Proxmox VE's manual about the cluster, typed as they are there, in the mounts of three machines.
+ * {@code ProceduresTest} is the short case.
+ */
+@Tag("extended")
 @Tag("system")
 class OperatorProceduresTest {
     private static final int NETWORK = 95;
 
-    /** {@code -Pextended}: four nodes are added, as in the manual. */
-    private static final int MACHINES = Boolean.getBoolean("quorate.long") ? 5 : 4;
-
-    private static final Pattern PORT = Pattern.compile("port: '([0-9]+)'\n");
+    /** Four nodes are added, as in the manual. */
+    private static final int MACHINES = 5;
 
     @TempDir
     Path folder;
@@ -103,27 +102,6 @@ class OperatorProceduresTest {
         }
     }
 
-    /** Chapter: guest migration. The node that sends asks so over SSH. */
-    private void receiveAGuest() throws Exception {
-        assertThat(machines.done(1, "mtunnel")).isEqualTo("tunnel online\n");
-        assertThat(machines.done(1, "mtunnel", "--get_migration_ip"))
-                .isEqualTo("ip: '" + machines.address(0, 1) + "'\n");
-        assertThat(machines.done(1, "mtunnel", "--get_migration_ip", "--migration_network", "127.0.0.0/8"))
-                .isEqualTo("ip: '127.0.0.1'\n");
-
-        var output = folder.resolve("received");
-        var home = machines.home(1).toString();
-        var receiver =
-                Program.ofDistribution().start(output, "pvecm", "--home", home, "mtunnel", "--run-command", "cat");
-        Await.until("it listens", () -> PORT.matcher(Files.readString(output)).find());
-        var port = PORT.matcher(Files.readString(output)).results().findFirst().orElseThrow();
-        try (var sender = new Socket(machines.address(0, 1), Integer.parseInt(port.group(1)))) {
-            sender.getOutputStream().write("memory of a guest\n".getBytes(UTF_8));
-        }
-        assertThat(receiver.onExit().join().exitValue()).isZero();
-        assertThat(output).content().endsWith("memory of a guest\n");
-    }
-
     /** Chapters: recovery of guests; write configuration when not quorate. */
     private void loseNodesAndWriteNevertheless() throws Exception {
         sh(2, "echo 'name: web' > qemu-server/100.conf");
@@ -190,7 +168,6 @@ class OperatorProceduresTest {
     void whatTheManualSaysWorks() throws Exception {
         createWithTheOptionsOfOldManuals();
         editTheConfigurationInACopy();
-        receiveAGuest();
         loseNodesAndWriteNevertheless();
         separateANode();
         startAfterAPowerFailure();

@@ -169,8 +169,12 @@ class ThreeNodesTest {
         assertIdentical(cluster);
     }
 
-    /** Only the first two have the change, and the second has forgotten it: the third must not go on without it. */
+    /**
+     * Only the first two have the change, and the second has forgotten it: the third must not go on without it.
+     * {@code VotesAndTreesTest} is the short case.
+     */
     @Test
+    @Tag("extended")
     void aNodeWithAnOldCopyOfItsDatabaseDoesNotVoteBeforeItHasTheTreeOfTheOthers() throws Exception {
         Files.writeString(cluster.file(2, "before"), "before");
         cluster.kill(2);
