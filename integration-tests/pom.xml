@@ -160,6 +160,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <forkCount>2</forkCount>
+          <!-- Starts with the long classes in sdk and packages, and ends with the short ones in layers, so both forks stay busy. -->
+          <runOrder>reversealphabetical</runOrder>
           <excludes>
             <exclude>${tests.waiting}</exclude>
           </excludes>

@@ -10,6 +10,10 @@
   </parent>
   <artifactId>org.quorate.access</artifactId>
   <name>Quorate :: access</name>
+  <properties>
+    <!-- Generating RSA keys is slow without the second compiler. -->
+    <tests.compiler.level>4</tests.compiler.level>
+  </properties>
 
   <dependencies>
     <dependency>

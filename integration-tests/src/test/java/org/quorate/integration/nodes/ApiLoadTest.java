@@ -134,17 +134,20 @@ class ApiLoadTest {
     @Test
     void eachGetsAnAnswerAndTheRingGoesOn() throws Exception {
         Requires.programs("curl");
-        var started = new Program(Path.of("/usr/bin/env"))
-                .run(
-                        "--unset=QUORATE_JAVA_OPTS", // what tests save there costs more than half of the speed
-                        program.path().toString(),
-                        "demo",
-                        "--dir",
-                        folder.toString(),
-                        "--nodes",
-                        "3",
-                        "--no-mount",
-                        "--detach");
+        var words = new ArrayList<String>();
+        if (LONG) {
+            words.add("--unset=QUORATE_JAVA_OPTS"); // the second compiler doubles the speed, but only in a long run
+        }
+        words.addAll(List.of(
+                program.path().toString(),
+                "demo",
+                "--dir",
+                folder.toString(),
+                "--nodes",
+                "3",
+                "--no-mount",
+                "--detach"));
+        var started = new Program(Path.of("/usr/bin/env")).run(words.toArray(String[]::new));
         assertThat(started.exitCode()).as(started.toString()).isZero();
         try {
             var server = SERVER.matcher(started.output());

@@ -5,8 +5,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 
 /**
- * Waits until something is so, and no longer than a bound. It looks less often the longer it takes, and pauses for as long as it has looked: to
- * look may need a process, and must not keep busy what it waits for.
+ * Polls a condition until it holds or a timeout expires. The interval grows with the time waited and with the duration of a poll, because a
+ * poll may start a JVM, which competes for the processors with the nodes that the test waits for.
  */
 public final class Await {
     private static final Duration BOUND = Duration.ofSeconds(60);
@@ -15,6 +15,9 @@ public final class Await {
 
     /** So many times as long as the next step it has waited already. */
     private static final int PATIENCE = 20;
+
+    /** The pause after a poll, as a multiple of its duration. */
+    private static final int PAUSE_FACTOR = 3;
 
     /** Something that becomes so; what it throws counts as "not yet". */
     @FunctionalInterface
@@ -61,7 +64,7 @@ public final class Await {
                 last = " (" + e + ")";
             }
             long now = System.nanoTime();
-            long step = Math.max((now - begun) / PATIENCE, now - looked);
+            long step = Math.max((now - begun) / PATIENCE, PAUSE_FACTOR * (now - looked));
             LockSupport.parkNanos(Math.clamp(step, MIN_STEP_NANOS, MAX_STEP_NANOS));
         }
         throw new AssertionError("waited " + bound.toSeconds() + " s until " + what + last);
