@@ -262,7 +262,7 @@ class RestApiTest {
                         "--nodeid",
                         "1");
         assertThat(refused.output())
-                .contains("authkey already exists", "nodeid", "link 1", "nothing was changed; with --force")
+                .contains("authkey already exists", "nodeid", "no link 1", "nothing was changed")
                 .doesNotContain("not measured");
         assertThat(refused.exitCode()).isEqualTo(1);
         assertThat(shell("config:status")).doesNotContain("n2");

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.config.AuthKey;
 import org.quorate.config.ClusterConfig;
@@ -21,12 +22,22 @@ public record ClusterFiles(
     /** Refuses a home that already belongs to a cluster. */
     public static void check(String command, Path home) throws ProvisioningException {
         new LeaveTransaction(home).refuseIfUnfinished(command);
-        for (var existing : List.of(file(home), key(home))) {
-            if (Files.exists(existing)) {
-                throw ProvisioningException.environment(command + ": " + existing
-                        + " already exists: this node belongs to a cluster; run 'pvecm leave' first");
-            }
+        var conflict = conflict(home);
+        if (conflict.isPresent()) {
+            throw ProvisioningException.environment(command + ": " + conflict.get());
         }
+    }
+
+    /** Describes an existing file that the files of a cluster would replace, with the remedy. */
+    static Optional<String> conflict(Path home) {
+        if (Files.exists(file(home))) {
+            return Optional.of(file(home) + " already exists: this node belongs to a cluster; run 'pvecm leave' first");
+        }
+        if (Files.exists(key(home))) {
+            return Optional.of(key(home) + " already exists, but there is no corosync.conf;"
+                    + " move the key away or delete it, because this command installs the key of the cluster");
+        }
+        return Optional.empty();
     }
 
     public static Path file(Path home) {

@@ -49,11 +49,7 @@ public record JoinTransaction(Path home) {
     /** Lists the obstacles to joining: an existing cluster, or guests, because the cluster file system is replaced. */
     public List<String> problems() throws ProvisioningException {
         var problems = new ArrayList<String>();
-        for (var file : List.of(ClusterFiles.file(home), ClusterFiles.key(home))) {
-            if (Files.exists(file)) {
-                problems.add(file + " already exists: this node belongs to a cluster; run 'pvecm leave' first");
-            }
-        }
+        ClusterFiles.conflict(home).ifPresent(problems::add);
         var guests = StreamSupport.stream(HomeDatabase.of(home).inodes().spliterator(), false)
                 .map(entry -> GuestConfig.of(entry.path()))
                 .filter(Objects::nonNull)

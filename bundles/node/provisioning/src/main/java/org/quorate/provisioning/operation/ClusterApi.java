@@ -105,9 +105,23 @@ final class ClusterApi {
     }
 
     void login(String user, String password) throws ProvisioningException {
-        var ticket = call("POST", "access/ticket", Map.of("username", user, "password", password));
+        var response = send("POST", "access/ticket", Map.of("username", user, "password", password));
+        if (response.status() != HttpURLConnection.HTTP_OK) {
+            throw loginFailure(user, response.status(), response.body());
+        }
+        var ticket = response.data();
         headers.put("Cookie", "PVEAuthCookie=" + URLEncoder.encode(text(ticket, "ticket"), UTF_8));
         headers.put("CSRFPreventionToken", text(ticket, "CSRFPreventionToken"));
+    }
+
+    /** Describes a failed login, and names the expected password if the server refused the credentials. */
+    ProvisioningException loginFailure(String user, int status, JsonObject body) {
+        var lines = new ArrayList<>(problems(status, body));
+        if (status == HttpURLConnection.HTTP_UNAUTHORIZED) {
+            lines.add("give the password of " + user + " in the cluster, by default that of root on " + address
+                    + "; or run 'pvecm token' there, and use the command that it prints");
+        }
+        return new ProvisioningException(ProvisioningException.ENVIRONMENT, lines);
     }
 
     /** Returns a mandatory field of a response. */

@@ -10,8 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.provisioning.Link;
 import org.quorate.provisioning.Progress;
@@ -26,24 +28,31 @@ final class JoinChecks {
 
     private static final int SECOND = 1000;
 
+    /** A member reports this for the new node if it lacks a link, and for all other nodes if it has an extra one. */
+    private static final Pattern MISSING_LINK = Pattern.compile("\\.ring([0-9])_addr: is missing");
+
+    private static final Pattern FILE_POSITION = Pattern.compile("corosync\\.conf:[0-9]+: ");
+
     private final String node;
     private final LinkProbe probe;
     private final SortedMap<Integer, InetAddress> addresses = new TreeMap<>();
     private final List<String> problems = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
+    private boolean linksDiffer;
 
     JoinChecks(String node, LinkProbe probe) {
         this.probe = probe;
         this.node = node;
     }
 
-    /** Reports the warnings, and fails if there are problems and the join is not forced. */
-    void decide(boolean force, Progress progress) throws ProvisioningException {
+    /** Reports the warnings, and fails if there are problems and the join is not forced. Different links cannot be forced. */
+    void decide(boolean forceRequested, Progress progress) throws ProvisioningException {
+        boolean force = forceRequested && !linksDiffer;
         (force ? Stream.concat(warnings.stream(), problems.stream()) : warnings.stream())
                 .distinct()
                 .forEach(progress::warning);
         if (!force && !problems.isEmpty()) {
-            problems.add("nothing was changed; with --force the join is attempted anyway");
+            problems.add("nothing was changed" + (linksDiffer ? "" : "; with --force the join is attempted anyway"));
             throw new ProvisioningException(ProvisioningException.ENVIRONMENT, lines());
         }
     }
@@ -56,6 +65,7 @@ final class JoinChecks {
 
     private List<String> lines() {
         return problems.stream()
+                .distinct()
                 .map(line -> JoinOperation.COMMAND + ": " + line)
                 .toList();
     }
@@ -98,7 +108,9 @@ final class JoinChecks {
         }
         var response = found.get();
         long now = sent + (System.currentTimeMillis() - sent) / 2;
-        response.getJsonArray("problems").getValuesAs(JsonString.class).forEach(line -> problems.add(line.getString()));
+        for (var line : response.getJsonArray("problems").getValuesAs(JsonString.class)) {
+            memberProblem(response.getString("name"), line.getString(), parameters.keySet());
+        }
         long ahead = now - response.getJsonNumber("time").longValue();
         if (Math.abs(ahead) > MAX_CLOCK_SKEW_MILLIS) {
             problems.add("the clock of this machine is " + Math.abs(ahead) / SECOND + " s "
@@ -106,6 +118,23 @@ final class JoinChecks {
                     + "; synchronize both with a time server (chrony, systemd-timesyncd)");
         }
         network(response);
+    }
+
+    /** Records a problem that a member found in its own {@code corosync.conf}, in terms of this command where possible. */
+    void memberProblem(String member, String problem, Set<String> parameters) {
+        var missing = MISSING_LINK.matcher(problem);
+        if (missing.find()) {
+            linksDiffer = true;
+            var link = missing.group(1);
+            problems.add(
+                    parameters.contains("link" + link)
+                            ? "the cluster has no link " + link + "; give only the links of the cluster, without --link"
+                                    + link
+                            : "the cluster uses link " + link + "; give this node's address on that link with --link"
+                                    + link + " ADDRESS");
+        } else {
+            problems.add(FILE_POSITION.matcher(problem).find() ? "on " + member + ": " + problem : problem);
+        }
     }
 
     private void network(JsonObject response) throws ProvisioningException {

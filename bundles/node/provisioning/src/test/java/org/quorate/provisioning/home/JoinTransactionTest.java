@@ -138,4 +138,20 @@ class JoinTransactionTest {
         assertThat(home.resolve("etc/corosync.conf")).hasContent("old");
         assertThat(names("etc")).containsExactly("authkey", "corosync.conf");
     }
+
+    @Test
+    void aKeyWithoutAConfigurationIsNotTakenForACluster() throws Exception {
+        put("etc/authkey", "key");
+        assertThat(new JoinTransaction(home).problems())
+                .singleElement()
+                .asString()
+                .contains("authkey already exists", "move the key away")
+                .doesNotContain("pvecm leave");
+        assertThatThrownBy(() -> ClusterFiles.check("pvecm create", home)).hasMessageContaining("move the key away");
+        put("etc/corosync.conf", "old");
+        assertThat(new JoinTransaction(home).problems())
+                .singleElement()
+                .asString()
+                .contains("run 'pvecm leave'");
+    }
 }
