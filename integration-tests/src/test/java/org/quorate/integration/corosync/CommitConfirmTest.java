@@ -55,8 +55,8 @@ class CommitConfirmTest {
         Await.until("the file is applied", () -> {
             var output = node.ask("pvecm", "config", "apply", file.toString(), "--confirm-within", window)
                     .output();
-            assertThat(output).containsAnyOf("is applied on all members", "still starting", "not in effect yet");
-            return output.contains("is applied on all members");
+            assertThat(output).containsAnyOf("is loaded on all members", "still starting", "not in effect yet");
+            return output.contains("is loaded on all members");
         });
         Await.until("the ring has moved", () -> !status(node).contains("not ready"));
     }

@@ -105,13 +105,27 @@ public final class ConfigCommands {
             } else {
                 var window = window(within);
                 trials().begin(next.document(), window);
-                lines.add(version + " is applied on all members; run 'pvecm config confirm' within " + within
-                        + ", or they revert");
+                lines.addAll(trialStarted(
+                        version,
+                        within,
+                        trials().pending()
+                                .map(ConfigurationTrials.Pending::objections)
+                                .orElse(List.of())));
             }
             return lines;
         } catch (ConfigurationException e) {
             throw new CommandFailedException(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Reports a new trial. The members have loaded the file, but the ring switches later, or not at all. */
+    static List<String> trialStarted(String version, String within, List<String> objections) {
+        var lines = new ArrayList<String>();
+        lines.add(version + " is loaded on all members; run 'pvecm config confirm' within " + within
+                + ", or they revert");
+        objections.forEach(objection -> lines.add("not ready to confirm yet: " + objection));
+        lines.add("'pvecm config status' shows whether the change is ready to confirm");
+        return lines;
     }
 
     static Duration window(String text) throws CommandFailedException {

@@ -31,6 +31,10 @@ import org.quorate.tree.TreeException;
 /** Checks and carries out the operator's requests to begin, confirm and revert a trial. */
 @Component(immediate = true)
 public final class ReplicatedTrials implements ConfigurationTrials {
+    static final String CONFIRM_WITHOUT_QUORUM =
+            "the unconfirmed change reverts by itself when its time expires (see 'pvecm config status');"
+                    + " confirm again if quorum returns before that, or run 'pvecm config revert'";
+
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private record Endpoint(int nodeId, int link, String address) {}
@@ -166,7 +170,7 @@ public final class ReplicatedTrials implements ConfigurationTrials {
     public long confirm(boolean force) throws ConfigurationException, InterruptedException {
         current();
         Trial trial;
-        try (var _ = file.lock()) {
+        try (var _ = file.lock(CONFIRM_WITHOUT_QUORUM)) {
             file.awaitWritable();
             var status = current();
             var objections = objections(status);

@@ -102,11 +102,23 @@ final class SharedFile {
 
     /** Takes the lock that protects the file. */
     ClusterLock lock() throws ConfigurationException, InterruptedException {
+        return lock("see 'pvecm explain'");
+    }
+
+    /** Takes the lock; the argument is the advice for an operator whose node has no quorum. */
+    ClusterLock lock(String withoutQuorum) throws ConfigurationException, InterruptedException {
         try {
             return tree.lock(LOCK, LOCK_PATIENCE);
         } catch (TreeException e) {
-            throw refused("cannot be changed: " + e.getMessage(), "");
+            throw lockFailure(e, withoutQuorum);
         }
+    }
+
+    static ConfigurationException lockFailure(TreeException cause, String withoutQuorum) {
+        // The error code does not distinguish missing quorum from other refusals.
+        return String.valueOf(cause.getMessage()).contains("no quorum")
+                ? refused("cannot be changed: this node has no quorum", withoutQuorum)
+                : refused("cannot be changed: " + cause.getMessage(), "");
     }
 
     /** That of the tree, if there is one that is good and newer: what a node uses may have been changed without a new version. */
