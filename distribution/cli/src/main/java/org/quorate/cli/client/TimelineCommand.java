@@ -113,7 +113,7 @@ public final class TimelineCommand implements Callable<Integer> {
                 List.of(new LocalSource(name, files, List::of, Runnable::run)), query, Duration.ofSeconds(1));
         System.out.writeBytes((json
                         ? EventCodec.json(TimelineJson.of(timeline)) + "\n"
-                        : TimelineText.of(timeline, ZoneId.systemDefault()))
+                        : TimelineText.of(timeline, query.types(), ZoneId.systemDefault()))
                 .getBytes(UTF_8));
         System.out.flush();
         if (!local) {

@@ -48,8 +48,10 @@ public final class TimelineCommands {
             throws InterruptedException {
         var zone = ZoneId.systemDefault();
         try {
-            var timeline = log.timeline(new QueryOptions(since, until, nodes, types, limit).query(Instant.now(), zone));
-            return ProgramResult.of(CommandResult.OK, TimelineText.of(timeline, zone), TimelineJson.of(timeline));
+            var query = new QueryOptions(since, until, nodes, types, limit).query(Instant.now(), zone);
+            var timeline = log.timeline(query);
+            return ProgramResult.of(
+                    CommandResult.OK, TimelineText.of(timeline, query.types(), zone), TimelineJson.of(timeline));
         } catch (IllegalArgumentException e) {
             return new ProgramResult(
                     INVALID_ARGUMENTS, "", Table.printable("timeline: " + e.getMessage()) + "\n", Optional.empty());

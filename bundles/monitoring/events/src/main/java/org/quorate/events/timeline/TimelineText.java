@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.events.Occurrence;
@@ -31,12 +32,12 @@ public final class TimelineText {
                 .withZone(zone);
     }
 
-    /** Returns the text, with times in the given zone. */
-    public static String of(Timeline timeline, ZoneId zone) {
+    /** Returns the text, with times in the given zone. {@code types} are those that the query selected. */
+    public static String of(Timeline timeline, Set<String> types, ZoneId zone) {
         var format = new TimelineText(timeline, zone);
         format.events();
         format.chains();
-        format.notes();
+        format.notes(types);
         return format.text.toString();
     }
 
@@ -99,8 +100,14 @@ public final class TimelineText {
         }
     }
 
-    private void notes() {
+    private void notes(Set<String> types) {
         var notes = new ArrayList<String>();
+        types.stream()
+                .sorted()
+                .filter(type -> timeline.entries().stream()
+                        .noneMatch(
+                                entry -> KnownTypes.selects(type, entry.event().type())))
+                .forEach(type -> KnownTypes.note(type).ifPresent(notes::add));
         if (timeline.truncated()) {
             notes.add("Older events are not shown; raise --limit or use --until.");
         }

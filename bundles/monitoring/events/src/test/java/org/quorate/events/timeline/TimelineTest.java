@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.quorate.events.EventQuery;
@@ -52,7 +53,7 @@ class TimelineTest {
 
         var timeline = Collector.collect(sources, query("30s", "ha", 10), Duration.ofMillis(1));
 
-        assertThat(TimelineText.of(timeline, ZoneOffset.UTC)).isEqualTo("""
+        assertThat(TimelineText.of(timeline, Set.of("ha"), ZoneOffset.UTC)).isEqualTo("""
                 TIME                     NODE  SEVERITY  EVENT         MESSAGE
                 2026-03-01 03:00:42.000  n2    warning   ha.recovered  a?[2J
 
@@ -99,5 +100,24 @@ class TimelineTest {
         }
         assertThatThrownBy(() -> query("", "fence.*", 1)).hasMessageContaining("is not an event type");
         assertThatThrownBy(() -> query("", "", 0)).hasMessageContaining("between 1 and 10000");
+    }
+
+    @Test
+    void anUnknownTypeIsNotedUnlessAPluginRecordedIt() throws InterruptedException {
+        assertThat(textFor("quorom"))
+                .contains("No events match.", "'quorom' is not a known", "fence, ha,", "quorum,", "Plugins may")
+                .doesNotContain("duration");
+        assertThat(textFor("quorum.lots,backup"))
+                .contains("Known types: quorum.gained, quorum.lost.")
+                .doesNotContain("'backup'");
+        assertThat(textFor("quorum,fence.failed")).isEqualTo("No events match.\n");
+    }
+
+    private static String textFor(String types) throws InterruptedException {
+        var log = new Log("n1");
+        log.add("backup.done");
+        var query = query("", types, 10);
+        var timeline = Collector.collect(List.of(new Fake("n1", log, Duration.ZERO)), query, Duration.ofSeconds(1));
+        return TimelineText.of(timeline, query.types(), ZoneOffset.UTC);
     }
 }
