@@ -9,6 +9,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
+import org.quorate.cli.Distribution;
 import org.quorate.health.report.HealthReport;
 import org.quorate.launcher.StartException;
 import picocli.CommandLine.Command;
@@ -56,7 +57,7 @@ public final class DoctorCommand implements Callable<Integer> {
             if (!SilentNode.isStopped(directory)) {
                 throw failure;
             }
-            return print(SilentNode.stopped(directory, String.valueOf(failure.getMessage())));
+            return print(SilentNode.stopped(Distribution.directory(), directory, String.valueOf(failure.getMessage())));
         }
     }
 

@@ -73,7 +73,7 @@ final class NodeSocket {
             return "directory " + home + " does not exist; set --home to the home directory of a node";
         }
         if (isClosed(run)) {
-            return "the node in " + home + " belongs to another user; run the command as that user";
+            return "the node in " + home + " belongs to " + owner(run) + "; run the command as that user";
         }
         if (isRunning(home)) {
             return "the node in " + home + " is starting or stopping; try again in a moment";
@@ -82,6 +82,15 @@ final class NodeSocket {
             return "no node runs in " + home + "; start it with 'systemctl start quorate'";
         }
         return "no node runs in " + home + "; start it with 'quorate node --home " + home + "'";
+    }
+
+    /** Names the owner of a file for a message. */
+    static String owner(Path file) {
+        try {
+            return "the user " + Files.getOwner(file).getName();
+        } catch (IOException _) {
+            return "another user";
+        }
     }
 
     /** Returns whether this is the home of quorate.service, which {@code lib/packaged.sh} names. */

@@ -19,6 +19,8 @@ import org.quorate.health.Finding;
 import org.quorate.health.Severity;
 import org.quorate.health.report.HealthReport;
 import org.quorate.input.Excerpt;
+import org.quorate.launcher.HomeDirectories;
+import org.quorate.launcher.SettingsValidation;
 
 /** Examines a node that does not answer, from the files in its home directory. */
 final class SilentNode {
@@ -44,7 +46,7 @@ final class SilentNode {
     }
 
     /** Reports a stopped node; the refusal is the failure to connect, in the form "problem; remedy". */
-    static HealthReport stopped(Path home, String refusal) {
+    static HealthReport stopped(Path distribution, Path home, String refusal) {
         var findings = new ArrayList<ClusterFinding>();
         var start = refusal.substring(refusal.lastIndexOf("; ") + 1).strip();
         findings.add(finding(
@@ -64,6 +66,15 @@ final class SilentNode {
                         problems,
                         "correct " + config + ", or copy it from another node"));
             }
+        }
+        var directories = new HomeDirectories(home);
+        var errors = SettingsValidation.errors(distribution, directories);
+        if (!errors.isEmpty()) {
+            findings.add(finding(
+                    "settings",
+                    Severity.CRITICAL,
+                    String.join("; ", errors),
+                    "correct " + directories.settings() + "; the node does not start until then"));
         }
         var log = home.resolve("log/quorate.log");
         lastError(log)

@@ -22,7 +22,7 @@ class SilentNodeTest {
         assertThat(SilentNode.isStopped(home)).isTrue();
         assertThat(SilentNode.isStopped(home.resolve("missing"))).isFalse();
 
-        var report = SilentNode.stopped(home, "no node runs; start it with 'x'");
+        var report = SilentNode.stopped(home, home, "no node runs; start it with 'x'");
         assertThat(report.exitCode()).isEqualTo(HealthReport.EXIT_CRITICAL);
         assertThat(report.text())
                 .containsSubsequence(
@@ -32,5 +32,21 @@ class SilentNodeTest {
                         "corosync.conf",
                         "the disk is full")
                 .doesNotContain("an earlier failure");
+    }
+
+    @Test
+    void invalidSettingsAreShown(@TempDir Path home) throws IOException {
+        var file = Files.createDirectory(home.resolve("etc")).resolve("quorate.json");
+        Files.writeString(file, "{\n\"a\": {},\n}\n");
+        assertThat(SilentNode.stopped(home, home, "start it").text())
+                .contains("CRITICAL  settings:", file + ":2:", "comma");
+        Files.writeString(file, "{}");
+        assertThat(SilentNode.stopped(home, home, "start it").text()).doesNotContain("settings");
+    }
+
+    @Test
+    void theOwnerOfAHomeIsNamed(@TempDir Path home) {
+        assertThat(NodeSocket.owner(home)).isEqualTo("the user " + System.getProperty("user.name"));
+        assertThat(NodeSocket.owner(home.resolve("missing"))).isEqualTo("another user");
     }
 }
