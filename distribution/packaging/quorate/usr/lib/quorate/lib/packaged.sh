@@ -6,18 +6,6 @@ if [ -L "$distribution/current" ] && [ "${1:-} ${2:-}" != "plugin new" ]; then
     exec "$distribution/current/bin/quorate" "$@"
 fi
 
-# The environment takes precedence over the file.
-given_home=${QUORATE_HOME:-}
-given_java_options=${QUORATE_JAVA_OPTS:-}
-QUORATE_HOME=/var/lib/quorate
-if [ -r /etc/default/quorate ]; then
-    set +u
-    . /etc/default/quorate
-    set -u
-fi
-export QUORATE_SYSTEM_HOME="$QUORATE_HOME"
-export QUORATE_HOME="${given_home:-$QUORATE_SYSTEM_HOME}"
-
 # has_option NAME ARGUMENT...
 has_option() {
     wanted=$1
@@ -28,8 +16,57 @@ has_option() {
     return 1
 }
 
+# The environment takes precedence over the file.
+defaults=/etc/default/quorate
+given_home=${QUORATE_HOME:-}
+given_java_options=${QUORATE_JAVA_OPTS:-}
+QUORATE_HOME=/var/lib/quorate
+defaults_error=
+if [ -r "$defaults" ]; then
+    # A separate shell finds the first error, so that it cannot end this one.
+    if ! output=$(QUORATE_HOME=$QUORATE_HOME sh -ec '. "$1"' sh "$defaults" 2>&1 >/dev/null); then
+        defaults_error=$(printf '%s\n' "${output:-$defaults: a command failed}" | sed -n "s|^sh: \([0-9]*\): $defaults:|$defaults:\1:|; \$p")
+        defaults_error="$defaults_error; write each setting as NAME=\"VALUE\", with both quotes and no spaces around ="
+    fi
+    set +eu
+    if [ -z "$defaults_error" ]; then . "$defaults"; else command . "$defaults" 2>/dev/null; fi
+    set -eu
+fi
+export QUORATE_SYSTEM_HOME="$QUORATE_HOME"
+export QUORATE_HOME="${given_home:-$QUORATE_SYSTEM_HOME}"
+
+# Exit code 2 keeps systemd from restarting the node.
+refuse() {
+    printf 'quorate: %s\n' "$@" >&2
+    exit 2
+}
+
+# check_java_options JAVA ARGUMENT...
+# The JVM exits with 1 for an invalid option, as after a crash, so it first gets a dry run. Agents would run twice, and are left out.
+check_java_options() {
+    [ -n "${QUORATE_JAVA_OPTS:-}" ] || return 0
+    for argument; do
+        shift
+        case $argument in
+            -agentlib:* | -agentpath:* | -javaagent:* | -Xrun* | -XX:StartFlightRecording*) ;;
+            *) set -- "$@" "$argument" ;;
+        esac
+    done
+    program=$1
+    shift
+    status=0
+    output=$("$program" --dry-run "$@" 2>&1 </dev/null) || status=$?
+    [ "$status" = 1 ] || return 0
+    origin=$defaults
+    [ -z "$given_java_options" ] || origin="the environment"
+    printf '%s\n' "$output" >&2
+    refuse "Java does not start with QUORATE_JAVA_OPTS=\"$QUORATE_JAVA_OPTS\"; correct the variable in $origin (a heap size is written as -Xmx4g)"
+}
+
 # Only the machine's own node gets the mount and the port; a node in another home would compete for them.
 if [ "${1:-}" = node ] && [ "${QUORATE_HOME%/}" = "${QUORATE_SYSTEM_HOME%/}" ] && ! has_option --home "$@" && ! has_option --help "$@"; then
+    [ -z "$defaults_error" ] || refuse "$defaults_error"
+    options_file=$defaults
     QUORATE_JAVA_OPTS=${given_java_options:-${QUORATE_JAVA_OPTS:-}}
     if ! has_option --local "$@"; then
         set -f
@@ -45,4 +82,13 @@ if [ "${1:-}" = node ] && [ "${QUORATE_HOME%/}" = "${QUORATE_SYSTEM_HOME%/}" ] &
     "$distribution/libexec/check-conflicts" "$@" || exit 2
 else
     QUORATE_JAVA_OPTS=$given_java_options
+    if [ -n "$defaults_error" ]; then
+        printf 'quorate: warning: %s\n' "$defaults_error" >&2
+        # If the error hides the home that the file sets, the command would work on another node.
+        if [ -z "$given_home" ] && [ "$QUORATE_HOME" = /var/lib/quorate ] && ! has_option --home "$@" \
+            && grep '^[^#]*QUORATE_HOME *=' "$defaults" | grep -qvE "=[\"']?/var/lib/quorate[\"']?\$"; then
+            echo "quorate: QUORATE_HOME cannot be read from $defaults; correct the file, or give --home" >&2
+            exit 1
+        fi
+    fi
 fi

@@ -58,6 +58,7 @@ public final class Main {
         }
         return switch (command) {
             case "pvecm" -> PvecmProgram.run(rest);
+            case "node" -> NodeCommand.run(rest, System.getProperty("quorate.options.file"));
             case "plugin" -> PluginProgram.run(rest);
             case "corosync-cfgtool", "corosync-quorumtool", "corosync-cmapctl" -> CorosyncTool.run(command, rest);
             default -> Commands.run("quorate " + command, CommandCatalog.command(command), rest);

@@ -1,11 +1,14 @@
 package org.quorate.cli;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.quorate.cli.options.Commands;
 import org.quorate.cli.options.HomeOption;
 import org.quorate.launcher.NodeProgram;
 import org.quorate.launcher.NodeRequest;
@@ -19,6 +22,7 @@ import picocli.CommandLine.Option;
         description =
                 "A node without a configuration file is standalone until 'pvecm create' or 'pvecm add' makes it a cluster member.")
 final class NodeCommand implements Callable<Integer> {
+    private static final String PROGRAM = "quorate node";
     private static final Pattern LISTEN = Pattern.compile("([0-9A-Fa-f.:]+:)?[0-9]{1,5}");
 
     @Option(
@@ -81,6 +85,25 @@ final class NodeCommand implements Callable<Integer> {
         }
     }
 
+    /**
+     * Runs the command.
+     *
+     * @param optionsFile the file from which the Debian package added arguments; an error in the arguments names it
+     */
+    static int run(List<String> arguments, @Nullable String optionsFile) throws StartException {
+        if (optionsFile != null) {
+            try {
+                Commands.parse(PROGRAM, new NodeCommand(), arguments).request();
+            } catch (StartException e) {
+                var lines = new ArrayList<>(e.lines());
+                lines.add("check QUORATE_OPTIONS and the other variables in " + optionsFile
+                        + ", which add options to this command");
+                throw new StartException(e.exitCode(), lines);
+            }
+        }
+        return Commands.run(PROGRAM, new NodeCommand(), arguments);
+    }
+
     @Override
     public Integer call() throws StartException {
         return NodeProgram.run(Distribution.directory(), request());
@@ -88,7 +111,7 @@ final class NodeCommand implements Callable<Integer> {
 
     NodeRequest request() throws StartException {
         return new NodeRequest(
-                HomeOption.resolve("quorate node", home),
+                HomeOption.resolve(PROGRAM, home),
                 Optional.ofNullable(config),
                 Optional.ofNullable(name),
                 Optional.ofNullable(mount),

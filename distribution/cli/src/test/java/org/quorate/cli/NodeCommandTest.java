@@ -33,6 +33,15 @@ class NodeCommandTest {
                 .hasMessageContaining(message);
     }
 
+    @ParameterizedTest
+    @CsvSource({"--metric, unknown option --metric", "--metrics, must be a port"})
+    void anInvalidOptionOfTheServiceNamesItsFile(String option, String message) {
+        assertThatThrownBy(() -> NodeCommand.run(List.of("--home", "/h", option, "x"), "/etc/default/quorate"))
+                .hasMessageContainingAll(message, "QUORATE_OPTIONS", "/etc/default/quorate")
+                .isInstanceOfSatisfying(
+                        StartException.class, e -> assertThat(e.exitCode()).isEqualTo(2));
+    }
+
     private static NodeRequest request(String arguments) throws StartException {
         return Commands.parse("quorate node", new NodeCommand(), List.of(("--home /h " + arguments).split(" ")))
                 .request();

@@ -103,4 +103,21 @@ class MaintainerScriptsTest {
         program("bin/dpkg-query", "echo 'corosync: /etc/corosync/corosync.conf'");
         assertThat(run("quorate-compat/postinst", "configure")).contains("Purging corosync deletes");
     }
+
+    @Test
+    void removingAClusterMemberWarnsAboutQuorum() throws Exception {
+        run("quorate/postinst", "configure");
+        write(root.resolve("var/lib/quorate/db/config.db"), "data");
+        assertThat(run("quorate/prerm", "remove")).isEmpty();
+        write(root.resolve("etc/corosync/corosync.conf"), "totem {}");
+        write(root.resolve("etc/default/quorate"), "QUORATE_OPTIONS=\"--metrics");
+        assertThat(run("quorate/prerm", "upgrade")).isEmpty();
+        assertThat(run("quorate/prerm", "remove")).contains("stays configured", "quorum", "pvecm delnode");
+
+        program("usr/sbin/corosync", "");
+        program("bin/systemctl", "exit 1");
+        assertThat(run("quorate/prerm", "remove"))
+                .as("the node was handed back to corosync")
+                .isEmpty();
+    }
 }
