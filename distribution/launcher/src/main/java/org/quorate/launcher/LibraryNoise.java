@@ -10,15 +10,23 @@ import java.util.logging.Logger;
 /**
  * Hides what libraries log during normal operation, unless their logger is at {@code DEBUG}.
  *
- * @param stopping whether the framework is stopping
+ * @param stopping whether the framework is stopping or has stopped
  */
 record LibraryNoise(BooleanSupplier stopping) implements Filter {
-    /** While bundles stop, the REST whiteboard tries to rebuild its application from services that are gone. It prints some of the errors. */
-    private static final List<String> WHITEBOARD =
-            List.of("Jakartars.", "jersey.", "runtime.check", "org.eclipse.osgitech.", "org.glassfish.");
+    /**
+     * While bundles stop, the REST whiteboard tries to rebuild its application from services that are gone. It prints some of the errors, and
+     * the servlet whiteboard logs those of the servlets that it initializes or destroys meanwhile.
+     */
+    private static final List<String> WHITEBOARD = List.of(
+            "Jakartars.",
+            "jersey.",
+            "runtime.check",
+            "org.eclipse.osgitech.",
+            "org.glassfish.",
+            "org.apache.felix.http");
 
-    private static final List<String> OTHERS = List.of(
-            "org.eclipse.jetty.", "org.apache.felix.http", "org.apache.aries.", "org.apache.sshd.", "io.netty.");
+    private static final List<String> OTHERS =
+            List.of("org.eclipse.jetty.", "org.apache.aries.", "org.apache.sshd.", "io.netty.");
 
     /** Warns on a machine without an Ethernet interface. The address is used only in channel ids. */
     private static final String MAC_ADDRESS = "io.netty.util.internal.MacAddressUtil";

@@ -72,7 +72,7 @@ final class NodeFramework {
         System.setProperty(STARTING, "true");
         try {
             felix.init();
-            NodeLog.stoppingWhen(() -> felix.getState() == Bundle.STOPPING);
+            NodeLog.stoppingWhen(() -> (felix.getState() & (Bundle.STARTING | Bundle.ACTIVE)) == 0);
             felix.getBundleContext().addServiceListener(logging, LogConfiguration.FILTER);
             var bundles = install(distribution.resolve("system"));
             felix.start();

@@ -166,6 +166,9 @@ class LogDestinationsTest {
         record.setLoggerName("jersey.extensionProvider");
         assertThat(new LibraryNoise(() -> false).isLoggable(record)).isTrue();
         assertThat(new LibraryNoise(() -> true).isLoggable(record)).isFalse();
+        record.setLoggerName("org.apache.felix.http");
+        assertThat(new LibraryNoise(() -> false).isLoggable(record)).isTrue();
+        assertThat(new LibraryNoise(() -> true).isLoggable(record)).isFalse();
         record.setLoggerName("org.eclipse.jetty.server.Server");
         assertThat(new LibraryNoise(() -> true).isLoggable(record)).isTrue();
     }

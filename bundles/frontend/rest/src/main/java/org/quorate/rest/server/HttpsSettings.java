@@ -7,6 +7,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Dictionary;
 import java.util.Hashtable;
 import java.util.HexFormat;
@@ -52,6 +53,7 @@ public final class HttpsSettings {
     private static final String TYPE = "PKCS12";
     private static final int SECRET_BYTES = 24;
     private static final int CHECK_SECONDS = 5;
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(20);
 
     /** Connections that wait to be taken. With Java's 50 many clients that come at once try again after 1, 3 and 7 seconds. */
     private static final int MOST_WAITING = 1024;
@@ -80,6 +82,9 @@ public final class HttpsSettings {
     private Optional<String> shown = Optional.empty();
     private boolean told;
 
+    /** Whether the server may still be starting with the last configuration. */
+    private volatile boolean starting;
+
     /** Looks for the certificate from now on. */
     @Activate
     public HttpsSettings(
@@ -101,12 +106,28 @@ public final class HttpsSettings {
         }
     }
 
-    /** Who makes a certificate just now gives back its lock while there is a tree. */
+    /**
+     * Waits for a certificate update, which must release its lock while the cluster file system is available. Also waits for a server that
+     * is starting, because it needs the key store and the bundles that stop after this one.
+     */
     @Deactivate
     void close() throws IOException, InterruptedException {
         timer.shutdownNow();
         timer.awaitTermination(CHECK_SECONDS, TimeUnit.SECONDS);
+        awaitServerStart();
         Files.deleteIfExists(store);
+    }
+
+    /** The server starts on the thread of Configuration Admin. */
+    private void awaitServerStart() throws InterruptedException {
+        if (starting && !ConfigurationDelivery.await(context, START_TIMEOUT)) {
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "the HTTPS server is still starting after {0} s",
+                    START_TIMEOUT.toSeconds());
+        } else {
+            starting = false;
+        }
     }
 
     private void update() {
@@ -122,6 +143,7 @@ public final class HttpsSettings {
             var fingerprint = certificates.fingerprint(node);
             configure(password);
             shown = fingerprint;
+            awaitServerStart(); // the next update replaces the key store
         } catch (CertificatesException | GeneralSecurityException | IOException e) {
             if (!told) {
                 LOG.log(System.Logger.Level.WARNING, "HTTPS is not available yet: {0}; retrying", e.getMessage());
@@ -181,6 +203,7 @@ public final class HttpsSettings {
             server.put("org.apache.felix.http.host", text.substring(0, colon));
         }
         try (var pause = new WhiteboardPause(context)) {
+            starting = true;
             update(SERVER, server);
             pause.awaitServerStop();
         }
