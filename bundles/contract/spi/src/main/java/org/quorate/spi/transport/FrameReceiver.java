@@ -40,6 +40,14 @@ public interface FrameReceiver {
      */
     default void isStrangerTo(int nodeId, long configVersion) {}
 
+    /**
+     * Returns whether a node has announced that it leaves the ring, and has not tried to join since. Its links are then
+     * expected to go down. Callable from any thread.
+     */
+    default boolean hasLeft(int nodeId) {
+        return false;
+    }
+
     /** Counts a dropped datagram. */
     void dropped(Drop reason);
 

@@ -108,6 +108,11 @@ final class PluginInbox implements FrameReceiver {
     }
 
     @Override
+    public boolean hasLeft(int nodeId) {
+        return ring.hasLeft(nodeId);
+    }
+
+    @Override
     public void dropped(Drop reason) {
         Objects.requireNonNull(reason, "reason");
         add(0, () -> ring.dropped(reason));

@@ -110,6 +110,11 @@ final class ProbedSession implements FrameReceiver {
     }
 
     @Override
+    public boolean hasLeft(int nodeId) {
+        return receiver.hasLeft(nodeId);
+    }
+
+    @Override
     public void dropped(Drop reason) {
         receiver.dropped(reason);
     }

@@ -20,6 +20,7 @@ final class Reception implements FrameReceiver {
     private final RingHost host;
     private final Counters counters;
     private final RemovedNodes removed;
+    private final LeaveNotices leaves = new LeaveNotices();
     private IncompatiblePeers incompatiblePeers;
     private boolean discarding;
     private boolean discardedAny;
@@ -58,7 +59,9 @@ final class Reception implements FrameReceiver {
             return;
         }
         try {
-            host.handle(FrameCodec.decode(bytes));
+            var frame = FrameCodec.decode(bytes);
+            leaves.observe(frame);
+            host.handle(frame);
         } catch (MalformedFrameException e) {
             counters.count(
                     switch (e.kind()) {
@@ -86,6 +89,11 @@ final class Reception implements FrameReceiver {
     @Override
     public void isStrangerTo(int nodeId, long configVersion) {
         removed.isStrangerTo(nodeId, configVersion, System.nanoTime());
+    }
+
+    @Override
+    public boolean hasLeft(int nodeId) {
+        return leaves.hasLeft(nodeId);
     }
 
     @Override
