@@ -325,20 +325,23 @@ public final class LinkSession implements TransportSession, LinkOutput {
     @Override
     public void linkChanged(int nodeId, int link, boolean up, LinkChange why) {
         reached[link] += up ? 1 : -1;
+        boolean left = !up && why != LinkChange.REMOVED && receiver.hasLeft(nodeId);
         LOG.log(
-                up ? Level.INFO : Level.WARNING,
+                up || left ? Level.INFO : Level.WARNING,
                 "{0}: link {1} to node {2} is {3}: {4}",
                 kind.name(),
                 link,
                 Integer.toUnsignedString(nodeId),
                 up ? "up" : "down",
-                switch (why) {
-                    case ANSWERED -> "ping replies received";
-                    case DATA -> "traffic resumed";
-                    case SILENT -> "ping timeout";
-                    case REFUSED -> "the peer is unreachable";
-                    case REMOVED -> "removed from the configuration";
-                });
+                left
+                        ? "the node has left the ring"
+                        : switch (why) {
+                            case ANSWERED -> "ping replies received";
+                            case DATA -> "traffic resumed";
+                            case SILENT -> "ping timeout";
+                            case REFUSED -> "the peer is unreachable";
+                            case REMOVED -> "removed from the configuration";
+                        });
     }
 
     /** Hands what a socket received to the layer. */
