@@ -86,8 +86,16 @@ public final class ApiDocument {
             operation.put(
                     "requestBody", Map.of("required", true, "content", Map.of("application/octet-stream", Map.of())));
         }
-        if (!properties.isEmpty()) {
-            var schema = Map.of("type", "object", "properties", properties, "required", required);
+        if (!properties.isEmpty() || (hasBody && declaration.open())) {
+            var schema = Map.of(
+                    "type",
+                    "object",
+                    "properties",
+                    properties,
+                    "required",
+                    required,
+                    "additionalProperties",
+                    declaration.open());
             operation.put("requestBody", Map.of("content", Map.of(RequestBody.FORM, Map.of("schema", schema))));
         }
         return operation;

@@ -20,9 +20,14 @@ import org.quorate.spi.rest.Field;
  * @param allowed who may call it; absent: {@code root@pam}
  * @param byJoiner present if a join token may call it, too
  * @param upload whether the method reads the body itself
+ * @param open whether the method takes {@link OpenParameters}
  */
 record Declaration(
-        Map<String, Rule> parameters, Optional<Allowed> allowed, Optional<ByJoiner> byJoiner, boolean upload) {
+        Map<String, Rule> parameters,
+        Optional<Allowed> allowed,
+        Optional<ByJoiner> byJoiner,
+        boolean upload,
+        boolean open) {
     /** A character needs at most 9 bytes in a form; the rest is room for the names. */
     private static final int MAX_BYTES_PER_CHAR = 12;
 
@@ -41,7 +46,8 @@ record Declaration(
                 parameters,
                 Optional.ofNullable(method.getAnnotation(Allowed.class)),
                 Optional.ofNullable(method.getAnnotation(ByJoiner.class)),
-                method.isAnnotationPresent(Upload.class));
+                method.isAnnotationPresent(Upload.class),
+                List.of(method.getParameterTypes()).contains(OpenParameters.class));
     }
 
     private static void add(AnnotatedElement element, Class<?> type, Map<String, Rule> parameters) {
@@ -78,12 +84,37 @@ record Declaration(
         return Math.clamp(declared, RequestLimits.MAX_ANONYMOUS_BODY_BYTES, RequestLimits.MAX_BODY_BYTES);
     }
 
+    /** Returns the parameters that the method does not declare. */
+    OpenParameters undeclared(Map<String, List<String>> given) {
+        var values = new TreeMap<String, String>();
+        given.forEach((name, texts) -> {
+            if (!parameters.containsKey(name) && !texts.isEmpty()) {
+                values.put(name, texts.getFirst());
+            }
+        });
+        return OpenParameters.of(values);
+    }
+
+    private Optional<String> undeclaredError(List<String> values) {
+        if (!open) {
+            return Optional.of("is not a parameter of this call");
+        }
+        if (values.size() > 1) {
+            return Optional.of("is specified " + values.size() + " times");
+        }
+        return values.stream()
+                .filter(value -> value.length() > OpenParameters.MAX_VALUE_CHARS)
+                .findFirst()
+                .map(value -> "has " + value.length() + " characters, at most " + OpenParameters.MAX_VALUE_CHARS
+                        + " are allowed");
+    }
+
     /** What is wrong with each parameter; empty if nothing is. */
     Map<String, String> errors(Map<String, List<String>> given) {
         var errors = new TreeMap<String, String>();
         for (var name : given.keySet()) {
             if (!parameters.containsKey(name)) {
-                errors.put(name, "is not a parameter of this call");
+                undeclaredError(given.getOrDefault(name, List.of())).ifPresent(text -> errors.put(name, text));
             }
         }
         parameters.forEach((name, rule) -> {

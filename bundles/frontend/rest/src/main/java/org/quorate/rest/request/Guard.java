@@ -45,7 +45,13 @@ final class Guard implements ContainerRequestFilter {
                     request.getMediaType(), request.getEntityStream(), declaration.maxBodyBytes()));
         }
         given.putAll(path);
+        // Some clients repeat this parameter for each key.
+        given.computeIfPresent(
+                "delete", (_, keys) -> keys.size() > 1 && hasBody ? List.of(String.join(",", keys)) : keys);
         refuse(declaration.errors(given));
+        if (declaration.open()) {
+            request.setProperty(OpenParameters.PROPERTY, declaration.undeclared(given));
+        }
         if (declaration.upload()) {
             RequestLimits.allowUpload(request);
         }
@@ -56,9 +62,10 @@ final class Guard implements ContainerRequestFilter {
                 request.abortWith(answer);
             });
         }
-        if (hasBody) {
+        // A DELETE route may declare a parameter for the query or for the form.
+        if (hasBody || request.getMethod().equals("DELETE")) {
             request.getHeaders().putSingle(HttpHeaders.CONTENT_TYPE, RequestBody.FORM);
-            request.setEntityStream(new ByteArrayInputStream(form));
+            request.setEntityStream(new ByteArrayInputStream(RequestBody.form(given)));
         }
     }
 

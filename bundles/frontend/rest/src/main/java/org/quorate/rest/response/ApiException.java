@@ -13,6 +13,7 @@ public final class ApiException extends WebApplicationException {
 
     private static final int BAD_REQUEST = 400;
     private static final int FORBIDDEN = 403;
+    private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
 
     // A reply may quote the request, but does not grow with it.
@@ -56,6 +57,15 @@ public final class ApiException extends WebApplicationException {
     /** Refuses a caller that lacks a privilege. */
     public static ApiException forbidden(String needed) {
         return new ApiException(FORBIDDEN, "Permission check failed (" + needed + ")");
+    }
+
+    /**
+     * Reports a missing object with status 404 and the message {@code OBJECT does not exist}, which clients look for.
+     *
+     * @param object its kind and name, such as {@code storage 'local'}
+     */
+    public static ApiException notFound(String object) {
+        return new ApiException(NOT_FOUND, object + " does not exist");
     }
 
     /** Refuses a valid request that the state of the cluster does not allow, with status 409. Proxmox VE returns 500 here. */
