@@ -65,9 +65,11 @@ public class DeployTest {
             started.happened();
             assertThat(version()).contains("1.0.0");
         }
-        try (var started = Await.bundle(context, PLUGIN, BundleEvent.STARTED)) {
+        try (var started = Await.bundle(context, PLUGIN, BundleEvent.STARTED);
+                var replaced = Await.bundle(context, PLUGIN, BundleEvent.UNINSTALLED)) {
             put("plugin.jar", plugin(folder.resolve("two.jar"), "1.1.0"));
             started.happened();
+            replaced.happened(); // the old version is kept for a rollback until the new one runs
             assertThat(version()).contains("1.1.0");
         }
         try (var gone = Await.bundle(context, PLUGIN, BundleEvent.UNINSTALLED)) {

@@ -124,11 +124,7 @@ final class RingHost implements Executive.Host {
         this.cpg = new Cpg(self, executive::send);
         this.live = new LiveSettings(this, wire, settings, transports);
         this.replacement = new Replacement(this, wire, live::isUnderWay);
-        this.cmap = new Cmap(
-                executive,
-                configVersion,
-                () -> fatal.accept("totem.config_version of this node is lower than that of the cluster; copy"
-                        + " corosync.conf from a running node, then start again"));
+        this.cmap = new Cmap(executive, configVersion, this::outdated);
         executive.add(cmap);
         executive.add(new Cfg(self, new CfgRequests(fatal, reload), live.changeover()));
         executive.add(cpg);
@@ -382,20 +378,31 @@ final class RingHost implements Executive.Host {
         var said = new CountDownLatch(1);
         await(() -> engines.detachAll(said::countDown));
         await(said);
-        await(() -> {
-            if (started) {
-                sayGoodbye();
-                LockSupport.parkNanos(ONCE_MORE.toNanos());
-                sayGoodbye();
-            }
-            wire.close();
-            running = false;
-        });
+        await(this::leaveRing);
         try {
             thread.join(Duration.ofSeconds(5));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Leaves at once: a shutdown can take seconds, in which the members would start to count this node's vote. */
+    private void outdated() {
+        execute(() -> {
+            leaveRing();
+            fatal.accept("totem.config_version of this node is lower than that of the cluster; copy"
+                    + " corosync.conf from a running node, then start again");
+        });
+    }
+
+    private void leaveRing() {
+        if (started && running) {
+            sayGoodbye();
+            LockSupport.parkNanos(ONCE_MORE.toNanos());
+            sayGoodbye();
+        }
+        wire.close();
+        running = false;
     }
 
     /** A node of corosync discards it if it comes together with the token. */

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -59,6 +60,20 @@ class RingHostTest {
     void stop() {
         processes.forEach(LocalProcess::close);
         hosts.forEach(RingHost::stop);
+    }
+
+    /** If it stayed until its process has stopped, the others would give it its vote and then lose quorum. */
+    @Test
+    void aNodeWithAnOutdatedConfigurationLeavesTheRingWithoutWaitingForItsShutdown() throws Exception {
+        var reason = new CompletableFuture<String>();
+        startNode(1, 2, OptionalLong.of(4), reason::complete);
+        startNode(2, 2, OptionalLong.of(2), reason::complete);
+
+        assertThat(reason).succeedsWithin(DEADLINE).asString().contains("config_version of this node is lower");
+        network.awaitSessions(1);
+        processes.getFirst().send(DEADLINE, text("alone"));
+        recorders.getFirst().awaitMessage("alone");
+        recorders.getFirst().awaitMembers(1);
     }
 
     @Test
@@ -401,37 +416,41 @@ class RingHostTest {
     }
 
     private void startCluster(int count) throws IOException, InterruptedException {
-        var nodes = new ArrayList<TransportSettings.Node>();
         for (int id = 1; id <= count; id++) {
-            nodes.add(new TransportSettings.Node(id, "n" + id, new TreeMap<Integer, InetSocketAddress>()));
-        }
-        for (int id = 1; id <= count; id++) {
-            var host = new RingHost(
-                    new NodeSettings(
-                            1,
-                            RingSettings.of(id, TOKEN_MILLIS, 1500),
-                            new TransportSettings(id, nodes, 1500, 1000, "passive", Optional.empty(), Map.of()),
-                            "memory"),
-                    new RingIdJournal(state, id),
-                    OptionalLong::empty,
-                    message -> {
-                        throw new AssertionError(message);
-                    },
-                    () -> {},
-                    new NamedTransports(Map.of()),
-                    RemovedNodesTest.with(new ArrayList<>()));
-            var recorder = new Recorder();
-            var process = new LocalProcess(host, "test", new GroupMember(id, 42), recorder, () -> {});
-            hosts.add(host);
-            recorders.add(recorder);
-            processes.add(process);
-            host.start();
-            host.use(network, "memory");
-            host.join(process);
+            startNode(id, count, OptionalLong.empty(), message -> {
+                throw new AssertionError(message);
+            });
         }
         for (var recorder : recorders) {
             recorder.awaitMembers(count);
         }
+    }
+
+    private void startNode(int id, int count, OptionalLong configVersion, Consumer<String> fatal) throws IOException {
+        var nodes = new ArrayList<TransportSettings.Node>();
+        for (int node = 1; node <= count; node++) {
+            nodes.add(new TransportSettings.Node(node, "n" + node, new TreeMap<Integer, InetSocketAddress>()));
+        }
+        var host = new RingHost(
+                new NodeSettings(
+                        1,
+                        RingSettings.of(id, TOKEN_MILLIS, 1500),
+                        new TransportSettings(id, nodes, 1500, 1000, "passive", Optional.empty(), Map.of()),
+                        "memory"),
+                new RingIdJournal(state, id),
+                () -> configVersion,
+                fatal,
+                () -> {},
+                new NamedTransports(Map.of()),
+                RemovedNodesTest.with(new ArrayList<>()));
+        var recorder = new Recorder();
+        var process = new LocalProcess(host, "test", new GroupMember(id, 42), recorder, () -> {});
+        hosts.add(host);
+        recorders.add(recorder);
+        processes.add(process);
+        host.start();
+        host.use(network, "memory");
+        host.join(process);
     }
 
     private static void send(LocalProcess process, int count) {
