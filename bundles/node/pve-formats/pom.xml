@@ -20,5 +20,9 @@
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.spi</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -5,9 +5,9 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -23,12 +23,11 @@ public final class DatacenterConfig {
     /** The path in the cluster file system. */
     public static final String FILE = "datacenter.cfg";
 
+    /** All options of Proxmox VE, with the types of its API. */
+    public static final KeySchema SCHEMA = DatacenterSchema.OPTIONS;
+
     private static final Pattern KEY = Pattern.compile("[a-z][a-z0-9_-]*");
     private static final String VALUE = "[^,;#\\s]+";
-    private static final Map<String, PropertyString> FORMATS = Map.of(
-            "ha", new PropertyString("", Set.of(), Set.of("shutdown_policy")),
-            "migration", new PropertyString("type", Set.of(), Set.of("network")),
-            "next-id", new PropertyString("", Set.of(), Set.of("lower", "upper")));
 
     private record Option(int index, String key, String value) {}
 
@@ -47,7 +46,7 @@ public final class DatacenterConfig {
             }
             var key = line.substring(0, Math.max(line.indexOf(':'), 0));
             if (!KEY.matcher(key).matches()) {
-                report(index, "expected 'KEY: VALUE' without indentation");
+                report(index, "expected 'KEY: VALUE' without indentation" + hint(line, key));
                 continue;
             }
             var option = new Option(index, key, line.substring(key.length() + 1).strip());
@@ -56,7 +55,7 @@ public final class DatacenterConfig {
             if (first != null) {
                 report(index, key + " is already set in line " + first + "; remove one of the lines");
             }
-            validate(option);
+            SCHEMA.problem(key, option.value()).ifPresent(message -> report(option.index(), message));
         }
     }
 
@@ -65,15 +64,11 @@ public final class DatacenterConfig {
         return new DatacenterConfig(content.clone());
     }
 
-    private void validate(Option option) {
-        var format = FORMATS.get(option.key());
-        try {
-            if (format != null) {
-                format.parse(option.value());
-            }
-        } catch (FormatException e) {
-            report(option.index(), option.key() + ": " + e.getMessage());
-        }
+    private static String hint(String line, String key) {
+        var invisible = InvisibleCharacters.hint(line);
+        return invisible.isEmpty() && !key.equals(key.toLowerCase(Locale.ROOT))
+                ? Spelling.hint(key, SCHEMA.keys())
+                : invisible;
     }
 
     private void report(int index, String message) {
@@ -90,6 +85,11 @@ public final class DatacenterConfig {
         var values = new TreeMap<String, String>();
         options.forEach(option -> values.put(option.key(), option.value()));
         return Collections.unmodifiableSortedMap(values);
+    }
+
+    /** Returns the {@linkplain KeySchema#typed typed values} of the options. */
+    public Map<String, Object> typedOptions() {
+        return SCHEMA.typed(options());
     }
 
     /** Returns what happens to HA services when a node shuts down. The default is {@code conditional}. */

@@ -78,8 +78,8 @@ public record PropertyString(String defaultKey, Set<String> required, Set<String
         }
         for (var value : values.entrySet()) {
             if (!known.contains(value.getKey())) {
-                throw new FormatException(
-                        "unknown key '" + value.getKey() + "'; valid keys are " + String.join(", ", known));
+                throw new FormatException("unknown key '" + value.getKey() + "'; valid keys are "
+                        + String.join(", ", known) + Spelling.hint(value.getKey(), known));
             }
             if (value.getValue().isEmpty()) {
                 throw new FormatException(value.getKey() + " needs a value");

@@ -53,6 +53,11 @@ public final class SectionFile {
         return new SectionFile(file, syntax, text.getBytes(UTF_8));
     }
 
+    /** Returns the path that problem reports name. */
+    public String path() {
+        return file;
+    }
+
     /** Returns the sections in file order. */
     public List<Section> sections() {
         return List.copyOf(sections.values());

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -57,7 +58,7 @@ final class SectionParser {
         var type = line.substring(0, Math.max(colon, 0));
         var name = line.substring(colon + 1).strip();
         if (!syntax.isHeader(type, name)) {
-            report(number, "expected 'TYPE: NAME' or an indented 'KEY VALUE'");
+            invalidHeader(number, type, name);
             return;
         }
         var identity = syntax.identity(type, name);
@@ -69,11 +70,30 @@ final class SectionParser {
         inSection = true;
     }
 
+    /** A header that is only misspelled ends the previous section, which would otherwise receive its keys. */
+    private void invalidHeader(int number, String type, String name) {
+        var intended = InvisibleCharacters.remove(type).strip().toLowerCase(Locale.ROOT);
+        boolean misspelled =
+                syntax.isHeader(intended, InvisibleCharacters.remove(name).strip());
+        inSection &= !misspelled;
+        var hint = InvisibleCharacters.hint(type + name);
+        report(
+                number,
+                "expected 'TYPE: NAME' or an indented 'KEY VALUE'"
+                        + (misspelled && hint.isEmpty() ? "; did you mean '" + intended + ":'?" : hint));
+    }
+
     private void property(int number, String line) {
         var parts = WHITE_SPACE.split(line, 2);
         var key = parts[0];
         if (!syntax.isKey(key)) {
-            report(number, "expected 'KEY VALUE'");
+            var intended = key.toLowerCase(Locale.ROOT).replaceFirst(":$", "");
+            report(
+                    number,
+                    "expected 'KEY VALUE'"
+                            + (syntax.isKey(intended)
+                                    ? "; did you mean " + intended + "?"
+                                    : InvisibleCharacters.hint(line)));
         } else if (drafts.isEmpty()) {
             report(number, "expected a 'TYPE: NAME' line before this key");
         } else if (!inSection) {
