@@ -17,6 +17,13 @@ public interface Inventory {
     List<Guest> guests(Caller caller);
 
     /**
+     * Returns one guest, without checking privileges.
+     *
+     * @throws IllegalStateException if the guest list cannot be read
+     */
+    Optional<Guest> guest(long id);
+
+    /**
      * Returns the IDs of all guests.
      *
      * @throws IllegalStateException if the guest list cannot be read

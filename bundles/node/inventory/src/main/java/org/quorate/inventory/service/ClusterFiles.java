@@ -33,10 +33,14 @@ record ClusterFiles(ClusterTree tree) {
     }
 
     String text(String path) {
+        return new String(bytes(path), UTF_8);
+    }
+
+    byte[] bytes(String path) {
         try {
-            return new String(tree.content(path), UTF_8);
+            return tree.content(path);
         } catch (TreeException e) {
-            return "";
+            return new byte[0];
         }
     }
 

@@ -51,6 +51,11 @@ public final class ClusterInventory implements Inventory {
     }
 
     @Override
+    public Optional<Guest> guest(long id) {
+        return reader().guest(id);
+    }
+
+    @Override
     public List<Storage> storages(Caller caller) {
         return reader().storages(caller);
     }

@@ -2,9 +2,9 @@ package org.quorate.inventory.service;
 
 import jakarta.json.JsonObject;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
+import org.quorate.pve.formats.GuestConfig;
+import org.quorate.pve.formats.GuestType;
 
 /**
  * The configuration file of a guest, as listed in {@code .vmlist}.
@@ -12,8 +12,6 @@ import java.util.regex.Pattern;
  * @param type {@code qemu} or {@code lxc}
  */
 record GuestFile(long id, String node, String type) {
-    private static final Pattern OPTION = Pattern.compile("([a-z][a-z0-9_]*): *(.*?) *");
-
     /** Lists all guests in ascending order of their IDs. */
     static List<GuestFile> list(ClusterFiles files) {
         var guests = new TreeMap<Long, GuestFile>();
@@ -31,21 +29,10 @@ record GuestFile(long id, String node, String type) {
         return List.copyOf(guests.values());
     }
 
-    /** Returns the options of the current configuration, without snapshots. A container's {@code hostname} is returned as {@code name}. */
-    Map<String, String> options(ClusterFiles files) {
-        var options = new TreeMap<String, String>();
-        files.text("nodes/" + node + (type.equals("qemu") ? "/qemu-server/" : "/lxc/") + id + ".conf")
-                .lines()
-                .takeWhile(line -> !line.startsWith("["))
-                .map(OPTION::matcher)
-                .filter(option -> option.matches())
-                .forEach(option ->
-                        options.put(option.group(1).equals("hostname") ? "name" : option.group(1), option.group(2)));
-        return options;
-    }
-
-    /** Returns the guest's ID as an HA resource. */
-    String haId() {
-        return (type.equals("qemu") ? "vm:" : "ct:") + id;
+    /** Reads the file. It is empty if the guest has been removed or moved since it was listed. */
+    GuestConfig config(ClusterFiles files) {
+        var guestType = GuestType.of(type);
+        var path = guestType.path(node, id);
+        return GuestConfig.parse(path, guestType, files.bytes(path));
     }
 }

@@ -45,10 +45,18 @@ record ResourceReader(ClusterFiles files, UserConfig accounts, Measurements meas
                 .toList();
     }
 
+    Optional<Guest> guest(long id) {
+        return GuestFile.list(files).stream()
+                .filter(guest -> guest.id() == id)
+                .findFirst()
+                .map(guest -> guest(guest, poolsOfGuests(), managerStatus(files, "service_status")));
+    }
+
     private Guest guest(GuestFile guest, Map<Long, String> pools, JsonObject services) {
         var metrics = Measurements.current(measured.ofGuest(Long.toString(guest.id())), isOnline(guest.node()));
-        var options = guest.options(files);
-        var haState = services.get(guest.haId()) instanceof JsonObject service && service.containsKey("state")
+        var config = guest.config(files);
+        var haState = services.get(config.type().haId(guest.id())) instanceof JsonObject service
+                        && service.containsKey("state")
                 ? Optional.of(service.getString("state", UNKNOWN))
                 : Optional.<String>empty();
         return new Guest(
@@ -56,10 +64,10 @@ record ResourceReader(ClusterFiles files, UserConfig accounts, Measurements meas
                 guest.type(),
                 guest.node(),
                 metrics.getOrDefault("status", UNKNOWN).toString(),
-                Optional.ofNullable(options.get("name")),
-                Optional.ofNullable(options.get("template")).map("1"::equals),
-                Optional.ofNullable(options.get("lock")),
-                Optional.ofNullable(options.get("tags")),
+                config.name(),
+                config.current().flag("template"),
+                config.current().text("lock"),
+                config.current().text("tags"),
                 Optional.ofNullable(pools.get(guest.id())),
                 haState,
                 metrics);
