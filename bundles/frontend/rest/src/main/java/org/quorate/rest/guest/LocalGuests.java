@@ -24,6 +24,7 @@ record LocalGuests(GuestType type, String node, Inventory inventory, ClusterTree
     private static final String HA_RESOURCES = "ha/resources.cfg";
     private static final List<String> USAGE =
             List.of("cpu", "mem", "disk", "uptime", "netin", "netout", "diskread", "diskwrite");
+    private static final int NOT_FOUND = 404;
     private static final int NOT_IMPLEMENTED = 501;
 
     LocalGuests(GuestType type, String node, Inventory inventory, ClusterTree tree) {
@@ -64,7 +65,7 @@ record LocalGuests(GuestType type, String node, Inventory inventory, ClusterTree
         }
         var snapshot = config.snapshots().get(view.snapshot);
         if (snapshot == null) {
-            throw new ApiException(404, "snapshot '" + view.snapshot + "' of guest " + vmid + " does not exist");
+            throw ApiException.notFound("snapshot '" + view.snapshot + "' of guest " + vmid);
         }
         return GuestReplies.config(config, snapshot);
     }
@@ -103,7 +104,8 @@ record LocalGuests(GuestType type, String node, Inventory inventory, ClusterTree
                 .guest(vmid)
                 .map(guest -> "; use /nodes/" + guest.node() + "/" + guest.type() + "/" + vmid)
                 .orElse("");
-        return new ApiException(404, "Configuration file '" + type.path(node, vmid) + "' does not exist" + elsewhere);
+        return new ApiException(
+                NOT_FOUND, "Configuration file '" + type.path(node, vmid) + "' does not exist" + elsewhere);
     }
 
     /** Returns the published state, such as {@code paused}. Without one, checks whether the guest has a process. */

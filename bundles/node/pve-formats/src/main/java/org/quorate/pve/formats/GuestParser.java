@@ -74,14 +74,15 @@ final class GuestParser {
         } else if (setting.matches()) {
             set(setting.group(1), setting.group(2));
         } else if (!text.isEmpty()) {
-            report("expected 'KEY: VALUE'; the line is ignored");
+            report("expected 'KEY: VALUE'; the line is ignored" + InvisibleCharacters.hint(text));
         }
     }
 
     private void open(String text) {
         var header = HEADER.matcher(text);
         if (!header.matches()) {
-            report("expected '[NAME]' with letters, digits, '-' and '_'; the section is ignored");
+            report("expected '[NAME]' with letters, digits, '-' and '_'; the section is ignored"
+                    + InvisibleCharacters.hint(text));
             section = new Draft(text);
             return;
         }
@@ -102,25 +103,27 @@ final class GuestParser {
         } else if (section.name.startsWith(SPECIAL) || (section.name.equals(PENDING) && key.equals(DELETE))) {
             put(key, value);
         } else if (!GuestKeys.names(type).contains(key)) {
-            reject(key, value, "unknown key '" + key + "'");
+            reject(key, value, "unknown key '" + key + "'", Spelling.hint(key, GuestKeys.names(type)));
         } else if (value.isEmpty()) {
             report(key + " has no value; the line is ignored");
         } else {
             try {
                 put(key, GuestKeys.convert(type, key, value));
+                InvisibleCharacters.find(value)
+                        .ifPresent(name -> report(key + " contains the invisible character " + name + "; remove it"));
             } catch (FormatException e) {
-                reject(key, value, String.valueOf(e.getMessage()));
+                reject(key, value, String.valueOf(e.getMessage()), InvisibleCharacters.hint(value));
             }
         }
     }
 
     /** Reports an invalid setting. As in Proxmox VE, a container keeps it and a virtual machine does not. */
-    private void reject(String key, String value, String problem) {
+    private void reject(String key, String value, String problem, String hint) {
         if (type == GuestType.LXC) {
-            report(problem + "; the value is listed as text and has no effect");
+            report(problem + "; the value is listed as text and has no effect" + hint);
             put(key, value);
         } else {
-            report(problem + "; the line is ignored");
+            report(problem + "; the line is ignored" + hint);
         }
     }
 
