@@ -377,7 +377,7 @@ class RestApiTest {
     private void manageAccounts(ApiClient api) throws IOException, InterruptedException {
         expect(200, "null", api.call("POST", "access/groups", "groupid=ops&comment=on%20call"));
         expect(200, "null", api.call("POST", "access/users", "userid=joe@pve&password=secret5&groups=ops"));
-        expect(400, "there is no group none", api.call("PUT", "access/users/joe@pve", "groups=none"));
+        expect(400, "group none does not exist", api.call("PUT", "access/users/joe@pve", "groups=none"));
         expect(400, "already exists", api.call("POST", "access/users", "userid=joe@pve"));
         expect(200, "null", api.call("PUT", "access/acl", "path=/&groups=ops&roles=PVEAuditor,PVEUserAdmin"));
         expect(200, "\"ugid\":\"ops\"", api.call("GET", "access/acl", ""));

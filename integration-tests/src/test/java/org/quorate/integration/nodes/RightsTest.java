@@ -190,7 +190,7 @@ class RightsTest {
                     .toList()) {
                 var response = call(as(caller), row.method() + " " + row.path(), row.form());
                 var expected =
-                        row.admits(caller) ? Set.of(200, 400, 409) : Set.of(caller.equals(ANONYMOUS) ? 401 : 403);
+                        row.admits(caller) ? Set.of(200, 400, 404, 409) : Set.of(caller.equals(ANONYMOUS) ? 401 : 403);
                 if (!expected.contains(response.statusCode())) {
                     wrong.add("%s: %s %s %s: %d %s\n"
                             .formatted(
@@ -243,7 +243,7 @@ class RightsTest {
         expect(200, as("plain"), "PUT access/password", change + "&" + CONFIRM);
         expect(400, as("root"), "PUT access/password", "userid=dir@corp&password=secret5");
         expect(400, as("root"), "POST access/users", "userid=dir2@corp&password=secret5");
-        expect(400, as("root"), "GET access/users/dir2@corp", "");
+        expect(404, as("root"), "GET access/users/dir2@corp", "");
     }
 
     @Test

@@ -11,8 +11,23 @@ public interface Accounts {
     /** Returns the current content of {@code user.cfg}. */
     UserConfig present();
 
-    /** Returns the privileges of the built-in roles, by role name. */
+    /**
+     * Returns the privileges of the built-in roles, by role name. A role that was not built into release 0.1.0 is omitted while
+     * {@code user.cfg} defines a role of that name, because that definition applies.
+     */
     Map<String, Set<String>> knownRoles();
+
+    /**
+     * Returns the effective privileges of a user or token on an ACL path, each with whether it also applies below the path. Only
+     * privileges that some role names are listed.
+     */
+    Map<String, Boolean> privileges(String userOrToken, String path);
+
+    /**
+     * Returns the effective privileges of a user or token by ACL path. It covers the top-level paths, the paths of all ACL entries
+     * and the members of pools, and omits paths without a privilege.
+     */
+    Map<String, Map<String, Boolean>> privileges(String userOrToken);
 
     /**
      * Changes {@code user.cfg} under a cluster-wide lock, and deletes the passwords and secrets of removed users and

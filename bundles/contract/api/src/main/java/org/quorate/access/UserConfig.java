@@ -1,11 +1,11 @@
 package org.quorate.access;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -15,11 +15,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The content of {@code user.cfg}: lines of colon-separated fields, where the first field is the line's type. Unknown
- * lines are preserved. Immutable.
+ * The content of {@code user.cfg}: lines of colon-separated fields, where the first field is the line's type. Of several
+ * lines with one ID, the last applies. An edit preserves the bytes of all other lines. Immutable.
  */
 public final class UserConfig {
     /** The superuser, which exists without an entry. */
@@ -46,7 +47,13 @@ public final class UserConfig {
     private static final String RULE = "acl";
     private static final Map<String, String> FIELDS_OF_ROOT = Map.of("enable", "1", "expire", "0");
 
-    private final List<String> lines;
+    private static final String BYTE_ORDER_MARK = "\u00EF\u00BB\u00BF";
+    private static final Pattern LINE = Pattern.compile("(?!\\z)([^\\r\\n]*)(\\r\\n|\\r|\\n|\\z)");
+
+    /** The bytes of the byte order mark, if the file has one. */
+    private final String prefix;
+
+    private final List<UserConfigLine> lines;
 
     /** The type of an entry. */
     public enum Kind {
@@ -65,6 +72,11 @@ public final class UserConfig {
 
         Kind(String... fields) {
             this.fields = List.of(fields);
+        }
+
+        /** Returns the names of the fields that follow the ID, in file order. */
+        public List<String> fields() {
+            return fields;
         }
 
         private String word() {
@@ -102,22 +114,40 @@ public final class UserConfig {
         return user.substring(user.lastIndexOf('@') + 1);
     }
 
-    private UserConfig(List<String> lines) {
+    private UserConfig(String prefix, List<UserConfigLine> lines) {
+        this.prefix = prefix;
         this.lines = List.copyOf(lines);
     }
 
     /** Parses any text. Invalid lines grant nothing. */
     public static UserConfig parse(String text) {
-        return new UserConfig(text.replaceFirst("^\uFEFF", "").lines().toList());
+        return parse(text.getBytes(UTF_8));
     }
 
-    /** Returns the content of the file. */
+    /** Parses any content. Invalid lines grant nothing. */
+    public static UserConfig parse(byte[] content) {
+        var raw = new String(content, ISO_8859_1);
+        var prefix = raw.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : "";
+        return new UserConfig(
+                prefix,
+                LINE.matcher(raw.substring(prefix.length()))
+                        .results()
+                        .map(line -> UserConfigLine.of(line.group(1), line.group(2)))
+                        .toList());
+    }
+
+    /** Returns the content of the file as text. To write the file, use {@link #bytes}. */
     public String text() {
-        return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+        return new String(bytes(), UTF_8);
     }
 
-    private static String[] fields(String line) {
-        return Arrays.stream(line.strip().split(":", -1)).map(String::strip).toArray(String[]::new);
+    /** Returns the content of the file. Every line is terminated; new lines end as the first line does. */
+    public byte[] bytes() {
+        var usual = !lines.isEmpty() && lines.getFirst().ending().equals("\r\n") ? "\r\n" : "\n";
+        return lines.stream()
+                .map(line -> line.raw() + (line.ending().isEmpty() ? usual : line.ending()))
+                .collect(Collectors.joining("", prefix, ""))
+                .getBytes(ISO_8859_1);
     }
 
     /** Returns all entries of a type by ID, each with its fields by name. An omitted field is empty. */
@@ -127,16 +157,37 @@ public final class UserConfig {
             entries.put(ROOT, complete(kind, FIELDS_OF_ROOT));
         }
         for (var line : lines) {
-            var fields = fields(line);
-            if (fields.length > 1 && fields[0].equals(kind.word())) {
+            if (isOf(line, kind)) {
                 var values = new LinkedHashMap<String, String>();
                 for (int i = 0; i < kind.fields.size(); i++) {
-                    values.put(kind.fields.get(i), i + 2 < fields.length ? decoded(fields[i + 2]) : "");
+                    values.put(kind.fields.get(i), line.value(i + 2));
                 }
-                entries.put(fields[1], values);
+                entries.put(line.field(1), values);
             }
         }
         return entries;
+    }
+
+    /** Returns the valid pools by name, with their valid members. A guest belongs to the first pool that lists it. */
+    public SortedMap<String, Pool> pools() {
+        var definitions = new LinkedHashMap<String, UserConfigLine>();
+        lines.stream()
+                .filter(line -> isOf(line, Kind.POOL) && line.field(1).matches(Pool.NAME))
+                .forEach(line -> definitions.put(line.field(1), line));
+        var pools = new TreeMap<String, Pool>();
+        var assigned = new HashSet<Long>();
+        definitions.forEach((name, line) -> {
+            var guests = words(line.value(3)).stream()
+                    .filter(id -> id.matches(Pool.GUEST))
+                    .map(Long::valueOf)
+                    .filter(id -> !assigned.contains(id))
+                    .collect(Collectors.toSet());
+            assigned.addAll(guests);
+            var storages = words(line.value(4));
+            storages.removeIf(storage -> !storage.matches(Pool.STORAGE));
+            pools.put(name, new Pool(name, line.value(2), guests, storages));
+        });
+        return pools;
     }
 
     private static Map<String, String> complete(Kind kind, Map<String, String> values) {
@@ -150,13 +201,12 @@ public final class UserConfig {
         return lines.stream().flatMap(line -> rules(line).stream()).toList();
     }
 
-    private static List<Rule> rules(String line) {
-        var fields = fields(line);
+    private static List<Rule> rules(UserConfigLine line) {
         var rules = new ArrayList<Rule>();
-        if (fields.length > 4 && fields[0].equals(RULE)) {
-            for (var subject : words(fields[3])) {
-                for (var role : words(fields[4])) {
-                    rules.add(new Rule(fields[1].equals("1"), fields[2], subject, role));
+        if (line.field(0).equals(RULE)) {
+            for (var subject : words(line.field(3))) {
+                for (var role : words(line.field(4))) {
+                    rules.add(new Rule(line.field(1).equals("1"), line.field(2), subject, role));
                 }
             }
         }
@@ -174,39 +224,32 @@ public final class UserConfig {
 
     /** Returns a copy with an entry added or replaced. Omitted fields are empty. */
     public UserConfig with(Kind kind, String id, Map<String, String> values) {
-        var fields = complete(kind, values).values().stream()
-                .map(UserConfig::encoded)
-                .collect(Collectors.joining(":"));
-        return with(line -> isOf(line, kind, id), List.of(kind.word() + ":" + id + ":" + fields + ":"));
+        var next = new ArrayList<>(lines);
+        var previous = lines.stream().filter(line -> isOf(line, kind, id)).toList();
+        var line = previous.isEmpty() ? UserConfigLine.ofText(kind.word() + ":" + id) : previous.getLast();
+        int position = previous.isEmpty() ? lines.size() : lines.indexOf(previous.getFirst());
+        next.removeAll(previous);
+        next.add(position, line.withValues(List.copyOf(complete(kind, values).values())));
+        return new UserConfig(prefix, next);
     }
 
-    private static boolean isOf(String line, Kind kind, String id) {
-        var fields = fields(line);
-        return fields.length > 1 && fields[0].equals(kind.word()) && fields[1].equals(id);
+    private static boolean isOf(UserConfigLine line, Kind kind) {
+        return line.fields().size() > 1 && line.field(0).equals(kind.word());
     }
 
-    private UserConfig with(Predicate<String> replaced, Collection<String> added) {
-        var next = new ArrayList<String>();
-        boolean isAdded = false;
-        for (var line : lines) {
-            if (!replaced.test(line)) {
-                next.add(line);
-            } else if (!isAdded) {
-                next.addAll(added);
-                isAdded = true;
-            }
-        }
-        if (!isAdded) {
-            next.addAll(added);
-        }
-        return new UserConfig(next);
+    private static boolean isOf(UserConfigLine line, Kind kind, String id) {
+        return isOf(line, kind) && line.field(1).equals(id);
     }
 
     /** Returns a copy without an entry and its ACL entries, tokens and group memberships. */
     public UserConfig without(Kind kind, String id) {
-        var subject = kind == Kind.GROUP ? GROUP + id : id;
-        var next = with(line -> isOf(line, kind, id), List.of())
-                .withRules(rule -> !(kind == Kind.ROLE ? rule.role() : rule.subject()).equals(subject));
+        var others = lines.stream().filter(line -> !isOf(line, kind, id)).toList();
+        var next = new UserConfig(prefix, others).withRules(rule -> switch (kind) {
+            case USER, TOKEN -> !rule.subject().equals(id);
+            case GROUP -> !rule.subject().equals(GROUP + id);
+            case ROLE -> !rule.role().equals(id);
+            case POOL -> !rule.path().equals(Pool.pathOf(id));
+        });
         if (kind == Kind.USER) {
             for (var token : next.entries(Kind.TOKEN).keySet()) {
                 next = token.startsWith(id + TOKEN) ? next.without(Kind.TOKEN, token) : next;
@@ -236,7 +279,7 @@ public final class UserConfig {
         var next = without(rule).lines;
         var all = new ArrayList<>(next);
         all.add(line(rule));
-        return new UserConfig(all);
+        return new UserConfig(prefix, all);
     }
 
     /** Returns a copy without an ACL entry, regardless of its propagation. */
@@ -248,7 +291,7 @@ public final class UserConfig {
 
     /** Filters the ACL. A line that is kept only in part is rewritten as one line per entry. */
     private UserConfig withRules(Predicate<Rule> stays) {
-        var next = new ArrayList<String>();
+        var next = new ArrayList<UserConfigLine>();
         for (var line : lines) {
             var rules = rules(line);
             if (rules.stream().allMatch(stays)) {
@@ -257,30 +300,11 @@ public final class UserConfig {
                 rules.stream().filter(stays).map(UserConfig::line).forEach(next::add);
             }
         }
-        return new UserConfig(next);
+        return new UserConfig(prefix, next);
     }
 
-    private static String line(Rule rule) {
-        return "%s:%d:%s:%s:%s:".formatted(RULE, rule.propagates() ? 1 : 0, rule.path(), rule.subject(), rule.role());
-    }
-
-    // ---- field encoding
-
-    private static String decoded(String field) {
-        try {
-            return field.contains("%") ? URLDecoder.decode(field.replace("+", "%2B"), UTF_8) : field;
-        } catch (IllegalArgumentException e) {
-            return field; // edited manually, with an unescaped percent sign
-        }
-    }
-
-    /** Percent-encodes field separators, control characters and non-ASCII bytes. */
-    private static String encoded(String value) {
-        var text = new StringBuilder();
-        for (byte next : value.getBytes(UTF_8)) {
-            boolean plain = next >= ' ' && next < 0x7f && next != ':' && next != '%';
-            text.append(plain ? String.valueOf((char) next) : "%%%02X".formatted(next));
-        }
-        return text.toString();
+    private static UserConfigLine line(Rule rule) {
+        return UserConfigLine.ofText(
+                String.join(":", RULE, rule.propagates() ? "1" : "0", rule.path(), rule.subject(), rule.role(), ""));
     }
 }

@@ -60,7 +60,7 @@ public final class AccessResource {
     @GET
     @Allowed(Allowed.USERS)
     public List<Child> index() {
-        return Stream.of("users", "groups", "roles", "acl", "domains", "ticket", "password")
+        return Stream.of("users", "groups", "roles", "acl", "domains", "ticket", "password", "permissions")
                 .map(Child::new)
                 .toList();
     }
@@ -89,7 +89,7 @@ public final class AccessResource {
         }
         var realm = DomainsConfig.parse(domains()).realms().get(name);
         if (realm == null) {
-            throw ApiException.invalid("realm", "there is no realm " + name);
+            throw Edits.missing("realm", name);
         }
         var shown = new TreeMap<>(realm.properties());
         shown.keySet().removeAll(SECRETS);
@@ -135,7 +135,7 @@ public final class AccessResource {
             rights.requireRealm(user);
         }
         if (!file.entries(Kind.USER).containsKey(user)) {
-            throw ApiException.invalid("userid", "there is no user " + user);
+            throw Edits.missing("user", user);
         }
         rights.requireStoredPassword(user);
         Edits.checkPassword(password);

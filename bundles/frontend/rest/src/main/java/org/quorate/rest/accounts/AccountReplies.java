@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.quorate.access.Pool;
+import org.quorate.rest.resource.ResourceReply;
 import org.quorate.rest.response.Inline;
 import org.quorate.rest.response.JsonName;
 import org.quorate.rest.response.Numeric;
@@ -85,6 +87,14 @@ public final class AccountReplies {
 
     /** An ACL entry; {@code type} is {@code user}, {@code group} or {@code token}. */
     public record AclEntry(String path, String ugid, String type, String roleid, boolean propagate) implements Reply {}
+
+    /** A pool. Its members are present when one pool is requested. */
+    public record PoolReply(String poolid, Optional<String> comment, Optional<List<ResourceReply>> members)
+            implements Reply {
+        static PoolReply of(Pool pool, Optional<List<ResourceReply>> members) {
+            return new PoolReply(pool.name(), Optional.of(pool.comment()).filter(text -> !text.isEmpty()), members);
+        }
+    }
 
     private static Optional<String> text(Map<String, String> fields, String name) {
         return Optional.ofNullable(fields.get(name)).filter(value -> !value.isEmpty());

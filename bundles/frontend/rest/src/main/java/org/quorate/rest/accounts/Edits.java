@@ -26,6 +26,10 @@ final class Edits {
         }
     }
 
+    static ApiException missing(String kind, String id) {
+        return ApiException.notFound(kind + " '" + id + "'");
+    }
+
     /** Before anything is changed. */
     static void checkPassword(String password) {
         int length = password.getBytes(UTF_8).length;

@@ -76,7 +76,7 @@ public final class GroupsResource {
     private static Map<String, String> fields(UserConfig file, String group) {
         var fields = file.entries(Kind.GROUP).get(group);
         if (fields == null) {
-            throw ApiException.invalid("groupid", "there is no group " + group);
+            throw Edits.missing("group", group);
         }
         return fields;
     }

@@ -1,5 +1,6 @@
 package org.quorate.rest.accounts;
 
+import org.quorate.access.Pool;
 import org.quorate.access.UserConfig;
 
 /** What the ids in {@code user.cfg} may be. */
@@ -12,6 +13,9 @@ final class Names {
     static final String PLAIN_RULE = "letters, digits, dots, hyphens and underscores";
     static final String LIST = "[^:\\s]*";
     static final String LIST_RULE = "a comma-separated list of names";
+    static final String POOL = Pool.NAME;
+    static final String POOL_RULE =
+            "up to three names of letters, digits, dots, hyphens and underscores, separated by slashes";
     static final String PATH = "/[A-Za-z0-9._/-]*";
     static final String PATH_RULE = "an absolute path, such as / or /nodes/n1";
 

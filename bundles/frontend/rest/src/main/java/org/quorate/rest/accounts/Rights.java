@@ -48,7 +48,7 @@ record Rights(Accounts accounts, Caller caller) {
         return caller.getName().equals(user);
     }
 
-    private void require(String privilege, String path) {
+    void require(String privilege, String path) {
         if (!caller.may(privilege, path)) {
             refuse(privilege + " on " + path);
         }

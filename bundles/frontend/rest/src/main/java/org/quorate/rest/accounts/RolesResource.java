@@ -48,12 +48,15 @@ public final class RolesResource {
     @Allowed(Allowed.USERS)
     public List<Role> list() {
         var roles = new ArrayList<Role>();
-        accounts.knownRoles()
-                .forEach((role, privileges) ->
-                        roles.add(new Role(role, String.join(",", new TreeSet<>(privileges)), true)));
-        accounts.present()
-                .entries(Kind.ROLE)
-                .forEach((role, fields) -> roles.add(new Role(role, fields.getOrDefault(PRIVILEGES, ""), false)));
+        var builtIn = accounts.knownRoles();
+        builtIn.forEach(
+                (role, privileges) -> roles.add(new Role(role, String.join(",", new TreeSet<>(privileges)), true)));
+        accounts.present().entries(Kind.ROLE).forEach((role, fields) -> {
+            if (!builtIn.containsKey(role)) {
+                roles.add(
+                        new Role(role, String.join(",", UserConfig.words(fields.getOrDefault(PRIVILEGES, ""))), false));
+            }
+        });
         return roles;
     }
 
@@ -78,9 +81,12 @@ public final class RolesResource {
         });
     }
 
-    private static UserConfig mustHave(UserConfig file, String role) {
+    private UserConfig mustHave(UserConfig file, String role) {
+        if (accounts.knownRoles().containsKey(role)) {
+            throw ApiException.invalid("roleid", "role " + role + " is built in and cannot be changed");
+        }
         if (!file.entries(Kind.ROLE).containsKey(role)) {
-            throw ApiException.invalid("roleid", "there is no role " + role + " that can be changed");
+            throw Edits.missing("role", role);
         }
         return file;
     }

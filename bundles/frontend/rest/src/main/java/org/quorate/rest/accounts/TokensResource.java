@@ -62,7 +62,7 @@ public final class TokensResource {
     private static Map<String, String> fields(UserConfig file, String id) {
         var fields = file.entries(Kind.TOKEN).get(id);
         if (fields == null) {
-            throw ApiException.invalid("tokenid", "there is no token " + id);
+            throw Edits.missing("token", id);
         }
         return fields;
     }
@@ -101,7 +101,7 @@ public final class TokensResource {
         rights.change(present -> {
             rights.requireIssue(present, id);
             if (!present.entries(Kind.USER).containsKey(user)) {
-                throw ApiException.invalid("userid", "there is no user " + user);
+                throw Edits.missing("user", user);
             }
             if (present.entries(Kind.TOKEN).containsKey(id)) {
                 throw ApiException.invalid("tokenid", "already exists");

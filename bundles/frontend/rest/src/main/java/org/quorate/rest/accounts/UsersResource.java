@@ -133,7 +133,7 @@ public final class UsersResource {
         var known = file.entries(Kind.GROUP);
         for (var group : groups) {
             if (!known.containsKey(group)) {
-                throw ApiException.invalid("groups", "there is no group " + group);
+                throw ApiException.invalid("groups", "group " + group + " does not exist");
             }
         }
         if (also) {
@@ -145,7 +145,7 @@ public final class UsersResource {
     private static Map<String, String> fields(UserConfig file, String user) {
         var fields = file.entries(Kind.USER).get(user);
         if (fields == null) {
-            throw ApiException.invalid("userid", "there is no user " + user);
+            throw Edits.missing("user", user);
         }
         return fields;
     }

@@ -43,7 +43,7 @@ public final class ApiDocument {
     }
 
     private static String part(@Nullable Path path) {
-        return path == null ? "" : "/" + path.value().replaceAll("^/|/$", "");
+        return path == null ? "" : "/" + path.value().replaceAll("^/|/$", "").replaceAll(":[^{}]*}", "}");
     }
 
     private static Map<String, Object> operation(String method, String path, Declaration declaration, Type returnType) {

@@ -1,7 +1,5 @@
 package org.quorate.access.users;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -48,12 +46,22 @@ public final class AccountFiles implements Accounts {
 
     @Override
     public UserConfig present() {
-        return UserConfig.parse(files.text(USERS));
+        return UserConfig.parse(files.content(USERS).orElse(new byte[0]));
     }
 
     @Override
     public Map<String, Set<String>> knownRoles() {
-        return Roles.KNOWN;
+        return Roles.builtIn(present().entries(Kind.ROLE).keySet());
+    }
+
+    @Override
+    public Map<String, Boolean> privileges(String userOrToken, String path) {
+        return new Permissions(present()).privileges(userOrToken, path);
+    }
+
+    @Override
+    public Map<String, Map<String, Boolean>> privileges(String userOrToken) {
+        return new Permissions(present()).privileges(userOrToken);
     }
 
     @Override
@@ -63,7 +71,7 @@ public final class AccountFiles implements Accounts {
             var next = change.of(present);
             if (next != present) {
                 forget(present, next);
-                files.put(USERS, next.text().getBytes(UTF_8));
+                files.put(USERS, next.bytes());
             }
         } catch (TreeException e) {
             throw new AccessRefusedException(String.valueOf(e.getMessage()));

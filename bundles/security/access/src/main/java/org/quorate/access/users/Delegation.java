@@ -1,5 +1,7 @@
 package org.quorate.access.users;
 
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,9 +23,6 @@ record Delegation(String caller, Permissions before) {
     private static final String GRANT = "Permissions.Modify";
     private static final Pattern ADMINISTRATIVE =
             Pattern.compile("(?!Sys\\.Audit$)(Sys|User|Group|Realm|Permissions)\\..*");
-
-    /** Stands for the paths below an ACL entry that have no entry of their own. */
-    private static final String BELOW = "/*";
 
     /** Returns an administrative privilege of the user that the caller lacks. */
     Optional<String> privilegeBeyond(String user) {
@@ -49,6 +48,7 @@ record Delegation(String caller, Permissions before) {
         return before.exists(principal) != after.exists(principal)
                 || before.isSeparate(principal) != after.isSeparate(principal)
                 || !before.rulesFor(principal).equals(rules)
+                || !before.poolsByMember().equals(after.poolsByMember())
                 || rules.stream()
                         .anyMatch(rule -> !Objects.equals(
                                 before.roles().get(rule.role()), after.roles().get(rule.role())));
@@ -85,8 +85,12 @@ record Delegation(String caller, Permissions before) {
     private Optional<String> firstLacking(String principal, Permissions after, BiPredicate<String, String> counts) {
         var privileges = privileges(after);
         for (var path : paths(principal, after)) {
+            boolean isMember = before.poolsByMember().containsKey(path)
+                    || after.poolsByMember().containsKey(path);
             for (var privilege : privileges) {
-                if (counts.test(privilege, path) && !mayHandOut(privilege, path)) {
+                if ((!isMember || hasEffect(privilege, path))
+                        && counts.test(privilege, path)
+                        && !mayHandOut(privilege, path)) {
                     return Optional.of(privilege + " on " + path);
                 }
             }
@@ -94,27 +98,51 @@ record Delegation(String caller, Permissions before) {
         return Optional.empty();
     }
 
+    /** A pool passes whole roles to its members, but built-in privileges of other areas mean nothing on a guest or storage. */
+    private static boolean hasEffect(String privilege, String member) {
+        return privilege.startsWith(member.startsWith("/vms/") ? "VM." : "Datastore.")
+                || privilege.equals(GRANT)
+                || !Roles.PRIVILEGES.contains(privilege);
+    }
+
     private boolean mayHandOut(String privilege, String path) {
         return before.holds(caller, privilege, path)
                 || Permissions.withThoseAbove(path).stream().anyMatch(above -> before.holds(caller, GRANT, above));
     }
 
-    /** Privileges change only at the paths of ACL entries and directly below them. */
+    /** Privileges change only at the paths of ACL entries, directly below them, and at the members of pools. */
     private Set<String> paths(String principal, Permissions after) {
-        var paths = new TreeSet<>(List.of("/", BELOW));
+        var paths = new TreeSet<>(List.of("/", Permissions.BELOW));
         Stream.of(before.rulesFor(caller), before.rulesFor(principal), after.rulesFor(principal))
                 .flatMap(List::stream)
                 .forEach(rule -> {
                     paths.add(rule.path());
-                    paths.add(UserConfig.normalize(rule.path() + BELOW));
+                    paths.add(UserConfig.normalize(rule.path() + Permissions.BELOW));
                 });
+        paths.addAll(distinctMembers(paths, after));
         return paths;
     }
 
+    /** Members without an ACL entry that are in the same pools have the same privileges, so one of them is enough. */
+    private Collection<String> distinctMembers(Set<String> withEntries, Permissions after) {
+        var members = new TreeSet<>(before.poolsByMember().keySet());
+        members.addAll(after.poolsByMember().keySet());
+        members.removeAll(withEntries);
+        var distinct = new HashMap<List<Object>, String>();
+        for (var member : members) {
+            distinct.putIfAbsent(
+                    List.of(
+                            member.startsWith("/vms/"),
+                            before.poolsByMember().getOrDefault(member, List.of()),
+                            after.poolsByMember().getOrDefault(member, List.of())),
+                    member);
+        }
+        return distinct.values();
+    }
+
     private Set<String> privileges(Permissions after) {
-        var all = new TreeSet<String>();
-        Stream.of(Roles.KNOWN, before.roles(), after.roles())
-                .forEach(roles -> roles.values().forEach(all::addAll));
+        var all = new TreeSet<>(before.namedPrivileges());
+        all.addAll(after.namedPrivileges());
         return all;
     }
 

@@ -5,15 +5,24 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.quorate.access.Pool;
 import org.quorate.access.UserConfig;
 import org.quorate.access.UserConfig.Kind;
 import org.quorate.access.UserConfig.Rule;
 
 /** Evaluates the ACL of one version of {@code user.cfg}. Immutable. */
 final class Permissions {
+    /** Appended to a path, stands for the paths below it that have no ACL entry of their own. */
+    static final String BELOW = "/*";
+
+    private static final List<String> TOP_LEVEL =
+            List.of("/", "/access", "/access/groups", "/nodes", "/pool", "/sdn", "/storage", "/vms");
+
     private final Map<String, Account> users = new HashMap<>();
     private final Map<String, Token> tokens = new HashMap<>();
     private final Map<String, Set<String>> roles;
@@ -21,6 +30,9 @@ final class Permissions {
 
     /** The groups of each user, as ACL entries name them. */
     private final Map<String, List<String>> groupsByUser = new HashMap<>();
+
+    /** The ACL paths of the pools of each guest and storage, by the member's ACL path. */
+    private final Map<String, List<String>> poolsByMember = new HashMap<>();
 
     /**
      * Whoever may log in.
@@ -62,6 +74,12 @@ final class Permissions {
                         .add(UserConfig.GROUP + group)));
         roles = lists(config.entries(Kind.ROLE), "privs");
         rulesBySubject = config.rules().stream().collect(Collectors.groupingBy(Rule::subject));
+        for (var pool : config.pools().values()) {
+            pool.memberPaths()
+                    .forEach(member -> poolsByMember
+                            .computeIfAbsent(member, _ -> new ArrayList<>())
+                            .add(Pool.pathOf(pool.name())));
+        }
     }
 
     static Permissions of(String file) {
@@ -111,10 +129,52 @@ final class Permissions {
 
     /** Returns whether a user or token has a privilege. A token never has more than its user. */
     boolean holds(String principal, String privilege, String path) {
+        return held(principal, path).test(privilege);
+    }
+
+    private Predicate<String> held(String principal, String path) {
+        if (!exists(principal)) {
+            return _ -> false;
+        }
         var user = UserConfig.userOf(principal);
-        return exists(principal)
-                && (user.equals(UserConfig.ROOT) || allow(user, privilege, path))
-                && (!isSeparate(principal) || allow(principal, privilege, path));
+        Predicate<String> ofUser = user.equals(UserConfig.ROOT) ? _ -> true : granted(user, path);
+        return isSeparate(principal) ? ofUser.and(granted(principal, path)) : ofUser;
+    }
+
+    /** Returns the ACL paths of the pools of each guest and storage, by the member's ACL path. */
+    Map<String, List<String>> poolsByMember() {
+        return poolsByMember;
+    }
+
+    /** Returns the privileges that any role names. */
+    Set<String> namedPrivileges() {
+        var all = new TreeSet<>(Roles.PRIVILEGES);
+        roles.values().forEach(all::addAll);
+        return all;
+    }
+
+    /** Returns the privileges of a user or token on a path, each with whether it also applies below. */
+    Map<String, Boolean> privileges(String principal, String path) {
+        var here = held(principal, path);
+        var below = held(principal, path + BELOW);
+        var privileges = new TreeMap<String, Boolean>();
+        namedPrivileges().stream().filter(here).forEach(privilege -> privileges.put(privilege, below.test(privilege)));
+        return privileges;
+    }
+
+    /** Returns the privileges of a user or token on the top-level paths, the paths of ACL entries and the members of pools. */
+    Map<String, Map<String, Boolean>> privileges(String principal) {
+        var paths = new TreeSet<>(TOP_LEVEL);
+        paths.addAll(poolsByMember.keySet());
+        rulesBySubject.values().stream()
+                .flatMap(List::stream)
+                .map(Rule::path)
+                .filter(path -> path.startsWith("/"))
+                .forEach(paths::add);
+        var all = new TreeMap<String, Map<String, Boolean>>();
+        paths.forEach(path -> all.put(path, privileges(principal, path)));
+        all.values().removeIf(Map::isEmpty);
+        return all;
     }
 
     /** Returns the groups of a user, as ACL entries name them. A token has none. */
@@ -135,20 +195,31 @@ final class Permissions {
 
     /** Returns whether the entries nearest to the path grant the privilege. A subject's own entries beat those of its groups. */
     boolean allow(String subject, String privilege, String path) {
-        return rolesAt(subject, UserConfig.normalize(path)).stream()
-                .anyMatch(role -> Roles.has(role, roles, privilege));
+        return granted(subject, path).test(privilege);
+    }
+
+    /** A member of a pool also gets the roles on the pool. {@code NoAccess} on either side cancels both. */
+    private Predicate<String> granted(String subject, String path) {
+        var normal = UserConfig.normalize(path);
+        var found = new TreeSet<>(rolesAt(subject, normal));
+        poolsByMember.getOrDefault(normal, List.of()).forEach(pool -> found.addAll(rolesAt(subject, pool)));
+        return privilege ->
+                !found.contains(Roles.NO_ACCESS) && found.stream().anyMatch(role -> Roles.has(role, roles, privilege));
     }
 
     private Set<String> rolesAt(String subject, String path) {
         var present = Set.<String>of();
         for (var above : withThoseAbove(path)) {
-            var own = roles(List.of(subject), above, above.equals(path));
-            var shared = own.isEmpty() ? roles(groupsOf(subject), above, above.equals(path)) : own;
-            if (!shared.isEmpty()) {
-                present = shared;
-            }
+            present = replace(present, roles(groupsOf(subject), above, above.equals(path)));
+            present = replace(present, roles(List.of(subject), above, above.equals(path)));
         }
-        return present.contains(Roles.NO_ACCESS) ? Set.of() : present;
+        return present;
+    }
+
+    /** Entries with only unknown roles replace the inherited roles, as in release 0.1.0, but do not lift {@code NoAccess}. */
+    private Set<String> replace(Set<String> inherited, Set<String> nearer) {
+        boolean isKnown = nearer.stream().anyMatch(role -> Roles.KNOWN.containsKey(role) || roles.containsKey(role));
+        return nearer.isEmpty() || (!isKnown && inherited.contains(Roles.NO_ACCESS)) ? inherited : nearer;
     }
 
     private Set<String> roles(List<String> subjects, String path, boolean itself) {

@@ -1,7 +1,9 @@
 package org.quorate.access.users;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -70,6 +72,27 @@ class UserConfigTest {
         assertThat(next.without(new Rule(true, "/", "ann@pve", "Watcher")).rules())
                 .hasSize(FILE.rules().size() - 1)
                 .doesNotContain(rule);
+    }
+
+    @Test
+    void anEditKeepsAllOtherBytes() {
+        var raw =
+                "\u00EF\u00BB\u00BF# M\u00FCller\r\n\tuser:a@pve:1:0:J\u00F6rg:::::more:\r\nunknown \n\r\nuser:b@pve:1";
+        var file = UserConfig.parse(raw.getBytes(ISO_8859_1));
+        var fields = new HashMap<>(file.entries(Kind.USER).getOrDefault("a@pve", Map.of()));
+        fields.put("enable", "0");
+        assertThat(new String(
+                        file.with(Kind.USER, "a@pve", fields)
+                                .with(Kind.GROUP, "g", Map.of())
+                                .bytes(),
+                        ISO_8859_1))
+                .isEqualTo(raw.replace("a@pve:1", "a@pve:0") + "\r\ngroup:g:::\r\n");
+    }
+
+    @Test
+    void aDeletedPoolLosesItsAclEntries() {
+        var next = FILE.with(new Rule(true, "/pool/web", "bob@pve", "Watcher")).without(Kind.POOL, "web");
+        assertThat(next.text()).isEqualTo(TEXT.replace("pool:web:::100:\n", ""));
     }
 
     @Test
