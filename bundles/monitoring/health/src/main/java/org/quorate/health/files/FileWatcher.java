@@ -1,0 +1,96 @@
+package org.quorate.health.files;
+
+import java.lang.System.Logger.Level;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import org.quorate.containment.PluginOrigin;
+import org.quorate.health.Finding;
+import org.quorate.spi.files.FileCheck;
+import org.quorate.tree.ClusterTree;
+
+/** Runs the registered checks after changes. Thread safe; all work is done on the executor, which must run one task at a time. */
+final class FileWatcher {
+    private final ClusterTree tree;
+    private final Executor executor;
+    private final BiConsumer<Level, String> log;
+    private final AtomicBoolean scheduled = new AtomicBoolean();
+
+    /** By service id, because a plugin's {@code hashCode} is plugin code. */
+    private final Map<Object, FileCheck> registered = new ConcurrentHashMap<>();
+
+    /** Used only on the executor. */
+    private final Map<Object, CheckedFiles> running = new HashMap<>();
+
+    private volatile List<Finding> findings = List.of();
+
+    FileWatcher(ClusterTree tree, Executor executor, BiConsumer<Level, String> log) {
+        this.tree = tree;
+        this.executor = executor;
+        this.log = log;
+    }
+
+    void add(Object id, FileCheck check) {
+        registered.put(id, check);
+        schedule();
+    }
+
+    void remove(Object id) {
+        registered.remove(id);
+        schedule();
+    }
+
+    List<Finding> findings() {
+        return findings;
+    }
+
+    /** Stops watching. Must be called on the executor. */
+    void close() {
+        registered.clear();
+        running.values().forEach(CheckedFiles::close);
+        running.clear();
+    }
+
+    private void schedule() {
+        if (scheduled.compareAndSet(false, true)) {
+            executor.execute(this::refresh);
+        }
+    }
+
+    private void refresh() {
+        scheduled.set(false);
+        var current = Map.copyOf(registered);
+        boolean differs = false;
+        for (var id : List.copyOf(running.keySet())) {
+            if (!current.containsKey(id)) {
+                Objects.requireNonNull(running.remove(id)).close();
+                differs = true;
+            }
+        }
+        try {
+            for (var check : current.entrySet()) {
+                if (!running.containsKey(check.getKey())) {
+                    var files = new CheckedFiles(tree, check.getValue(), PluginOrigin.of(check.getValue()));
+                    running.put(check.getKey(), files);
+                    files.open(this::schedule);
+                }
+            }
+            var pass = new ProblemLog(log);
+            for (var files : running.values()) {
+                differs |= files.refresh(pass);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        if (differs) {
+            findings = FileReport.findings(running.values().stream()
+                    .flatMap(files -> files.reports().stream())
+                    .toList());
+        }
+    }
+}
