@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.access.Caller;
 import org.quorate.access.UserConfig;
-import org.quorate.access.UserConfig.Kind;
 import org.quorate.inventory.Guest;
 import org.quorate.inventory.Storage;
 import org.quorate.inventory.Zone;
@@ -82,10 +81,7 @@ record ResourceReader(ClusterFiles files, UserConfig accounts, Measurements meas
 
     private Map<Long, String> poolsOfGuests() {
         var pools = new TreeMap<Long, String>();
-        accounts.entries(Kind.POOL)
-                .forEach((pool, fields) -> UserConfig.words(fields.getOrDefault("vms", "")).stream()
-                        .filter(id -> id.matches("[0-9]{1,9}"))
-                        .forEach(id -> pools.put(Long.valueOf(id), pool)));
+        accounts.pools().forEach((name, pool) -> pool.guests().forEach(id -> pools.put(id, name)));
         return pools;
     }
 
@@ -120,7 +116,7 @@ record ResourceReader(ClusterFiles files, UserConfig accounts, Measurements meas
     }
 
     List<String> pools(Caller caller) {
-        return accounts.entries(Kind.POOL).keySet().stream()
+        return accounts.pools().keySet().stream()
                 .filter(pool -> isAllowed(caller, "Pool.Audit", "/pool/" + pool))
                 .toList();
     }

@@ -2,8 +2,6 @@ package org.quorate.access.files;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
@@ -42,24 +40,14 @@ public final class TreeFiles {
         ClusterTree.await(tree.put(path, content));
     }
 
-    /** Puts a line in the place of those that begin so, or at the end. */
+    /** Replaces the lines that begin with a prefix by one line at the end. Other lines keep their bytes. */
     public void replaceLine(String path, String start, String line) throws TreeException, InterruptedException {
-        putLines(path, Stream.concat(others(path, start), Stream.of(line)));
+        new KeyedLines(this, path).replace(start, line);
     }
 
-    /** Takes out the lines that begin so. */
+    /** Removes the lines that begin with a prefix. Other lines keep their bytes. */
     public void removeLine(String path, String start) throws TreeException, InterruptedException {
-        if (text(path).lines().anyMatch(line -> line.startsWith(start))) {
-            putLines(path, others(path, start));
-        }
-    }
-
-    private Stream<String> others(String path, String start) {
-        return text(path).lines().filter(line -> !line.startsWith(start));
-    }
-
-    private void putLines(String path, Stream<String> lines) throws TreeException, InterruptedException {
-        put(path, lines.map(line -> line + "\n").collect(Collectors.joining()).getBytes(StandardCharsets.UTF_8));
+        new KeyedLines(this, path).remove(start);
     }
 
     /** Removes a file. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.apache.commons.codec.digest.Sha2Crypt;
 import org.quorate.access.AccessControl;
 import org.quorate.access.files.TreeFiles;
@@ -15,7 +16,10 @@ import org.quorate.tree.TreeException;
  * the realm {@code pve} stand there without it, as Proxmox VE writes them.
  */
 final class Passwords {
-    private static final String FILE = "priv/shadow.cfg";
+    static final String FILE = "priv/shadow.cfg";
+    static final Pattern HASH =
+            Pattern.compile("\\$[56]\\$(rounds=[0-9]{4,7}\\$)?[./0-9A-Za-z]{1,16}\\$[./0-9A-Za-z]{43,86}");
+
     private static final String REALM = "@pve";
 
     /** Of a user who has no password: comparing takes as long. */
@@ -58,8 +62,7 @@ final class Passwords {
                 .lines()
                 .filter(line -> line.startsWith(start))
                 .map(line -> line.substring(start.length()).replaceFirst(":.*", ""))
-                .filter(hash ->
-                        hash.matches("\\$[56]\\$(rounds=[0-9]{4,7}\\$)?[./0-9A-Za-z]{1,16}\\$[./0-9A-Za-z]{43,86}"))
+                .filter(HASH.asMatchPredicate())
                 .findFirst();
     }
 

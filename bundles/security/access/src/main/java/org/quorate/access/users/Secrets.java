@@ -8,7 +8,7 @@ import org.quorate.tree.TreeException;
 
 /** {@code priv/token.cfg}: a line {@code TOKEN SECRET} for each token. */
 final class Secrets {
-    private static final String FILE = "priv/token.cfg";
+    static final String FILE = "priv/token.cfg";
 
     private final TreeFiles files;
 

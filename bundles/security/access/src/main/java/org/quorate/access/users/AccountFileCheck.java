@@ -1,0 +1,33 @@
+package org.quorate.access.users;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.List;
+import org.osgi.service.component.annotations.Component;
+import org.quorate.spi.files.FileCheck;
+import org.quorate.spi.files.FileProblem;
+
+/** Reports the lines of the account files that are invalid or have no effect. */
+@Component
+public final class AccountFileCheck implements FileCheck {
+    @Override
+    public List<String> files() {
+        return List.of(AccountFiles.USERS, Passwords.FILE, Secrets.FILE);
+    }
+
+    @Override
+    public List<FileProblem> check(String path, byte[] content) {
+        var text = new String(content, UTF_8);
+        var lines = text.replaceFirst("^\uFEFF", "").lines().toList();
+        return switch (path) {
+            case Passwords.FILE -> SecretProblems.ofPasswords(lines);
+            case Secrets.FILE -> SecretProblems.ofTokens(lines);
+            default -> new UserConfigProblems(text).find(lines);
+        };
+    }
+
+    /** Returns whether a line is blank or a comment. */
+    static boolean isSkipped(String line) {
+        return line.isBlank() || line.strip().startsWith("#");
+    }
+}
