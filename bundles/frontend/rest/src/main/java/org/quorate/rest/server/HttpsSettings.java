@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.security.cert.Certificate;
 import java.time.Duration;
 import java.util.Dictionary;
 import java.util.Hashtable;
@@ -139,19 +141,32 @@ public final class HttpsSettings {
         new SecureRandom().nextBytes(random);
         var password = HexFormat.of().formatHex(random);
         try {
-            write(keys(password.toCharArray()), password.toCharArray());
-            var fingerprint = certificates.fingerprint(node);
+            var keys = keys(password.toCharArray());
+            var certificate = keys.getCertificate(keys.aliases().nextElement());
+            write(keys, password.toCharArray());
             configure(password);
-            shown = fingerprint;
+            shown = Optional.of(fingerprint(certificate)); // the files may have changed again
+            told = false;
             awaitServerStart(); // the next update replaces the key store
         } catch (CertificatesException | GeneralSecurityException | IOException e) {
             if (!told) {
-                LOG.log(System.Logger.Level.WARNING, "HTTPS is not available yet: {0}; retrying", e.getMessage());
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        shown.isEmpty()
+                                ? "HTTPS is not available yet: {0}; retrying"
+                                : "HTTPS keeps its certificate: {0}; retrying",
+                        e.getMessage());
                 told = true;
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private static String fingerprint(Certificate certificate) throws GeneralSecurityException {
+        return HexFormat.ofDelimiter(":")
+                .withUpperCase()
+                .formatHex(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded()));
     }
 
     private KeyStore keys(char[] password) throws CertificatesException, InterruptedException {

@@ -13,8 +13,8 @@ final class NodeFolders {
     private static final List<String> FOLDERS = List.of("lxc", "openvz", "priv", "qemu-server");
 
     /** Of no use when the node is gone. */
-    private static final Pattern IDENTITY =
-            Pattern.compile("nodes/[^/]+/(?:(?:pve|pveproxy)-ssl\\.(?:key|pem)|ssh_known_hosts)");
+    private static final Pattern IDENTITY = Pattern.compile(
+            "nodes/[^/]+/(?:(?:pve|pveproxy)-ssl\\.(?:key|pem)|pveproxy-ssl\\.last\\.key|ssh_known_hosts)");
 
     private final ClusterTree tree;
 

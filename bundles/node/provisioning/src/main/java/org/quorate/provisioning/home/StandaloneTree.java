@@ -38,7 +38,8 @@ public final class StandaloneTree {
             Pattern.DOTALL);
 
     /** Files of the node that the cluster deletes when it removes the node. */
-    private static final List<String> OWN_FILES = List.of("pveproxy-ssl.key", "pveproxy-ssl.pem", "ssh_known_hosts");
+    private static final List<String> OWN_FILES =
+            List.of("pveproxy-ssl.key", "pveproxy-ssl.pem", "pveproxy-ssl.last.key", "ssh_known_hosts");
 
     private static final String AUTHORIZED_KEYS = "priv/authorized_keys";
 

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +25,7 @@ import org.quorate.health.Severity;
 import org.quorate.spi.health.HealthCheck;
 import org.quorate.tree.ClusterTree;
 
-/** Checks the expiry of the cluster CA and of this node's certificates. A certificate that does not exist is not needed yet. */
+/** Checks the expiry of the cluster CA and of this node's certificates, and that the node can serve them. A certificate that does not exist is not needed yet. */
 @Component(property = HealthCheck.NAME + "=certificates")
 public final class CertificateCheck implements HealthCheck {
     private static final Duration CA_NOTICE = Duration.ofDays(90);
@@ -37,6 +38,7 @@ public final class CertificateCheck implements HealthCheck {
 
     private final Function<String, Optional<byte[]>> files;
     private final Supplier<String> node;
+    private final ServerPairs pairs;
     private final Map<String, Parsed> parsed = new ConcurrentHashMap<>();
 
     /** Creates the check. */
@@ -48,6 +50,7 @@ public final class CertificateCheck implements HealthCheck {
     CertificateCheck(Function<String, Optional<byte[]>> files, Supplier<String> node) {
         this.files = files;
         this.node = node;
+        this.pairs = new ServerPairs(files);
     }
 
     @Override
@@ -57,7 +60,11 @@ public final class CertificateCheck implements HealthCheck {
 
     List<Finding> findings(Instant now) {
         var directory = "nodes/" + node.get();
-        return Stream.of(
+        var selection = pairs.select(node.get());
+        var served = selection.source() == ServerPairs.Source.COPY
+                ? ServerPairs.copyPath(node.get())
+                : directory + "/pveproxy-ssl.pem";
+        var expiring = Stream.of(
                         check(
                                 "pve-root-ca.pem",
                                 true,
@@ -70,14 +77,16 @@ public final class CertificateCheck implements HealthCheck {
                                 NODE_NOTICE,
                                 now,
                                 "run 'pvecm updatecerts' on that node; if the file is invalid, remove it first"),
-                        check(
-                                directory + "/pveproxy-ssl.pem",
-                                false,
-                                CUSTOM_NOTICE,
-                                now,
-                                "install a new certificate and key, or remove both files to use the node certificate"))
-                .flatMap(Optional::stream)
-                .toList();
+                        selection.source() == ServerPairs.Source.NODE
+                                ? Optional.<Finding>empty()
+                                : check(
+                                        served,
+                                        false,
+                                        CUSTOM_NOTICE,
+                                        now,
+                                        "install a new certificate and key, or remove both files to use the node certificate"))
+                .flatMap(Optional::stream);
+        return Stream.concat(expiring, selection.findings().stream()).toList();
     }
 
     private Optional<Finding> check(String path, boolean clusterWide, Duration notice, Instant now, String remedy) {
@@ -110,7 +119,10 @@ public final class CertificateCheck implements HealthCheck {
 
     private static Optional<Instant> parse(byte[] content) {
         try {
-            return Optional.of(Pem.certificate(content).getNotAfter().toInstant());
+            var certificate = Pem.certificates(content).stream()
+                    .min(Comparator.comparing(each -> each.getBasicConstraints() >= 0)) // a chain may list a CA first
+                    .orElseThrow();
+            return Optional.of(certificate.getNotAfter().toInstant());
         } catch (CertificateException _) {
             return Optional.empty();
         }

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
@@ -26,6 +26,7 @@ import org.quorate.access.files.TreeFiles;
 import org.quorate.config.KnownNodes;
 import org.quorate.config.LocalAddresses;
 import org.quorate.config.LocalAddresses.InterfaceAddress;
+import org.quorate.health.Finding;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
@@ -46,10 +47,13 @@ public final class CertificateFiles implements NodeCertificates {
     private static final Duration RENEWAL = Duration.ofDays(14);
 
     private static final long CHECK_HOURS = 12;
+    private static final long REVIEW_SECONDS = 5;
 
     private final ClusterTree tree;
     private final TreeFiles files;
     private final KnownNodes nodes;
+    private final ServerPairs pairs;
+    private final List<Finding> logged = new ArrayList<>();
     private final ScheduledExecutorService timer =
             Supervised.executor(Thread.ofVirtual().name("quorate-certificates").factory());
 
@@ -59,6 +63,8 @@ public final class CertificateFiles implements NodeCertificates {
         this.tree = tree;
         this.files = new TreeFiles(tree);
         this.nodes = nodes;
+        this.pairs = new ServerPairs(files::content);
+        timer.scheduleWithFixedDelay(this::review, REVIEW_SECONDS, REVIEW_SECONDS, TimeUnit.SECONDS);
         timer.scheduleWithFixedDelay(this::renew, 1, CHECK_HOURS, TimeUnit.HOURS);
     }
 
@@ -110,18 +116,55 @@ public final class CertificateFiles implements NodeCertificates {
 
     @Override
     public KeyStore ofServer(char[] password) throws CertificatesException {
-        var node = nodes.members().local().name();
-        var path = ofServer(node)
-                .orElseThrow(() ->
-                        new CertificatesException(certificate() + " is missing; create it with 'pvecm updatecerts'"));
+        var selection = review();
+        var pair = selection
+                .pair()
+                .orElseThrow(
+                        () -> new CertificatesException(selection.nodeProblem().orElse(certificate() + " is missing")
+                                + "; create it with 'pvecm updatecerts'"));
         try {
-            var store = KeyStore.getInstance("PKCS12");
-            store.load(null, null);
-            store.setKeyEntry(
-                    "server", Pem.key(tree.content(path + KEY)), password, Pem.chain(tree.content(path + CERTIFICATE)));
-            return store;
-        } catch (GeneralSecurityException | IOException | TreeException e) {
-            throw new CertificatesException(path + CERTIFICATE + " cannot be used: " + e.getMessage());
+            return pair.keyStore(password);
+        } catch (GeneralSecurityException | IOException e) {
+            throw new CertificatesException("cannot create the key store of the server: " + e.getMessage());
+        }
+    }
+
+    /** Logs each new problem of this node's pairs, and keeps the copy of the custom pair up to date. */
+    ServerPairs.Selection review() {
+        synchronized (logged) {
+            var node = nodes.members().local().name();
+            var selection = pairs.select(node);
+            var findings = selection.findings();
+            findings.stream()
+                    .filter(finding -> !logged.contains(finding))
+                    .forEach(finding ->
+                            LOG.log(System.Logger.Level.WARNING, "{0}; {1}", finding.message(), finding.remedy()));
+            logged.clear();
+            logged.addAll(findings);
+            try {
+                updateCopy(ServerPairs.copyPath(node), selection);
+            } catch (TreeException e) {
+                LOG.log(
+                        System.Logger.Level.DEBUG,
+                        "cannot update {0}: {1}; retrying",
+                        ServerPairs.copyPath(node),
+                        e.getMessage());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            return selection;
+        }
+    }
+
+    private void updateCopy(String path, ServerPairs.Selection selection) throws TreeException, InterruptedException {
+        var present = files.content(path);
+        if (selection.source() == ServerPairs.Source.CUSTOM) {
+            byte[] wanted = selection.pair().orElseThrow().file();
+            if (!Arrays.equals(wanted, present.orElse(null))) {
+                files.put(path, wanted);
+            }
+        } else if (selection.customProblem().isEmpty() && present.isPresent()) {
+            files.delete(path);
         }
     }
 
@@ -136,28 +179,17 @@ public final class CertificateFiles implements NodeCertificates {
 
     @Override
     public Optional<String> fingerprint(String node) {
-        return ofServer(node).flatMap(path -> files.content(path + CERTIFICATE)).flatMap(file -> {
-            try {
-                return Optional.of(Identity.fingerprint(Pem.certificate(file)));
-            } catch (CertificateException e) {
-                return Optional.empty();
-            }
-        });
-    }
-
-    /** Returns the path, without extension, of the first certificate that exists together with its key. */
-    private Optional<String> ofServer(String node) {
-        return Stream.of("pveproxy-ssl", "pve-ssl")
-                .map(name -> "nodes/" + node + "/" + name)
-                .filter(path -> files.content(path + KEY).isPresent()
-                        && files.content(path + CERTIFICATE).isPresent())
-                .findFirst();
+        return pairs.select(node).pair().map(ServerPair::fingerprint);
     }
 
     private Identity authority(List<MadeCertificate> made)
             throws TreeException, GeneralSecurityException, IOException, InterruptedException {
         var present = identity(AUTHORITY_KEY, AUTHORITY);
         if (present.isPresent()) {
+            if (!present.get().isPair()) {
+                throw new GeneralSecurityException(AUTHORITY_KEY + " does not match " + AUTHORITY
+                        + "; restore the right key, or remove both files to have a new CA created");
+            }
             return present.get();
         }
         var next = CertificateAuthority.create(

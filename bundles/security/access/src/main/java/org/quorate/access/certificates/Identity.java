@@ -1,9 +1,11 @@
 package org.quorate.access.certificates;
 
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
+import java.security.Signature;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -20,16 +22,36 @@ record Identity(PrivateKey key, X509Certificate certificate) {
         return Duration.between(now, certificate.getNotAfter().toInstant());
     }
 
-    /** Returns whether this CA signed the certificate and it is valid for at least {@code minimum}. */
+    /** Returns whether the certificate matches the key, this CA signed it, and it is valid for at least {@code minimum}. */
     boolean isGood(Identity authority, Instant now, Duration minimum) {
-        return isSignedBy(authority) && remaining(now).compareTo(minimum) >= 0;
+        return isPair() && isSignedBy(authority) && remaining(now).compareTo(minimum) >= 0;
+    }
+
+    /** Returns whether the certificate verifies a signature of the key. */
+    boolean isPair() {
+        try {
+            var signature = Signature.getInstance(
+                    switch (key.getAlgorithm()) {
+                        case "RSA" -> "SHA256withRSA";
+                        case "EC" -> "SHA256withECDSA";
+                        default -> key.getAlgorithm();
+                    });
+            signature.initSign(key);
+            signature.update(certificate.getSignature());
+            byte[] signed = signature.sign();
+            signature.initVerify(certificate.getPublicKey());
+            signature.update(certificate.getSignature());
+            return signature.verify(signed);
+        } catch (GeneralSecurityException _) {
+            return false;
+        }
     }
 
     private boolean isSignedBy(Identity authority) {
         try {
             certificate.verify(authority.certificate().getPublicKey());
             return true;
-        } catch (java.security.GeneralSecurityException e) {
+        } catch (GeneralSecurityException e) {
             return false;
         }
     }
@@ -52,8 +74,12 @@ record Identity(PrivateKey key, X509Certificate certificate) {
     }
 
     byte[] certificateFile() {
+        return encode(certificate).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    static String encode(X509Certificate certificate) {
         try {
-            return Pem.encode(Pem.CERTIFICATE, certificate.getEncoded()).getBytes(StandardCharsets.US_ASCII);
+            return Pem.encode(Pem.CERTIFICATE, certificate.getEncoded());
         } catch (CertificateEncodingException e) {
             throw new AssertionError("a parsed certificate can be encoded", e);
         }

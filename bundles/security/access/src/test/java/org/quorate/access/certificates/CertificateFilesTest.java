@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.access.CertificatesException;
@@ -17,6 +21,7 @@ import org.quorate.access.files.MemoryTree;
 import org.quorate.access.files.Pem;
 import org.quorate.config.ClusterMembers;
 import org.quorate.config.KnownNodes;
+import org.quorate.health.Finding;
 import org.quorate.tree.ClusterTree;
 
 class CertificateFilesTest {
@@ -76,6 +81,94 @@ class CertificateFilesTest {
         assertThat(certificates.fingerprint("n3")).isEmpty();
         var server = certificates.ofServer("secret".toCharArray());
         assertThat(server.getCertificate("server")).isEqualTo(node);
+    }
+
+    private static final String CUSTOM_KEY = "nodes/n1/pveproxy-ssl.key";
+    private static final String CUSTOM = "nodes/n1/pveproxy-ssl.pem";
+
+    private static Identity custom() throws Exception {
+        var now = Instant.now();
+        return CertificateAuthority.issue(CertificateAuthority.create("other", now), List.of("n1"), List.of(), now);
+    }
+
+    /** Restarts the component, and compares what it serves with what another node pins. */
+    private void assertServes(String fingerprint) throws Exception {
+        certificates.close();
+        certificates = certificates("n2");
+        assertThat(certificates.fingerprint("n1")).contains(fingerprint);
+        certificates.close();
+        certificates = certificates("n1");
+        var served = certificates.ofServer("secret".toCharArray()).getCertificate("server");
+        assertThat(Identity.fingerprint((X509Certificate) served)).isEqualTo(fingerprint);
+    }
+
+    private List<String> findings() {
+        return new CertificateCheck(path -> Optional.ofNullable(files.get(path)), () -> "n1")
+                .check().stream().map(Finding::message).toList();
+    }
+
+    @Test
+    void thePreviousPairStaysInUseWhileTheFilesAreReplaced() throws Exception {
+        var own = certificates.update(false).getLast().fingerprint();
+        var first = custom();
+        var second = custom();
+        files.put(CUSTOM, first.certificateFile());
+        assertServes(own);
+        assertThat(findings()).containsExactly(CUSTOM_KEY + " is missing; pve-ssl.pem is used instead");
+        files.put(CUSTOM_KEY, second.keyFile());
+        assertServes(own);
+        files.put(CUSTOM_KEY, first.keyFile());
+        assertServes(first.fingerprint());
+        assertThat(findings()).isEmpty();
+
+        files.put(CUSTOM_KEY, new byte[0]);
+        assertServes(first.fingerprint());
+        files.put(CUSTOM_KEY, second.keyFile());
+        assertServes(first.fingerprint());
+        assertThat(findings())
+                .containsExactly(
+                        CUSTOM_KEY
+                                + " cannot be used: the key does not match the certificate; the previous certificate stays in use");
+        files.put(CUSTOM, second.certificateFile());
+        assertServes(second.fingerprint());
+
+        files.remove(CUSTOM);
+        files.remove(CUSTOM_KEY);
+        assertServes(own);
+        assertThat(findings()).isEmpty();
+        assertThat(files).doesNotContainKey(ServerPairs.copyPath("n1"));
+    }
+
+    @Test
+    void oneFileMayHoldTheKeyAndAnUnorderedChain() throws Exception {
+        var now = Instant.now();
+        var ca = CertificateAuthority.create("other", now);
+        var leaf = CertificateAuthority.issue(ca, List.of("n1"), List.of(), now);
+        var blocks = Stream.of(ca.certificateFile(), leaf.keyFile(), leaf.certificateFile(), ca.certificateFile())
+                .map(block -> new String(block, UTF_8).strip())
+                .collect(Collectors.joining());
+        files.put(
+                CUSTOM,
+                ("\uFEFFBag Attributes\n\u00A0\t" + blocks)
+                        .replace("\n", "\r\n")
+                        .getBytes(UTF_8));
+        assertServes(leaf.fingerprint());
+        assertThat(certificates.ofServer(new char[] {'x'}).getCertificateChain("server"))
+                .containsExactly(leaf.certificate(), ca.certificate());
+        assertThat(findings()).isEmpty();
+
+        files.put(CUSTOM, (blocks + Identity.encode(custom().certificate())).getBytes(UTF_8));
+        assertThat(findings()).singleElement().asString().contains("is not part of the chain");
+    }
+
+    @Test
+    void aMismatchedNodePairIsIssuedAgainButAMismatchedCaSignsNothing() throws Exception {
+        certificates.update(false);
+        files.put("nodes/n1/pve-ssl.key", custom().keyFile());
+        assertThat(findings()).singleElement().asString().contains("pve-ssl.key", "does not match");
+        assertServes(certificates.update(false).getLast().fingerprint());
+        files.put("priv/pve-root-ca.key", custom().keyFile());
+        assertThatThrownBy(() -> certificates.update(true)).hasMessageContaining("does not match pve-root-ca.pem");
     }
 
     /** As when its node stops. */

@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
+import java.security.interfaces.ECPrivateKey;
 import java.util.Arrays;
 import java.util.List;
+import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
 import org.junit.jupiter.api.Test;
 
 class PemTest {
@@ -43,6 +45,35 @@ class PemTest {
     }
 
     @Test
+    void aSec1KeyIsReadAfterItsParameters() throws Exception {
+        var generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(256);
+        var key = (ECPrivateKey) generator.generateKeyPair().getPrivate();
+        var curve = SECObjectIdentifiers.secp256r1;
+        var file = Pem.encode("EC PARAMETERS", curve.getEncoded())
+                + Pem.encode(
+                        "EC PRIVATE KEY",
+                        new org.bouncycastle.asn1.sec.ECPrivateKey(256, key.getS(), curve).getEncoded());
+        assertThat(((ECPrivateKey) Pem.key(file.getBytes(US_ASCII))).getS()).isEqualTo(key.getS());
+    }
+
+    @Test
+    void anEd25519KeyIsRead() throws Exception {
+        var key = KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPrivate();
+        assertThat(Pem.key(Pem.encode(Pem.KEY, key.getEncoded()).getBytes(US_ASCII)))
+                .isEqualTo(key);
+    }
+
+    @Test
+    void anEncryptedKeyIsNamedAsSuch() {
+        for (var file : List.of(
+                Pem.encode("ENCRYPTED PRIVATE KEY", new byte[9]),
+                Pem.encode("EC PRIVATE KEY", new byte[9]).replaceFirst("\n", "\nProc-Type: 4,ENCRYPTED\n\n"))) {
+            assertThatThrownBy(() -> Pem.key(file.getBytes(US_ASCII))).hasMessageContaining("the key is encrypted");
+        }
+    }
+
+    @Test
     void whatIsNoKeyIsRefused() {
         for (var file : List.of(
                 "",
@@ -51,6 +82,8 @@ class PemTest {
                 Pem.encode(Pem.KEY, new byte[9]),
                 Pem.encode("RSA PRIVATE KEY", new byte[9]),
                 Pem.encode("RSA PRIVATE KEY", new byte[0]),
+                Pem.encode("EC PRIVATE KEY", new byte[0]),
+                Pem.encode("EC PRIVATE KEY", new byte[] {0x30, 0}),
                 "-----BEGIN PRIVATE KEY-----\nabcd\n",
                 "-----BEGIN PRIVATE KEY-----\nabcde\n-----END PRIVATE KEY-----\n")) {
             assertThatThrownBy(() -> Pem.key(file.getBytes(US_ASCII))).isInstanceOf(GeneralSecurityException.class);
