@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * connect NAME[:NUMBER] node=NODE [KEY=VALUE | KEY]...
  * </pre>
  * Devices are tried in the order of the file. Those with one name and several numbers are one level: all must do it. Words
- * may be in quotes; a key without a value is a switch that is on.
+ * may be in quotes; a key without a value is a flag. {@code action=off} is not passed to the agent; see {@link Step#staysOff}.
  */
 public final class FenceConfig {
     /** The value of a key that is written without one. */
@@ -44,7 +44,7 @@ public final class FenceConfig {
         var config = new FenceConfig();
         var problems = new ArrayList<String>();
         int number = 0;
-        for (var line : text.lines().toList()) {
+        for (var line : text.replaceFirst("^\\uFEFF", "").lines().toList()) {
             number++;
             try {
                 config.add(LineTokenizer.split(line), number);
@@ -110,8 +110,8 @@ public final class FenceConfig {
             if (key.isEmpty()) {
                 throw new FenceConfigException("a value has no key; write KEY=VALUE without spaces");
             }
-            if (key.equals(ACTION)) {
-                throw new FenceConfigException("'action' cannot be set in this file; each request supplies it");
+            if (key.equals(ACTION) && !word.matches("(?i)action=(off|reboot)")) {
+                throw new FenceConfigException("action must be 'off' or 'reboot'");
             }
             if (parameters.put(key, equals < 0 ? ON : word.substring(equals + 1)) != null) {
                 throw new FenceConfigException(key + " is set twice");
@@ -135,8 +135,15 @@ public final class FenceConfig {
                         && connection.node().equals(node)) {
                     var parameters = new TreeMap<>(device.parameters());
                     parameters.putAll(connection.parameters());
+                    boolean staysOff = "off".equalsIgnoreCase(parameters.remove(ACTION));
                     levels.computeIfAbsent(device.name().replaceFirst(":.*", ""), _ -> new ArrayList<>())
-                            .add(new Step(device.name(), device.agent(), parameters, device.line(), connection.line()));
+                            .add(new Step(
+                                    device.name(),
+                                    device.agent(),
+                                    parameters,
+                                    device.line(),
+                                    connection.line(),
+                                    staysOff));
                 }
             }
         }

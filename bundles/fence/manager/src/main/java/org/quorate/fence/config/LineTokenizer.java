@@ -2,10 +2,12 @@ package org.quorate.fence.config;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Splits a line into tokens as a shell does: quotes group characters, and {@code #} starts a comment. */
 final class LineTokenizer {
     private static final char NONE = 0;
+    private static final Pattern SECRET = Pattern.compile("(?i)(p|[^=]*(pass|secret|token|community|key)[^=]*)=");
 
     private final List<String> words = new ArrayList<>();
     private final StringBuilder word = new StringBuilder();
@@ -40,6 +42,7 @@ final class LineTokenizer {
             } else if (next == '#' && !begun) {
                 break;
             } else {
+                refuseInvisible(line, at);
                 put(next);
             }
         }
@@ -48,6 +51,21 @@ final class LineTokenizer {
         }
         end();
         return words;
+    }
+
+    /** A secret may contain any character. Elsewhere, an unquoted invisible character is a mistake that the operator cannot see. */
+    private void refuseInvisible(String line, int at) throws FenceConfigException {
+        int character = line.codePointAt(at);
+        int type = Character.getType(character);
+        if ((type == Character.SPACE_SEPARATOR || type == Character.FORMAT || type == Character.CONTROL)
+                && !SECRET.matcher(word).lookingAt()) {
+            throw new FenceConfigException(
+                    "column %d has the invisible character U+%04X (%s); delete it or replace it with a space"
+                            .formatted(
+                                    at + 1,
+                                    character,
+                                    character == 0xFEFF ? "BYTE ORDER MARK" : Character.getName(character)));
+        }
     }
 
     private void put(char next) {

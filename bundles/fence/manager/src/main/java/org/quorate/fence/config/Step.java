@@ -1,5 +1,6 @@
 package org.quorate.fence.config;
 
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -10,8 +11,27 @@ import java.util.Map;
  * @param parameters as the file has them: the agent may know them by other names
  * @param deviceLine number of the {@code device} line
  * @param connectLine number of the {@code connect} line
+ * @param staysOff whether {@code action=off} is set, so that a reboot does not power the node on again
  */
-public record Step(String device, String agent, Map<String, String> parameters, int deviceLine, int connectLine) {
+public record Step(
+        String device,
+        String agent,
+        Map<String, String> parameters,
+        int deviceLine,
+        int connectLine,
+        boolean staysOff) {
+    /** Creates a step without {@code action=off}. */
+    public Step(String device, String agent, Map<String, String> parameters, int deviceLine, int connectLine) {
+        this(device, agent, parameters, deviceLine, connectLine, false);
+    }
+
+    /** Returns a copy with additional parameters, which replace those of the same name. */
+    public Step with(Map<String, String> additional) {
+        var all = new HashMap<>(parameters);
+        all.putAll(additional);
+        return new Step(device, agent, all, deviceLine, connectLine, staysOff);
+    }
+
     /** Takes a copy of the parameters. */
     public Step {
         parameters = Map.copyOf(parameters);

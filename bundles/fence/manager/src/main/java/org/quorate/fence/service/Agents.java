@@ -101,7 +101,7 @@ final class Agents {
             throws FenceRefusedException, InterruptedException {
         var chain = new AgentChain(this, step, password);
         try {
-            return new Call(step.device(), chain, chain.first(timeout).fabric());
+            return new Call(step.device(), chain, chain.first(timeout).fabric(), step.staysOff());
         } catch (FenceAgentException e) {
             throw new FenceRefusedException("device " + step.device() + ": " + e.getMessage());
         }

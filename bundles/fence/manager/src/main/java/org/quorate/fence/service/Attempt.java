@@ -35,7 +35,17 @@ final class Attempt {
      * @param text what went wrong
      * @param operated whether a device may have been operated
      */
-    record Result(List<Call> calls, String text, boolean operated) {}
+    record Result(List<Call> calls, String text, boolean operated) {
+        /** Returns the action that was carried out for a requested one. */
+        FenceAction performed(FenceAction requested) {
+            return requested == FenceAction.REBOOT && staysOff(calls) ? FenceAction.OFF : requested;
+        }
+    }
+
+    /** One device decides for its level: a second power supply would start the node again. */
+    private static boolean staysOff(List<Call> calls) {
+        return calls.stream().anyMatch(Call::staysOff);
+    }
 
     /** Asked before each level: while the one before failed, the node may have come back. */
     interface Permission {
@@ -98,6 +108,10 @@ final class Attempt {
                 boolean on = escalation.switchesOn();
                 var left = timeout.minusNanos(System.nanoTime() - began);
                 escalation.switched(all(calls, call -> call.switchTo(on, left)));
+                if (!escalation.hasEnded() && escalation.confirmedBy().isPresent() && staysOff(calls)) {
+                    escalation.refused("the node stays off because of action=off in " + FenceFile.PATH
+                            + "; power it on with 'fence:on'");
+                }
             } catch (FenceRefusedException e) {
                 escalation.refused(String.valueOf(e.getMessage()));
             }

@@ -11,8 +11,13 @@ import org.quorate.spi.fence.AgentAnswer;
  *
  * @param device the device's name
  * @param fabric whether the device isolates the node instead of cutting its power
+ * @param staysOff whether a reboot ends when the node is off
  */
-record Call(String device, Device agent, boolean fabric) {
+record Call(String device, Device agent, boolean fabric, boolean staysOff) {
+    Call(String device, Device agent, boolean fabric) {
+        this(device, agent, fabric, false);
+    }
+
     /** Performs actions with the device's parameters. Returns at the timeout, and reports every fault as a failure. */
     interface Device {
         AgentAnswer run(AgentAction action, Duration timeout) throws InterruptedException;

@@ -3,12 +3,15 @@ package org.quorate.fence.service;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.config.FenceConfig;
 import org.quorate.fence.config.FenceConfigException;
 import org.quorate.fence.config.Level;
+import org.quorate.fence.config.Step;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
@@ -64,10 +67,36 @@ final class FenceFile {
         return SECRETS + "/" + device.replaceFirst(":.*", "") + ".pw";
     }
 
-    /** Returns the first line of a device's password file; empty if there is no such file. */
+    /** Returns the password that a device shares with its level; empty if there is none, or if the device has its own. */
     Optional<String> password(String device) {
+        return secrets(device).containsKey("password") ? Optional.empty() : firstLine(passwordPath(device));
+    }
+
+    /** Adds the parameters that are stored as {@code priv/fence/DEVICE/PARAMETER.pw}. */
+    Step withSecrets(Step step) {
+        return step.with(secrets(step.device()));
+    }
+
+    private Map<String, String> secrets(String device) {
+        var directory = SECRETS + "/" + device;
+        var secrets = new TreeMap<String, String>();
         try {
-            var text = new String(tree.content(passwordPath(device)), UTF_8);
+            for (var entry : tree.list(tree.entry(directory).inode())) {
+                var name = entry.name();
+                if (name.endsWith(".pw")) {
+                    firstLine(directory + "/" + name)
+                            .ifPresent(value -> secrets.put(name.replaceFirst("\\.pw$", ""), value));
+                }
+            }
+        } catch (TreeException e) {
+            return Map.of(); // most devices have no such directory
+        }
+        return secrets;
+    }
+
+    private Optional<String> firstLine(String path) {
+        try {
+            var text = new String(tree.content(path), UTF_8).replaceFirst("^\\uFEFF", "");
             return Optional.of(text.lines().findFirst().orElse(""));
         } catch (TreeException e) {
             return Optional.empty();

@@ -218,7 +218,7 @@ public final class FenceService implements Fencing {
             var fabric = result.calls().stream().anyMatch(Call::fabric);
             var proof = new FenceProof(
                     request.node(),
-                    request.action(),
+                    result.performed(request.action()),
                     fabric ? FenceEvidence.FABRIC : FenceEvidence.POWER,
                     result.calls().stream().map(Call::device).toList(),
                     self.name(),
@@ -262,7 +262,10 @@ public final class FenceService implements Fencing {
         long began = System.nanoTime();
         var calls = new ArrayList<Call>();
         for (var step : steps) {
-            calls.add(agents.call(step, file.password(step.device()), available.minusNanos(System.nanoTime() - began)));
+            calls.add(agents.call(
+                    file.withSecrets(step),
+                    file.password(step.device()),
+                    available.minusNanos(System.nanoTime() - began)));
         }
         return calls;
     }

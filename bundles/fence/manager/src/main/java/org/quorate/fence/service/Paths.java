@@ -67,7 +67,7 @@ final class Paths {
     private void look(String node, Step step) throws InterruptedException {
         try {
             names.id(node);
-            probes.ask(node, agents.call(step, file.password(step.device()), timeout), timeout);
+            probes.ask(node, agents.call(file.withSecrets(step), file.password(step.device()), timeout), timeout);
         } catch (FenceRefusedException e) {
             probes.put(node, step.device(), Power.UNKNOWN, String.valueOf(e.getMessage()));
         }

@@ -47,6 +47,42 @@ class FenceConfigTest {
                 .containsExactly(List.of("ipmi"), List.of("pdu:1", "pdu:2"));
     }
 
+    @Test
+    void actionOffIsNoParameterOfTheAgentAndAConnectionOverridesIt() throws FenceConfigException {
+        var nodes = FenceConfig.parse("""
+                device box fence_dummy action=off
+                connect box node=n2 plug=1
+                connect box node=n3 action=Reboot
+                """).nodes();
+        assertThat(nodes)
+                .containsOnly(
+                        Map.entry(
+                                "n2",
+                                List.of(new Level(
+                                        List.of(new Step("box", "fence_dummy", Map.of("plug", "1"), 1, 2, true))))),
+                        Map.entry(
+                                "n3",
+                                List.of(new Level(List.of(new Step("box", "fence_dummy", Map.of(), 1, 3, false))))));
+    }
+
+    @Test
+    void readsAlikeWithByteOrderMarkCrlfTabsAndNoFinalNewline() throws FenceConfigException {
+        var text = "device box fence_dummy action=off\nconnect box node=n2 plug=1\n";
+        var saved = "\uFEFF" + text.strip().replace("\n", "\r\n").replace(' ', '\t');
+        assertThat(FenceConfig.parse(saved).nodes())
+                .hasSize(1)
+                .isEqualTo(FenceConfig.parse(text).nodes());
+    }
+
+    @Test
+    void secretsQuotesAndCommentsMayContainInvisibleCharacters() throws FenceConfigException {
+        var nodes = FenceConfig.parse("device a fence_x passwd=a\u00A0b plug='c\u00A0d' # e\u00A0f\nconnect a node=n")
+                .nodes();
+        assertThat(nodes.get("n"))
+                .satisfiesExactly(level -> assertThat(level.steps().getFirst().parameters())
+                        .isEqualTo(Map.of("passwd", "a\u00A0b", "plug", "c\u00A0d")));
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -60,7 +96,12 @@ class FenceConfigTest {
                 "device a fence_x =1   | line 3: a value has no key",
                 "a=b password=x c=d    | line 3: 'password=***' is not a valid device name",
                 "device a fence_x b b  | line 3: b is set twice",
-                "device a fence_x action=off | line 3: 'action' cannot be set in this file",
+                "device a fence_x action=on | line 3: action must be 'off' or 'reboot'",
+                "device a fence_x action | line 3: action must be 'off' or 'reboot'",
+                "device\u00A0a fence_x b | line 3: column 7 has the invisible character U+00A0 (NO-BREAK SPACE)",
+                "connect known node=n\u200B | line 3: column 21 has the invisible character U+200B (ZERO WIDTH SPACE)",
+                "\uFEFFdevice a fence_x | line 3: column 1 has the invisible character U+FEFF (BYTE ORDER MARK)",
+                "Device a fence_x | line 3: 'Device' must be 'device' or 'connect'",
                 "connect a node=n      | line 3: device a is not defined before this line",
                 "connect known plug=1  | line 3: node=NODE is missing",
                 "device a 'fence_x     | line 3: the quote ' is not closed",

@@ -78,6 +78,23 @@ class AttemptTest {
     }
 
     @Test
+    void actionOffOnOneDeviceKeepsItsLevelOffUntilTheNodeIsPoweredOn() throws Exception {
+        var plug = new Plug("a");
+        var agents = new Agents();
+        agents.add(plug, Map.of(FenceAgent.NAME, "plug"));
+        var off = agents.call(new Step("a", "plug", Map.of(), 1, 2, true), Optional.empty(), TIMEOUT);
+        var levels = List.of(List.of(off, call(new Plug("b"))));
+
+        var result = run(FenceAction.REBOOT, levels);
+        assertThat(asked).contains("a OFF", "b OFF").doesNotContain("a ON", "b ON");
+        assertThat(result.performed(FenceAction.REBOOT)).isEqualTo(FenceAction.OFF);
+        assertThat(result.text()).contains("stays off because of action=off");
+
+        assertThat(run(FenceAction.ON, levels).performed(FenceAction.ON)).isEqualTo(FenceAction.ON);
+        assertThat(plug.on).isTrue();
+    }
+
+    @Test
     void aNodeWithTwoSuppliesIsWithoutPowerBeforeOneIsSwitchedOnAgain() throws Exception {
         var result = run(FenceAction.REBOOT, List.of(List.of(call(new Plug("a")), call(new Plug("b")))));
         assertThat(result.calls()).hasSize(2);
