@@ -80,7 +80,11 @@ final class BareMachines implements AutoCloseable {
     // ---- switched on and off
 
     void start(int node, String... options) throws IOException {
-        var words = new ArrayList<>(List.of("node", "--home", home(node).toString(), "--name", "n" + node));
+        startAs(node, "n" + node, options);
+    }
+
+    void startAs(int node, String name, String... options) throws IOException {
+        var words = new ArrayList<>(List.of("node", "--home", home(node).toString(), "--name", name));
         words.addAll(List.of(options));
         running.put(node, program(node).start(folder.resolve("output" + node), words.toArray(String[]::new)));
     }

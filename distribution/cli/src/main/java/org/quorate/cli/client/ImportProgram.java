@@ -1,8 +1,12 @@
 package org.quorate.cli.client;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import org.quorate.cli.cman.Conversion;
+import org.quorate.cli.cman.Installation;
 import org.quorate.launcher.ProvisioningBridge;
 import org.quorate.launcher.StartException;
 import org.quorate.provisioning.ProvisioningException;
@@ -14,7 +18,8 @@ import picocli.CommandLine.Parameters;
 /** {@code pvecm import}. */
 @Command(
         header = "Convert the cluster.conf of cman into a new cluster configuration.",
-        description = "The home directory must not belong to a cluster yet.")
+        description =
+                "Converts nodes, links, timers, fence devices and HA services, and lists what it cannot convert. The home directory must not belong to a cluster yet.")
 final class ImportProgram implements Callable<Integer> {
     private static final String COMMAND = "pvecm import";
 
@@ -36,16 +41,42 @@ final class ImportProgram implements Callable<Integer> {
 
     private void convert(Path home) throws StartException, ProvisioningException {
         ClusterFiles.check(COMMAND, home);
-        var old = CmanFile.read(COMMAND, Path.of(file).toAbsolutePath());
-        var cluster = old.converted();
-        cluster.write(COMMAND, home);
+        var conversion = Conversion.of(COMMAND, Path.of(file).toAbsolutePath());
+        var installation = Installation.of(COMMAND, conversion, home);
+        var cluster = conversion.cluster();
         var text = new StringBuilder(
                 "Cluster " + cluster.name() + " has " + cluster.nodes().size() + " nodes, with the files "
                         + ClusterFiles.file(home) + " and " + ClusterFiles.key(home) + ".\n"
                         + "Copy both files to each node, then start the node with 'quorate node --home DIR'.");
-        old.left().forEach(what -> text.append("\nNot converted: ").append(what));
         var facts = new TreeMap<>(ClusterFiles.facts(cluster.name(), home));
-        facts.put("left", old.left());
+        var warnings = new ArrayList<>(conversion.warnings());
+        var paths = List.copyOf(conversion.files().keySet());
+        installation.copy().ifPresent(copy -> {
+            var command = "'quorate import --home " + home + " " + copy + "'";
+            facts.put("copy", copy.toString());
+            text.append("\nConverted for the cluster file system: ").append(String.join(", ", paths));
+            if (installation.pending()) {
+                warnings.add(
+                        "fencing and HA are not configured yet, because a node runs in this home. Restart it, and run "
+                                + command + " when the cluster is quorate");
+            } else {
+                text.append(
+                                "\nStart this node first. If another node's database replaces these files, restore them with ")
+                        .append(command)
+                        .append('.');
+            }
+            if (paths.contains("ha/fence.cfg")) {
+                text.append("\nInstall fence-agents on each node, and test the devices with 'fence:check'.");
+            }
+        });
+        conversion
+                .omissions()
+                .forEach(omission -> text.append("\nNot converted: ").append(omission));
+        warnings.forEach(warning -> text.append("\nWarning: ").append(warning));
+        facts.put("converted", paths);
+        facts.put("pending", installation.pending());
+        facts.put("left", conversion.omissions());
+        facts.put("warnings", warnings);
         new Outcome(text.toString(), facts).print(common.json());
     }
 }

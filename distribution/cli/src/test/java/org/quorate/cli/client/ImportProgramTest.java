@@ -1,11 +1,13 @@
 package org.quorate.cli.client;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -15,6 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.cli.options.Commands;
 import org.quorate.config.ClusterConfig;
 import org.quorate.launcher.StartException;
+import org.quorate.provisioning.home.HomeDatabase;
+import org.quorate.provisioning.home.TreeItem;
 
 class ImportProgramTest {
     private static final String TWO_NODES = """
@@ -62,16 +66,60 @@ class ImportProgramTest {
     }
 
     @Test
-    void whatHasNoPlaceIsTold() throws Exception {
-        var file = Files.writeString(folder.resolve("cluster.conf"), TWO_NODES);
-        assertThat(CmanFile.read("import", file).left())
-                .containsExactly("fence device fenceNodeA (fence_ilo)", "HA service 100");
+    void devicesAndServicesAreStoredAndOnlyTheOwnerCanReadAPassword() throws Exception {
+        take(TWO_NODES.replace("passwd=\"y\"", "passwd=\"s3cret\""));
+        assertThat(TreeItem.of(HomeDatabase.of(home())))
+                .filteredOn(item -> !item.isDirectory())
+                .map(TreeItem::path)
+                .containsExactlyInAnyOrder("ha/fence.cfg", "ha/resources.cfg", "priv/fence/nodeA-fenceNodeA.pw");
+        var holders = new ArrayList<Path>();
+        for (var file : files()) {
+            if (Files.readString(file, ISO_8859_1).contains("s3cret")) {
+                holders.add(file);
+                assertThat(Files.getPosixFilePermissions(file))
+                        .as("%s", file)
+                        .allMatch(bit -> bit.name().startsWith("OWNER"));
+            }
+        }
+        assertThat(holders).hasSize(2);
+    }
+
+    private List<Path> files() throws IOException {
+        try (var paths = Files.walk(home())) {
+            return paths.filter(Files::isRegularFile).toList();
+        }
+    }
+
+    @Test
+    void anImportCanBeRepeatedButReplacesNoDifferentFile() throws Exception {
+        for (int run = 0; run < 2; run++) {
+            take(TWO_NODES);
+            Files.delete(home().resolve("etc/corosync.conf"));
+            Files.delete(home().resolve("etc/authkey"));
+        }
+        var before = files();
+        long version = HomeDatabase.of(home()).version();
+        assertThatThrownBy(() -> take(TWO_NODES.replace("100", "101")))
+                .hasMessageContainingAll("ha/resources.cfg already exists", "nothing was changed");
+        assertThat(files()).containsExactlyInAnyOrderElementsOf(before);
+        assertThat(HomeDatabase.of(home()).version()).isEqualTo(version);
+    }
+
+    @Test
+    void aDatabaseThatCannotBeWrittenLeavesNoClusterBehind() throws Exception {
+        Files.createDirectories(home().resolve("db/config.db.lock"));
+        assertThatThrownBy(() -> take(TWO_NODES)).isInstanceOf(StartException.class);
+        assertThat(home().resolve("etc")).isEmptyDirectory();
+        assertThat(home().resolve("backup")).isEmptyDirectory();
     }
 
     @ParameterizedTest
     @CsvSource({
         "'<cluster name=\"a\">', line 1",
         "'<!DOCTYPE a [<!ENTITY b SYSTEM \"file:///etc/passwd\">]><cluster name=\"a\"/>', DOCTYPE",
+        "'<cluster name=\"a\"><clusternode name=\"x\u00A0\"/></cluster>', 'line 1: <clusternode> name: found \"x<U+00A0>'",
+        "'<cluster name=\"a\"><clusternode name=\"x\"/><totem token=\"5s\"/></cluster>', 'line 1: <totem> token'",
+        "'<cluster name=\"a\"><clusternode name=\"x\"/><rm><service><ip address=\"a&#10;b\"/></service></rm></cluster>', line break",
         "'<clusters/>', must begin with <cluster>",
         "'<cluster name=\"a\"/>', no <clusternode> element found",
         "'<cluster name=\"a\"><clusternode name=\"x y\"/></cluster>', 'found \"x y\"'",
