@@ -70,9 +70,10 @@ public final class GuestReplies {
             Optional<String> digest)
             implements Reply {}
 
-    /** An entry in the list of paths below a guest. */
+    /** An entry in the list of paths below a guest or a storage. */
     public record Subdirectory(String subdir) implements Reply {
-        static List<Subdirectory> of(String... names) {
+        /** Returns an entry for each name. */
+        public static List<Subdirectory> of(String... names) {
             return Stream.of(names).map(Subdirectory::new).toList();
         }
     }

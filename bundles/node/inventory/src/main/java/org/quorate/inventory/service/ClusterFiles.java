@@ -7,8 +7,6 @@ import jakarta.json.JsonValue;
 import jakarta.json.spi.JsonProvider;
 import java.io.StringReader;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.pve.formats.Section;
 import org.quorate.pve.formats.SectionFile;
 import org.quorate.pve.formats.SectionSyntax;
@@ -17,19 +15,10 @@ import org.quorate.tree.TreeException;
 
 /** Reads files of the cluster file system as text. A missing file reads as empty. */
 record ClusterFiles(ClusterTree tree) {
-    /** The digest of the last version of each file whose problems were logged. */
-    private static final Map<String, String> REPORTED = new ConcurrentHashMap<>();
-
     private static final JsonProvider JSON = JsonProvider.provider();
 
-    /** Returns the sections of a file. Logs its invalid lines once for each version of the file. */
     List<Section> sections(String path) {
-        var file = SectionFile.parse(path, SectionSyntax.STANDARD, text(path));
-        if (!file.problems().isEmpty() && !file.digest().equals(REPORTED.put(path, file.digest()))) {
-            var log = System.getLogger(ClusterFiles.class.getName());
-            file.problems().forEach(problem -> log.log(System.Logger.Level.WARNING, "{0}", problem));
-        }
-        return file.sections();
+        return SectionFile.parse(path, SectionSyntax.STANDARD, bytes(path)).sections();
     }
 
     String text(String path) {

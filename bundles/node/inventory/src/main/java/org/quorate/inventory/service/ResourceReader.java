@@ -5,7 +5,6 @@ import jakarta.json.JsonValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.access.Caller;
@@ -14,6 +13,8 @@ import org.quorate.inventory.Guest;
 import org.quorate.inventory.Storage;
 import org.quorate.inventory.Zone;
 import org.quorate.pve.formats.Section;
+import org.quorate.pve.formats.StorageConfig;
+import org.quorate.pve.formats.StorageDefinition;
 
 /**
  * Combines the configured guests, storage, pools and zones with their measurements.
@@ -22,10 +23,7 @@ import org.quorate.pve.formats.Section;
  */
 record ResourceReader(ClusterFiles files, UserConfig accounts, Measurements measured, Map<String, Boolean> online) {
     private static final String UNKNOWN = "unknown";
-
-    /** Storage types that are always shared, according to the manual of {@code pvesm}. */
-    private static final Set<String> SHARED =
-            Set.of("nfs", "cifs", "pbs", "glusterfs", "cephfs", "rbd", "iscsi", "iscsidirect", "zfs");
+    static final String ZONES = "sdn/zones.cfg";
 
     static boolean isAllowed(Caller caller, String privilege, String path) {
         return caller.isRoot() || caller.may(privilege, path);
@@ -86,20 +84,20 @@ record ResourceReader(ClusterFiles files, UserConfig accounts, Measurements meas
     }
 
     List<Storage> storages(Caller caller) {
-        return files.sections("storage.cfg").stream()
-                .filter(storage -> isAllowed(caller, "Datastore.Audit", "/storage/" + storage.name()))
-                .flatMap(storage -> nodesOf(storage).map(node -> storage(storage, node)))
+        return StorageConfig.parse(files.bytes(StorageConfig.FILE)).storages().stream()
+                .filter(storage -> isAllowed(caller, "Datastore.Audit", "/storage/" + storage.id()))
+                .flatMap(storage -> nodesOf(storage.section()).map(node -> storage(storage, node)))
                 .toList();
     }
 
-    private Storage storage(Section storage, String node) {
-        var metrics = measured.ofStorage(node + "/" + storage.name());
+    private Storage storage(StorageDefinition storage, String node) {
+        var metrics = measured.ofStorage(node + "/" + storage.id());
         return new Storage(
-                storage.name(),
+                storage.id(),
                 node,
                 storage.type(),
-                String.join(",", UserConfig.words(storage.properties().getOrDefault("content", ""))),
-                SHARED.contains(storage.type()) || storage.isSet("shared"),
+                String.join(",", storage.content()),
+                storage.isShared(),
                 isOnline(node) && !metrics.isEmpty(),
                 Measurements.current(metrics, isOnline(node)));
     }
@@ -109,7 +107,7 @@ record ResourceReader(ClusterFiles files, UserConfig accounts, Measurements meas
     }
 
     List<Zone> zones(Caller caller) {
-        return files.sections("sdn/zones.cfg").stream()
+        return files.sections(ZONES).stream()
                 .filter(zone -> isAllowed(caller, "SDN.Audit", "/sdn/zones/" + zone.name()))
                 .flatMap(zone -> nodesOf(zone).map(node -> new Zone(zone.name(), node)))
                 .toList();

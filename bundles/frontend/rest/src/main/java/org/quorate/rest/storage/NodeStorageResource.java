@@ -1,0 +1,234 @@
+package org.quorate.rest.storage;
+
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.SecurityContext;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
+import org.quorate.access.Caller;
+import org.quorate.inventory.Inventory;
+import org.quorate.node.NodeIdentity;
+import org.quorate.pve.formats.GuestType;
+import org.quorate.pve.formats.StorageConfig;
+import org.quorate.pve.formats.StorageDefinition;
+import org.quorate.rest.edit.ConfigFiles;
+import org.quorate.rest.guest.GuestReplies;
+import org.quorate.rest.response.ApiException;
+import org.quorate.rest.response.JsonName;
+import org.quorate.rest.response.Reply;
+import org.quorate.spi.rest.Allowed;
+import org.quorate.spi.rest.Field;
+import org.quorate.tree.ClusterTree;
+
+/** {@code /nodes/NODE/storage}: the usage and content of storage, as one node sees it. */
+@Component(service = NodeStorageResource.class)
+@JakartarsResource
+@Path("nodes/{node}") // a longer path would hide rrddata, which another resource serves
+public final class NodeStorageResource {
+    private static final Duration USAGE_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration CONTENT_TIMEOUT = Duration.ofSeconds(20);
+    private static final StorageUsage INACTIVE = new StorageUsage(0, 0, 0);
+
+    private final String self;
+    private final Inventory inventory;
+    private final ClusterTree tree;
+    private final Probes<StorageDefinition, StorageUsage> usages = new Probes<>();
+    private final Probes<StorageDefinition, List<VolumeFile>> listings = new Probes<>();
+
+    /** A storage on this node. The sizes are 0 unless it is active. */
+    public record Status(
+            String storage,
+            String type,
+            String content,
+            boolean active,
+            boolean enabled,
+            boolean shared,
+            long total,
+            long used,
+            long avail,
+            @JsonName("used_fraction") Optional<Double> usedFraction)
+            implements Reply {}
+
+    /** A disk image, ISO image, template, backup or snippet. */
+    public record Volume(String volid, String content, String format, long size, long ctime, Optional<Long> vmid)
+            implements Reply {}
+
+    /** Creates the resource. */
+    @Activate
+    public NodeStorageResource(
+            @Reference NodeIdentity self, @Reference Inventory inventory, @Reference ClusterTree tree) {
+        this.self = self.name();
+        this.inventory = inventory;
+        this.tree = tree;
+    }
+
+    /** Lists the storages that the caller may use. One that does not respond within 3 s is inactive. */
+    @GET
+    @Path("storage")
+    @Allowed(Allowed.USERS)
+    public List<Status> list(
+            @PathParam("node") @Field("node name") String node,
+            @BeanParam StorageFilter filter,
+            @Context SecurityContext security)
+            throws InterruptedException {
+        return statuses(config().storages().stream()
+                .filter(storage -> StorageResource.isUsable((Caller) security.getUserPrincipal(), storage.id()))
+                .filter(storage -> filter.accepts(storage, self))
+                .toList());
+    }
+
+    /** Lists the paths below a storage. */
+    @GET
+    @Path("storage/{storage}")
+    @Allowed(Allowed.USERS)
+    public List<GuestReplies.Subdirectory> index(
+            @PathParam("node") @Field("node name") String node,
+            @PathParam("storage") @Field("storage ID") String id,
+            @Context SecurityContext security) {
+        usable(id, security);
+        return GuestReplies.Subdirectory.of("content", "rrddata", "status");
+    }
+
+    /** Returns the status of one storage. */
+    @GET
+    @Path("storage/{storage}/status")
+    @Allowed(Allowed.USERS)
+    public Status status(
+            @PathParam("node") @Field("node name") String node,
+            @PathParam("storage") @Field("storage ID") String id,
+            @Context SecurityContext security)
+            throws InterruptedException {
+        return statuses(List.of(usable(id, security))).getFirst();
+    }
+
+    /** Lists the volumes of a file storage. Fails with status 409 and the reason if the storage is not active. */
+    @GET
+    @Path("storage/{storage}/content")
+    @Allowed(Allowed.USERS)
+    public List<Volume> content(
+            @PathParam("node") @Field("node name") String node,
+            @PathParam("storage") @Field("storage ID") String id,
+            @QueryParam("content")
+                    @Field(
+                            value = "content type to list",
+                            pattern = StorageFilter.CONTENT,
+                            rule = StorageFilter.CONTENT_RULE,
+                            optional = true)
+                    @Nullable
+                    String content,
+            @QueryParam("vmid")
+                    @Field(value = "guest whose volumes to list", least = 100, most = 999_999_999, optional = true)
+                    @Nullable
+                    Long vmid,
+            @Context SecurityContext security)
+            throws InterruptedException {
+        var storage = usable(id, security);
+        if (!storage.isOn(self)) {
+            throw ApiException.conflict(
+                    "storage '" + id + "' is not enabled on " + self + "; check its keys disable and nodes");
+        }
+        try {
+            Probes.await(measure(storage), deadline(USAGE_TIMEOUT));
+            var files =
+                    Probes.await(listings.start(storage, () -> VolumeFile.list(storage)), deadline(CONTENT_TIMEOUT));
+            var containers = new HashMap<Long, Boolean>();
+            return files.stream()
+                    .map(file -> volume(file, containers))
+                    .filter(volume -> content == null || volume.content().equals(content))
+                    .filter(volume -> vmid == null || volume.vmid().equals(Optional.of(vmid)))
+                    .toList();
+        } catch (IOException e) {
+            throw ApiException.conflict("cannot list storage '" + id + "' on " + self + ": " + e.getMessage());
+        }
+    }
+
+    /** The disk of a container has the content type {@code rootdir}. */
+    private Volume volume(VolumeFile file, Map<Long, Boolean> containers) {
+        var owner = file.id().owner();
+        boolean rootdir = file.content().equals(VolumeFile.IMAGES)
+                && owner.isPresent()
+                && containers.computeIfAbsent(owner.get(), this::isContainer);
+        return new Volume(
+                file.id().toString(),
+                rootdir ? "rootdir" : file.content(),
+                file.format(),
+                file.size(),
+                file.ctime(),
+                owner);
+    }
+
+    private boolean isContainer(long vmid) {
+        return inventory
+                .guest(vmid)
+                .filter(guest -> guest.type().equals(GuestType.LXC.id()))
+                .isPresent();
+    }
+
+    private StorageConfig config() {
+        return StorageConfig.parse(new ConfigFiles(tree).read(StorageConfig.FILE));
+    }
+
+    private StorageDefinition usable(String id, SecurityContext security) {
+        if (!StorageResource.isUsable((Caller) security.getUserPrincipal(), id)) {
+            throw ApiException.forbidden("Datastore.Audit or Datastore.AllocateSpace on /storage/" + id);
+        }
+        return StorageResource.require(config(), id);
+    }
+
+    private CompletableFuture<StorageUsage> measure(StorageDefinition storage) {
+        return usages.start(storage, () -> StorageUsage.measure(storage));
+    }
+
+    private static long deadline(Duration timeout) {
+        return System.nanoTime() + timeout.toNanos();
+    }
+
+    /** Measures all storages at once, so that the timeouts of dead mounts do not add up. */
+    private List<Status> statuses(List<StorageDefinition> storages) throws InterruptedException {
+        var probes = storages.stream()
+                .map(storage -> storage.isOn(self) && storage.path().isPresent()
+                        ? measure(storage)
+                        : CompletableFuture.completedFuture(INACTIVE))
+                .toList();
+        long deadline = deadline(USAGE_TIMEOUT);
+        var statuses = new ArrayList<Status>();
+        for (int i = 0; i < storages.size(); i++) {
+            try {
+                statuses.add(statusOf(storages.get(i), Probes.await(probes.get(i), deadline)));
+            } catch (IOException _) { // the content route reports the reason
+                statuses.add(statusOf(storages.get(i), INACTIVE));
+            }
+        }
+        return statuses;
+    }
+
+    private Status statusOf(StorageDefinition storage, StorageUsage usage) {
+        boolean active = usage.total() > 0;
+        return new Status(
+                storage.id(),
+                storage.type(),
+                String.join(",", storage.content()),
+                active,
+                storage.isOn(self),
+                storage.isShared(),
+                usage.total(),
+                usage.used(),
+                usage.avail(),
+                active ? Optional.of((double) usage.used() / usage.total()) : Optional.empty());
+    }
+}

@@ -1,0 +1,81 @@
+package org.quorate.inventory.service;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.osgi.service.component.annotations.Component;
+import org.quorate.pve.formats.BackupJobs;
+import org.quorate.pve.formats.FormatProblem;
+import org.quorate.pve.formats.GuestConfig;
+import org.quorate.pve.formats.GuestType;
+import org.quorate.pve.formats.ReplicationConfig;
+import org.quorate.pve.formats.Section;
+import org.quorate.pve.formats.SectionFile;
+import org.quorate.pve.formats.SectionSyntax;
+import org.quorate.pve.formats.StorageConfig;
+import org.quorate.spi.files.FileCheck;
+import org.quorate.spi.files.FileProblem;
+
+/** Checks the files that describe guests, storage, zones, and replication and backup jobs. */
+@Component(service = FileCheck.class)
+public final class InventoryFileCheck implements FileCheck {
+    @Override
+    public List<String> files() {
+        return List.of(
+                GuestType.QEMU.glob(),
+                GuestType.LXC.glob(),
+                StorageConfig.FILE,
+                ResourceReader.ZONES,
+                ReplicationConfig.FILE,
+                BackupJobs.FILE,
+                BackupJobs.CRON_FILE);
+    }
+
+    @Override
+    public List<FileProblem> check(String path, byte[] content) {
+        return switch (path) {
+            case StorageConfig.FILE -> warnings(StorageConfig.parse(content).problems());
+            case ResourceReader.ZONES ->
+                warnings(
+                        SectionFile.parse(path, SectionSyntax.STANDARD, content).problems());
+            case ReplicationConfig.FILE -> replication(ReplicationConfig.parse(content));
+            case BackupJobs.FILE -> backup(BackupJobs.parse(content));
+            case BackupJobs.CRON_FILE -> backup(BackupJobs.parseCron(content));
+            default -> guest(path, content);
+        };
+    }
+
+    private static List<FileProblem> guest(String path, byte[] content) {
+        if (!path.matches(".*/[1-9][0-9]*\\.conf")) {
+            return List.of(FileProblem.warning(0, "the file is ignored; a guest's file must be named ID.conf"));
+        }
+        var type = path.matches(".*/lxc/[^/]*") ? GuestType.LXC : GuestType.QEMU;
+        return warnings(GuestConfig.parse(path, type, content).problems());
+    }
+
+    private static List<FileProblem> replication(ReplicationConfig config) {
+        var enabled = config.jobs().stream().map(ReplicationConfig.Job::section).filter(job -> !job.isSet("disable"));
+        return withIdleJobs(
+                config.problems(), "replication", enabled.map(Section::line).findFirst());
+    }
+
+    private static List<FileProblem> backup(BackupJobs config) {
+        return withIdleJobs(
+                config.problems(),
+                "backup",
+                config.jobs().stream().map(BackupJobs.Job::line).findFirst());
+    }
+
+    /** Adds one warning for a file with enabled jobs, because an operator could rely on their copies. */
+    private static List<FileProblem> withIdleJobs(
+            List<FormatProblem> problems, String kind, Optional<Integer> firstJob) {
+        var idle = firstJob.map(line -> FileProblem.warning(
+                line,
+                "Quorate does not run " + kind + " jobs; make sure that another program runs them, or disable them"));
+        return Stream.concat(warnings(problems).stream(), idle.stream()).toList();
+    }
+
+    private static List<FileProblem> warnings(List<FormatProblem> problems) {
+        return problems.stream().map(FormatProblem::asWarning).toList();
+    }
+}
