@@ -8,7 +8,8 @@ import org.quorate.spi.rest.Field;
 public final class ConfigView {
     @QueryParam("current")
     @Field(value = "omit the pending changes", optional = true)
-    boolean current;
+    @Nullable
+    Boolean current;
 
     @QueryParam("snapshot")
     @Field(value = "snapshot whose settings to return", optional = true)

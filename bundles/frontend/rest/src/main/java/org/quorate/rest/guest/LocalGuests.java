@@ -58,9 +58,9 @@ record LocalGuests(GuestType type, String node, Inventory inventory, ClusterTree
     GuestReplies.Config config(long vmid, ConfigView view) {
         var config = read(vmid);
         if (view.snapshot == null) {
-            return GuestReplies.config(config, view.current ? config.current() : config.next());
+            return GuestReplies.config(config, Boolean.TRUE.equals(view.current) ? config.current() : config.next());
         }
-        if (view.current) {
+        if (Boolean.TRUE.equals(view.current)) {
             throw ApiException.invalid("snapshot", "cannot be combined with current");
         }
         var snapshot = config.snapshots().get(view.snapshot);

@@ -8,6 +8,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -43,8 +44,8 @@ public final class QemuResource {
     @Allowed(Allowed.USERS)
     public List<GuestReplies.Summary> list(
             @PathParam("node") @Field("node name") String node,
-            @QueryParam("full") @Field(value = "accepted for compatibility; has no effect", optional = true)
-                    boolean full,
+            @QueryParam("full") @Field(value = "accepted for compatibility; has no effect", optional = true) @Nullable
+                    Boolean full,
             @Context SecurityContext security) {
         return guests.list((Caller) security.getUserPrincipal());
     }

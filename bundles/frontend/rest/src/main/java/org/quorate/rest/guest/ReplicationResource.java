@@ -182,9 +182,12 @@ public final class ReplicationResource {
     public void delete(
             @PathParam("id") @Field(value = "job ID", pattern = ReplicationConfig.ID, rule = ReplicationConfig.ID_RULE)
                     String id,
-            @QueryParam("force") @Field(value = "has no effect: the job is always removed at once", optional = true)
-                    boolean force,
-            @QueryParam("keep") @Field(value = "has no effect: the copies always remain", optional = true) boolean keep,
+            @QueryParam("force")
+                    @Field(value = "has no effect: the job is always removed at once", optional = true)
+                    @Nullable
+                    Boolean force,
+            @QueryParam("keep") @Field(value = "has no effect: the copies always remain", optional = true) @Nullable
+                    Boolean keep,
             @BeanParam DigestParameter digest,
             @Context SecurityContext security)
             throws InterruptedException {

@@ -27,7 +27,8 @@ public final class StorageFilter {
 
     @QueryParam("enabled")
     @Field(value = "list only storages that are enabled on the node", optional = true)
-    boolean enabled;
+    @Nullable
+    Boolean enabled;
 
     @QueryParam("target")
     @Field(value = "list only shared storages that are also enabled on this other node", optional = true)
@@ -37,7 +38,7 @@ public final class StorageFilter {
     boolean accepts(StorageDefinition storage, String node) {
         return (id == null || storage.id().equals(id))
                 && (content == null || Values.list(content).stream().anyMatch(storage.content()::contains))
-                && (!enabled || storage.isOn(node))
+                && (!Boolean.TRUE.equals(enabled) || storage.isOn(node))
                 && (target == null
                         || target.equals(node)
                         || (storage.isShared() && storage.isOn(node) && storage.isOn(target)));
