@@ -34,5 +34,9 @@
       <artifactId>org.apache.felix.gogo.runtime</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.pve.formats</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -31,10 +31,15 @@ sealed interface ConfLine {
         return line instanceof Malformed malformed ? namingInvisible(raw, malformed) : line;
     }
 
+    /** Returns whether an editor shows a character as a blank or not at all, although the parser does not treat it as a blank. */
+    static boolean isInvisible(int c) {
+        return c != ' ' && (Character.isSpaceChar(c) || Character.getType(c) == Character.FORMAT);
+    }
+
     /** A quoted line with an invisible character looks correct. Such a line stays invalid, because older nodes refuse it. */
     private static Malformed namingInvisible(String raw, Malformed malformed) {
         return raw.codePoints()
-                .filter(c -> c != ' ' && (Character.isSpaceChar(c) || Character.getType(c) == Character.FORMAT))
+                .filter(ConfLine::isInvisible)
                 .mapToObj(c -> new Malformed(
                         malformed.message() + ", and contains the invisible character U+%04X".formatted(c),
                         c == 0xFEFF ? "save the file as UTF-8 without a byte order mark" : "type the line again",

@@ -1,5 +1,7 @@
 package org.quorate.config;
 
+import java.util.stream.Collectors;
+
 /**
  * One thing that is wrong with a configuration.
  *
@@ -39,7 +41,7 @@ public record Problem(String file, int line, String key, String found, String me
         String shown = found.length() <= MAX_QUOTED ? found : found.substring(0, MAX_QUOTED) + "...";
         return shown.codePoints()
                 .map(c -> Character.isISOControl(c) ? '?' : c)
-                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
-                .toString();
+                .mapToObj(c -> ConfLine.isInvisible(c) ? "<U+%04X>".formatted(c) : Character.toString(c))
+                .collect(Collectors.joining());
     }
 }

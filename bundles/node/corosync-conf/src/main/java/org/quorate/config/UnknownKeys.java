@@ -2,7 +2,9 @@ package org.quorate.config;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Warns about keys that neither Quorate nor any release of corosync reads, which are usually typing errors. */
@@ -32,10 +34,26 @@ final class UnknownKeys {
                     provider expected_votes votes two_node wait_for_all last_man_standing last_man_standing_window auto_tie_breaker
                     auto_tie_breaker_node allow_downscale expected_votes_tracking
                     """),
+            "quorum.device", words("model votes timeout sync_timeout master_wins"),
+            "quorum.device.net",
+                    words(
+                            "host port algorithm tls tie_breaker connect_timeout force_ip_version keep_active_partition_tie_breaker"),
             "logging", words("""
                     timestamp fileline function_name blackbox to_stderr to_logfile to_syslog logfile logfile_priority syslog_facility
                     syslog_priority debug
                     """));
+
+    /** The subsections by section. */
+    private static final Map<String, List<String>> SECTIONS = Map.of(
+            "", words("totem nodelist quorum logging"),
+            "totem", words("interface"),
+            "nodelist", words("node"),
+            "quorum", words("device"),
+            "quorum.device", words("net heuristics"));
+
+    private static final List<String> UNAPPLIED = words("""
+            quorum.device.heuristics.mode quorum.device.master_wins quorum.device.net.connect_timeout quorum.device.net.force_ip_version
+            """);
 
     private UnknownKeys() {}
 
@@ -48,22 +66,86 @@ final class UnknownKeys {
         boolean builtIn = List.of("knet", "udpu", "udp").contains(transport);
         KNOWN.forEach((path, known) -> document.sections(path).stream()
                 .flatMap(section -> section.entries().stream())
-                .filter(entry -> !known.contains(entry.key()))
-                .forEach(entry -> {
-                    var similar = known.stream()
-                            .filter(key -> Math.abs(key.length() - entry.key().length()) <= MAX_TYPOS
-                                    && distance(key, entry.key()) <= MAX_TYPOS)
-                            .min(Comparator.comparingInt(key -> distance(key, entry.key())));
-                    if (builtIn || similar.isPresent() || !path.startsWith("totem")) {
-                        // Without the value, which may be a misplaced secret.
-                        findings.warning(
-                                entry.line(),
-                                path + "." + entry.key(),
+                .forEach(entry -> checkEntry(path, entry, known, builtIn || !path.startsWith("totem"), findings)));
+        SECTIONS.forEach((path, known) -> (path.isEmpty() ? List.of(document.root()) : document.sections(path))
+                .forEach(parent -> checkSections(path.isEmpty() ? "" : path + ".", parent, known, findings)));
+        checkDevice(document, findings);
+        for (var entry : document.root().entries()) {
+            KNOWN.entrySet().stream()
+                    .filter(section -> section.getValue().contains(entry.key()))
+                    .map(Map.Entry::getKey)
+                    .min(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
+                    .ifPresent(path -> findings.warning(
+                            entry.line(),
+                            entry.key(),
+                            "",
+                            "is outside a section and has no effect",
+                            "move it into " + path));
+        }
+    }
+
+    /** These keys are valid for corosync-qdevice, which the corosync engine may use. */
+    private static void checkDevice(CorosyncConf document, Findings findings) {
+        for (var key : UNAPPLIED) {
+            int dot = key.lastIndexOf('.');
+            document.sections(key.substring(0, dot)).stream()
+                    .flatMap(section -> section.entry(key.substring(dot + 1)).stream())
+                    .filter(entry -> !List.of("off", "0").contains(entry.value()))
+                    .forEach(entry -> findings.warning(
+                            entry.line(),
+                            key,
+                            "",
+                            "is ignored by Quorate's QDevice client",
+                            "remove it, unless a node runs corosync-qdevice"));
+        }
+    }
+
+    /** Omits the value, which may be a misplaced secret. */
+    private static void checkEntry(
+            String path, CorosyncConf.Entry entry, List<String> known, boolean closed, Findings findings) {
+        var key = path + "." + entry.key();
+        if (known.contains(entry.key())) {
+            entry.value()
+                    .codePoints()
+                    .filter(ConfLine::isInvisible)
+                    .findFirst()
+                    .ifPresent(c -> findings.warning(
+                            entry.line(),
+                            key,
+                            "",
+                            "contains the invisible character U+%04X".formatted(c),
+                            "type the line again"));
+            return;
+        }
+        var hint = hint(entry.key(), known);
+        if (closed || hint.isPresent()) {
+            findings.warning(entry.line(), key, "", "is an unknown key and has no effect", hint.orElse("remove it"));
+        }
+    }
+
+    /** Other programs and plugins have sections of their own, so only near misses are reported. */
+    private static void checkSections(
+            String prefix, CorosyncConf.Section parent, List<String> known, Findings findings) {
+        for (var section : parent.sections()) {
+            if (!known.contains(section.name())) {
+                hint(section.name(), known)
+                        .ifPresent(hint -> findings.warning(
+                                section.line(),
+                                prefix + section.name(),
                                 "",
-                                "is an unknown key and has no effect",
-                                similar.map(key -> "did you mean " + key + "?").orElse("remove it"));
-                    }
-                }));
+                                "is an unknown section and has no effect",
+                                hint));
+            }
+        }
+    }
+
+    private static Optional<String> hint(String word, List<String> known) {
+        var lower = word.toLowerCase(Locale.ROOT);
+        return known.stream()
+                .filter(key ->
+                        Math.abs(key.length() - lower.length()) <= MAX_TYPOS && distance(key, lower) <= MAX_TYPOS)
+                .min(Comparator.comparingInt(key -> distance(key, lower)))
+                .map(key -> "did you mean " + key + "?");
     }
 
     /** Returns the Levenshtein distance. */

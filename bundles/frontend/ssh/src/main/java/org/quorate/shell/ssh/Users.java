@@ -39,7 +39,7 @@ public final class Users implements PasswordAuthenticator, PublickeyAuthenticato
     private static final String NEEDED = "Permissions.Modify";
 
     /** Options of a key that are looked at. */
-    private static final Set<String> HEEDED = Set.of("from", "expiry-time");
+    static final Set<String> HEEDED = Set.of("from", "expiry-time");
 
     /** Of a session: whose keys were refused. A client offers all it has, and may come in with the last one. */
     private static final AttributeKey<Refusal> REFUSED = new AttributeKey<>();

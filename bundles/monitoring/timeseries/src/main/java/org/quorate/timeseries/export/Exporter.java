@@ -92,9 +92,6 @@ public final class Exporter implements HealthCheck {
     @Override
     public List<Finding> check() {
         var findings = new ArrayList<Finding>();
-        config.problems()
-                .forEach(problem -> findings.add(
-                        Finding.ofCluster(Severity.WARNING, problem.toString(), "edit " + StatusConfig.FILE)));
         failures.forEach((server, reason) ->
                 findings.add(Finding.ofNode(Severity.WARNING, problem(server, reason), remedy(server))));
         return findings;
@@ -105,7 +102,6 @@ public final class Exporter implements HealthCheck {
         if (!Arrays.equals(current, content)) {
             content = current;
             config = StatusConfig.parse(current);
-            config.problems().forEach(problem -> LOG.log(Level.WARNING, problem.toString()));
         }
         try {
             report(config.servers().isEmpty() ? Map.of() : send(config.servers()));

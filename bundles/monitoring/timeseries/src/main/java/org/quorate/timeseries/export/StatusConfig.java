@@ -11,9 +11,11 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.quorate.input.Excerpt;
 import org.quorate.pve.formats.FormatProblem;
+import org.quorate.pve.formats.InvisibleCharacters;
 import org.quorate.pve.formats.Section;
 import org.quorate.pve.formats.SectionFile;
 import org.quorate.pve.formats.SectionSyntax;
+import org.quorate.pve.formats.Spelling;
 import org.quorate.pve.formats.Values;
 
 /** The content of {@code status.cfg}. An invalid or unknown key loses its line; an unusable section loses only itself. */
@@ -113,7 +115,10 @@ record StatusConfig(List<MetricServer> servers, List<FormatProblem> problems) {
         }
 
         private void invalid(String key, String rule) {
-            report(section.lineOf(key), "has an invalid '" + key + "', which is ignored; it must be " + rule);
+            report(
+                    section.lineOf(key),
+                    "has an invalid '" + key + "', which is ignored; it must be " + rule
+                            + InvisibleCharacters.hint(section.properties().getOrDefault(key, "")));
         }
 
         void reportUnread() {
@@ -121,7 +126,10 @@ record StatusConfig(List<MetricServer> servers, List<FormatProblem> problems) {
                     .filter(key -> !read.contains(key))
                     .forEach(key -> report(
                             section.lineOf(key),
-                            "has the unknown key '" + Excerpt.of(key, MAX_QUOTE_CHARS) + "'; correct or remove it"));
+                            "has the unknown key '" + Excerpt.of(key, MAX_QUOTE_CHARS) + "'; "
+                                    + Spelling.nearest(key, read)
+                                            .map(known -> "did you mean " + known + "?")
+                                            .orElse("correct or remove it")));
         }
 
         void report(int line, String problem) {

@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.quorate.health.Severity;
+import org.quorate.spi.files.FileProblem;
 
 /**
  * The cluster-wide options of {@code datacenter.cfg}: one {@code key: value} per line.
@@ -28,6 +31,19 @@ public final class DatacenterConfig {
 
     private static final Pattern KEY = Pattern.compile("[a-z][a-z0-9_-]*");
     private static final String VALUE = "[^,;#\\s]+";
+
+    /** The options that change the behavior of a cluster in Proxmox VE, but not here. The others apply, or are meant for clients. */
+    private static final Set<String> UNAPPLIED = Set.of(
+            "bwlimit",
+            "crs",
+            "fencing",
+            "http_proxy",
+            "max_workers",
+            "migration_unsecure",
+            "notify",
+            "replication",
+            "u2f",
+            "webauthn");
 
     private record Option(int index, String key, String value) {}
 
@@ -78,6 +94,23 @@ public final class DatacenterConfig {
     /** Returns the invalid lines, in order. */
     public List<FormatProblem> problems() {
         return List.copyOf(problems);
+    }
+
+    /** Returns the invalid lines as warnings, and one note that lists the options without effect. */
+    public List<FileProblem> check() {
+        var all = new ArrayList<FileProblem>();
+        problems.forEach(problem -> all.add(problem.asWarning()));
+        var idle = options.stream()
+                .filter(option -> UNAPPLIED.contains(option.key()))
+                .toList();
+        if (!idle.isEmpty()) {
+            var keys = idle.stream().map(Option::key).distinct().toList();
+            all.add(new FileProblem(
+                    Severity.INFO,
+                    idle.getFirst().index() + 1,
+                    "the API returns these options, but Quorate does not apply them: " + String.join(", ", keys)));
+        }
+        return List.copyOf(all);
     }
 
     /** Returns every option as it is written. */

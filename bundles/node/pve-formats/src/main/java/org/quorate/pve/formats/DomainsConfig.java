@@ -1,6 +1,8 @@
 package org.quorate.pve.formats;
 
+import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -10,7 +12,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.quorate.access.Realm;
+import org.quorate.spi.files.FileProblem;
 
 /** The authentication realms of {@code domains.cfg}. */
 public final class DomainsConfig {
@@ -26,15 +30,16 @@ public final class DomainsConfig {
 
     private final SortedMap<String, Realm> realms = new TreeMap<>();
     private final Map<String, FormatProblem> downgrades = new HashMap<>();
+    private final SectionFile file;
     private final List<FormatProblem> problems;
 
     private DomainsConfig(byte[] content) {
-        var file = SectionFile.parse(Realm.FILE, SectionSyntax.REALMS, content);
+        file = SectionFile.parse(Realm.FILE, SectionSyntax.REALMS, content);
         problems = file.problems();
         realms.put("pam", new Realm("pam", "pam", Map.of()));
         realms.put("pve", new Realm("pve", "pve", Map.of()));
         file.sections().forEach(section -> realms.put(section.name(), realm(section)));
-        findDowngrades(file, new Lines(content));
+        findDowngrades(new Lines(content));
     }
 
     /** Parses the file. Pass an empty array if it does not exist. */
@@ -50,6 +55,19 @@ public final class DomainsConfig {
     /** Returns the invalid lines, in order. */
     public List<FormatProblem> problems() {
         return problems;
+    }
+
+    /**
+     * Returns all that is invalid or has no effect, ordered by line.
+     *
+     * @param pluginTypes the realm types that plugins provide, which may have any keys
+     */
+    public List<FileProblem> check(Collection<String> pluginTypes) {
+        return Stream.concat(
+                        downgrades.values().stream().map(FormatProblem::asError),
+                        DomainsSchema.check(file, pluginTypes).stream())
+                .sorted(Comparator.comparingInt(FileProblem::line))
+                .toList();
     }
 
     /**
@@ -77,7 +95,7 @@ public final class DomainsConfig {
                         .orElseGet(() -> !realm.value("secure").equals(Optional.of("1")));
     }
 
-    private void findDowngrades(SectionFile file, Lines lines) {
+    private void findDowngrades(Lines lines) {
         var ignoredLines = new HashSet<Integer>();
         problems.forEach(problem -> ignoredLines.add(problem.line()));
         var headers = new TreeMap<Integer, Section>();

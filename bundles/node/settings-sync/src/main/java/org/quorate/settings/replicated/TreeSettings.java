@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.cm.ConfigurationAdmin;
@@ -23,7 +24,10 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
+import org.quorate.health.Finding;
+import org.quorate.health.Severity;
 import org.quorate.node.NodeIdentity;
+import org.quorate.spi.health.HealthCheck;
 import org.quorate.status.ClusterLog;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
@@ -35,10 +39,10 @@ import org.quorate.tree.TreeWatch;
 @Component(
         name = TreeSettings.PID,
         configurationPolicy = ConfigurationPolicy.REQUIRE,
-        service = {},
+        property = HealthCheck.NAME + "=cluster-settings",
         immediate = true)
 @Designate(ocd = TreeSettings.Config.class)
-public final class TreeSettings {
+public final class TreeSettings implements HealthCheck {
     static final String PID = "org.quorate.settings.replicated";
 
     private static final System.Logger LOG = System.getLogger(TreeSettings.class.getName());
@@ -61,6 +65,7 @@ public final class TreeSettings {
             Supervised.executor(Thread.ofVirtual().name("quorate-settings").factory());
     private final AtomicBoolean waiting = new AtomicBoolean();
     private volatile @Nullable ClusterLog log;
+    private volatile List<Finding> findings = List.of();
 
     // Of the worker.
 
@@ -144,6 +149,24 @@ public final class TreeSettings {
                     "cluster-wide settings cannot be saved ({0}); check the disk of this node",
                     e.getMessage());
         }
+        findings = Stream.concat(
+                        problems.values().stream()
+                                .map(problem -> Finding.ofNode(
+                                        Severity.WARNING,
+                                        problem,
+                                        "correct the file; the previous settings stay active until then")),
+                        refused.stream()
+                                .map(pid -> Finding.ofNode(
+                                        Severity.WARNING,
+                                        "the cluster-wide settings of " + pid + " are ignored",
+                                        "correct the file name, or add the PID to 'pids' of " + PID
+                                                + " in etc/quorate.json")))
+                .toList();
+    }
+
+    @Override
+    public List<Finding> check() {
+        return findings;
     }
 
     /** Returns the files by PID: first the one for all nodes, then the one for this node. */

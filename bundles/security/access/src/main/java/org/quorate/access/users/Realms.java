@@ -47,14 +47,8 @@ final class Realms {
     Realms(TreeFiles files, Duration timeout) {
         this.timeout = timeout;
         this.files = files;
-        this.config = new ParsedFile<>(files, Realm.FILE, Realms::parse);
-    }
-
-    /** Runs once for each version of the file, so each problem is logged once. */
-    private static DomainsConfig parse(String text) {
-        var parsed = DomainsConfig.parse(text.getBytes(StandardCharsets.UTF_8));
-        parsed.problems().forEach(problem -> LOG.log(Level.WARNING, "{0}", problem));
-        return parsed;
+        this.config =
+                new ParsedFile<>(files, Realm.FILE, text -> DomainsConfig.parse(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Returns the realm of a user; empty if it is not configured. */
@@ -69,16 +63,20 @@ final class Realms {
 
     /** Adds a service, or replaces its properties. */
     synchronized void add(RealmPasswords service, Map<String, ?> properties) {
-        var types = switch (properties.get(RealmPasswords.TYPE)) {
+        int ranking = properties.get("service.ranking") instanceof Integer number ? number : 0;
+        long id = properties.get("service.id") instanceof Long number ? number : 0;
+        remove(service);
+        services.add(new Registered(service, types(properties), ranking, id));
+    }
+
+    /** Returns the realm types that the properties of a service name. */
+    static List<String> types(Map<String, ?> properties) {
+        return switch (properties.get(RealmPasswords.TYPE)) {
             case String[] several -> Arrays.asList(several);
             case Collection<?> several -> several.stream().map(String::valueOf).toList();
             case null -> List.<String>of();
             case Object one -> List.of(one.toString());
         };
-        int ranking = properties.get("service.ranking") instanceof Integer number ? number : 0;
-        long id = properties.get("service.id") instanceof Long number ? number : 0;
-        remove(service);
-        services.add(new Registered(service, types, ranking, id));
     }
 
     synchronized void remove(RealmPasswords service) {

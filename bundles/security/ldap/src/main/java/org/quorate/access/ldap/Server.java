@@ -6,7 +6,6 @@ import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.extensions.StartTLSExtendedRequest;
 import com.unboundid.util.ssl.HostNameSSLSocketVerifier;
 import com.unboundid.util.ssl.JVMDefaultTrustManager;
-import com.unboundid.util.ssl.PEMFileTrustManager;
 import com.unboundid.util.ssl.SSLUtil;
 import com.unboundid.util.ssl.TrustAllTrustManager;
 import java.io.File;
@@ -21,7 +20,7 @@ import org.quorate.spi.access.RealmException;
  * A directory server, and how to speak with it.
  *
  * @param mode {@code ldap}, {@code ldaps} or {@code ldap+starttls}
- * @param authorities file with those that may have signed its certificate; empty: those of Java
+ * @param authorities file or directory with the trusted CA certificates; empty for Java's trust store
  */
 record Server(String host, int port, String mode, boolean verified, Optional<File> authorities) {
     private static final int PATIENCE_MILLIS = 3000;
@@ -80,7 +79,7 @@ record Server(String host, int port, String mode, boolean verified, Optional<Fil
             return new TrustAllTrustManager();
         }
         return authorities.isPresent()
-                ? new PEMFileTrustManager(authorities.get())
+                ? TrustedCertificates.load(authorities.get())
                 : JVMDefaultTrustManager.getInstance();
     }
 }

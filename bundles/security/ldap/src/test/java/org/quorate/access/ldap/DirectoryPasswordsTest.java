@@ -166,6 +166,20 @@ class DirectoryPasswordsTest {
     }
 
     @Test
+    void capathMayBeADirectoryWithOtherFiles() throws Exception {
+        var certificates = Files.createDirectory(folder.resolve("certs"));
+        Files.writeString(certificates.resolve("README"), "not a certificate");
+        Files.writeString(certificates.resolve("broken.pem"), "not a certificate");
+        Files.createSymbolicLink(certificates.resolve("dangling.pem"), folder.resolve("removed"));
+        var realm = realm("ldap", "mode", "ldap+starttls", "capath", certificates.toString());
+        assertThatThrownBy(() -> passwords.isRight(realm, "ann", "secret of ann"))
+                .hasMessageContaining("has no readable PEM certificate");
+        Files.createSymbolicLink(certificates.resolve("1a2b3c4d.0"), authority);
+        Files.createSymbolicLink(certificates.resolve("ca.pem"), authority);
+        assertKnowsAnnOnly(realm);
+    }
+
+    @Test
     void whereNobodyAnswersTheSecondIsAsked() throws RealmException {
         assertKnowsAnnOnly(realm("ldap", "server1", "127.0.0.2", "server2", ADDRESS));
         assertThatThrownBy(() -> passwords.isRight(realm("ldap", "server1", "127.0.0.2"), "ann", "x"))
