@@ -2,10 +2,13 @@ package org.quorate.shell.ssh;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.IOException;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.sshd.common.config.keys.AuthorizedKeyEntry;
+import org.apache.sshd.common.config.keys.PublicKeyEntryResolver;
 import org.osgi.service.component.annotations.Component;
 import org.quorate.health.Severity;
 import org.quorate.pve.formats.InvisibleCharacters;
@@ -31,18 +34,26 @@ public final class AuthorizedKeysCheck implements FileCheck {
     }
 
     private static Optional<FileProblem> problem(int number, String line) {
+        var hint = InvisibleCharacters.hint(line);
         try {
-            return Optional.ofNullable(AuthorizedKeyEntry.parseAuthorizedKeyEntry(line))
-                    .filter(entry ->
-                            !Users.HEEDED.containsAll(entry.getLoginOptions().keySet()))
-                    .map(_ -> new FileProblem(
+            var entry = AuthorizedKeyEntry.parseAuthorizedKeyEntry(line);
+            if (entry == null) {
+                return Optional.empty();
+            }
+            if (entry.resolvePublicKey(null, PublicKeyEntryResolver.IGNORING) == null) {
+                return Optional.of(
+                        FileProblem.warning(number, "the key type is not supported; the line is ignored" + hint));
+            }
+            return Users.HEEDED.containsAll(entry.getLoginOptions().keySet())
+                    ? Optional.empty()
+                    : Optional.of(new FileProblem(
                             Severity.INFO,
                             number,
                             "this key does not open Quorate's shell, which supports only the options from and expiry-time"
-                                    + InvisibleCharacters.hint(line)));
-        } catch (IllegalArgumentException e) {
+                                    + hint));
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             return Optional.of(FileProblem.warning(
-                    number, "expected a public key on one line; the line is ignored" + InvisibleCharacters.hint(line)));
+                    number, "expected a complete public key on one line; correct or remove the line" + hint));
         }
     }
 }

@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class AuthorizedKeysCheckTest {
-    private static final String KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI" + "A".repeat(43) + " ann";
+    private static final String KEY =
+            "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAID0P+szjgvIzbE9uXG4tGVdiNOeae36g3kr7nRXmV0Ri ann";
 
     @Test
     void linesThatOpenNoShellAreReportedWithoutTheirText() {
