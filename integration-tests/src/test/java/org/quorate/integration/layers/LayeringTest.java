@@ -151,7 +151,8 @@ class LayeringTest {
                         "org.quorate.events..",
                         "org.quorate.pve.formats..");
             case "events" -> List.of("org.quorate.events..", "org.quorate.ring..", "org.quorate.quorum..");
-            case "pve" -> List.of(core, "org.quorate.access.."); // for the record Realm
+            case "pve" -> // for the records Realm and FileProblem
+                List.of(core, "org.quorate.access..", "org.quorate.spi.files..", "org.quorate.health..");
             case "fence" -> List.of("org.quorate.fence..", "org.quorate.spi.fence..");
             case "quorum" -> List.of("org.quorate.quorum.votes..", "org.quorate.quorum.wire..");
             default -> List.of(core);
