@@ -92,5 +92,17 @@
       <artifactId>jakarta.json</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- Embeds and exports Jetty, whose API sets the reason phrase. -->
+    <dependency>
+      <groupId>org.apache.felix</groupId>
+      <artifactId>org.apache.felix.http.jetty12</artifactId>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 </project>

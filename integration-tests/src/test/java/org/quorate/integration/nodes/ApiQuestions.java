@@ -18,6 +18,9 @@ final class ApiQuestions {
     /** Never ends. */
     private static final String EVENTS = "/cluster/events";
 
+    /** Would change the resolver of the machine that runs the test. */
+    private static final String DNS = "/nodes/{node}/dns";
+
     private static final String FORM = "application/x-www-form-urlencoded";
 
     private static final List<String> VALUES = List.of(
@@ -80,7 +83,7 @@ final class ApiQuestions {
         random = new SplittableRandom(seed);
         try (var reader = Json.createReader(new StringReader(document))) {
             reader.readObject().getJsonObject("paths").forEach((path, methods) -> {
-                if (!path.equals(EVENTS)) {
+                if (!path.equals(EVENTS) && !path.equals(DNS)) {
                     methods.asJsonObject()
                             .forEach((method, operation) ->
                                     operations.add(operation(method, path, operation.asJsonObject())));

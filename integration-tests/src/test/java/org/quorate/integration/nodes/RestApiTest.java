@@ -227,7 +227,7 @@ class RestApiTest {
         Await.until(
                 "n2 answers, though n1 is asked",
                 () -> api.call("GET", "nodes/n2/status", "").body().contains("\"loadavg\""));
-        expect(400, "there is no node n3", api.call("GET", "nodes/n3/status", ""));
+        expect(404, "node 'n3' does not exist", api.call("GET", "nodes/n3/status", ""));
         joinThird(api);
         expect(200, "null", api.call("DELETE", "cluster/config/nodes/n2", ""));
         Await.until("who was removed has ended", () -> !nodes.get(1).isAlive());
@@ -404,7 +404,10 @@ class RestApiTest {
         expect(400, "userid", api.call("POST", "access/users", "userid=%E2%80%83root@pam&enable=0"));
         expect(200, "null", api.call("DELETE", "access/users/joe@pve", ""));
         expect(200, "null", api.call("PUT", "cluster/options", "keyboard=de&delete=next-id"));
-        expect(200, "{\"data\":{\"keyboard\":\"de\"}}", api.call("GET", "cluster/options", ""));
+        expect(200, "\"keyboard\":\"de\"}}", api.call("GET", "cluster/options", ""));
+        expect(200, "null", api.call("POST", "cluster/metrics/server/m", "type=graphite&server=127.0.0.1&disable=1"));
+        expect(409, "another digest", api.call("DELETE", "cluster/metrics/server/m", "digest=00"));
+        expect(200, "null", api.call("DELETE", "cluster/metrics/server/m", ""));
         expect(409, "already belongs to the cluster rest", api.call("POST", "cluster/config", "clustername=other"));
         configureServices(api);
         assertThat(shell("status:log"))
@@ -440,7 +443,7 @@ class RestApiTest {
         assertThat(wrong.body()).contains("\"node\":", "\"votes\":", "\"link0\":", "\"linkk\":");
         expect(404, "message", api.call("GET", "nothing", ""));
         expect(400, "not a JSON object", api.call("POST", "cluster/config/nodes/n2", "{"));
-        expect(400, "its nodes are n1", api.call("DELETE", "cluster/config/nodes/n9", ""));
+        expect(404, "its nodes are n1", api.call("DELETE", "cluster/config/nodes/n9", ""));
         var known = api.headers;
         api.headers = Arrays.copyOf(known, 2);
         expect(401, "csrf", api.call("DELETE", "cluster/config/nodes/n2", ""));

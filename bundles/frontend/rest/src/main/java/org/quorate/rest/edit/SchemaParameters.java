@@ -48,6 +48,19 @@ public final class SchemaParameters {
                         && (keys.type(key).isPresent() || section.properties().containsKey(key)));
     }
 
+    /**
+     * Returns changed keys as they are written to the file. Required keys may change, but cannot become empty.
+     *
+     * @throws ApiException with status 400 and an error for each unknown or invalid key
+     */
+    public static Map<String, String> validated(KeySchema keys, Map<String, String> given) {
+        var errors = new TreeMap<String, String>();
+        keys.requiredKeys().stream()
+                .filter(key -> given.containsKey(key) && given.get(key).isBlank())
+                .forEach(key -> errors.put(key, "is required"));
+        return convert(keys, given, errors);
+    }
+
     /** An empty value stays empty, which removes its key. */
     private static Map<String, String> convert(KeySchema keys, Map<String, String> given, Map<String, String> errors) {
         var values = new TreeMap<String, String>();
@@ -57,9 +70,13 @@ public final class SchemaParameters {
                     values.put(key, TextEncoding.encode(value.strip()));
                 } else if (value.isBlank() && keys.type(key).isPresent()) {
                     values.put(key, "");
+                } else if (value.strip().chars().anyMatch(c -> c != '\t' && Character.isISOControl(c))) {
+                    errors.putIfAbsent(key, "must be one line of text");
                 } else {
                     var parsed = keys.parse(key, value.strip());
-                    values.put(key, parsed instanceof Double ? value.strip() : parsed.toString());
+                    values.put(
+                            key,
+                            parsed instanceof String || parsed instanceof Long ? parsed.toString() : value.strip());
                 }
             } catch (FormatException e) {
                 errors.putIfAbsent(

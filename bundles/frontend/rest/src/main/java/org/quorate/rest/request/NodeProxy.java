@@ -98,11 +98,17 @@ public final class NodeProxy {
         return node.map(target -> send(request, target, form));
     }
 
+    /** Returns the name that an alias of this node stands for. A node that really has that name keeps it. */
+    String resolveAlias(String alias) {
+        var nodes = directory;
+        return nodes != null && nodes.find(alias).isPresent() ? alias : self.name();
+    }
+
     /** Looks up the named node; empty if that is this node. */
     Optional<ClusterNode> remoteNode(String name) {
         var nodes = directory;
         if (nodes != null) {
-            var node = nodes.find(name).orElseThrow(() -> ApiException.invalid("node", "there is no node " + name));
+            var node = nodes.find(name).orElseThrow(() -> ApiException.notFound("node '" + name + "'"));
             return node.local() ? Optional.empty() : Optional.of(node);
         }
         if (self.name().equals(name)) {

@@ -83,6 +83,7 @@ public final class ClusterResource {
                 "health",
                 "links",
                 "log",
+                "metrics",
                 "nextid",
                 "options",
                 "quorum",

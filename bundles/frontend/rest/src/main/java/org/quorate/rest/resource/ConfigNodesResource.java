@@ -55,6 +55,7 @@ public final class ConfigNodesResource {
 
     private static final int BAD = 400;
     private static final int UNAUTHORIZED = 401;
+    private static final int NOT_FOUND = 404;
 
     private final ClusterNodes nodes;
     private final ActiveConfiguration configuration;
@@ -270,6 +271,15 @@ public final class ConfigNodesResource {
                 nodes.remove(node);
             }
         } catch (ConfigurationException e) {
+            var names = configuration.cluster().nodes().stream()
+                    .map(known -> known.name())
+                    .toList();
+            if (!(caller.getUserPrincipal() instanceof Joiner) && !names.contains(node)) {
+                throw new ApiException(
+                        NOT_FOUND,
+                        "node '" + node + "' does not exist in this cluster; its nodes are "
+                                + String.join(", ", names));
+            }
             throw refused(e);
         }
     }

@@ -1,95 +1,89 @@
 package org.quorate.rest.resource;
 
-import jakarta.ws.rs.FormParam;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
-import org.quorate.spi.rest.Field;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.quorate.pve.formats.DatacenterConfig;
+import org.quorate.pve.formats.Digest;
+import org.quorate.pve.formats.FormatException;
+import org.quorate.pve.formats.TextEncoding;
+import org.quorate.pve.formats.Values;
+import org.quorate.rest.edit.SchemaParameters;
+import org.quorate.rest.edit.UpdateParameters;
+import org.quorate.rest.response.ApiException;
 
-/** What can be set in {@code datacenter.cfg}, by the names that the options have there. */
-public final class DatacenterOptions {
-    private static final String WORDS = "[^\\s]{1,256}";
-    private static final String WORDS_RULE = "properties with commas between";
+/** Converts between {@code datacenter.cfg} and the API. The option {@code description} stands for the comment lines of the file. */
+final class DatacenterOptions {
+    private static final String DESCRIPTION = "description";
 
-    @FormParam("keyboard")
-    @Field(
-            value = "layout of the keyboard",
-            pattern = "[a-z]{2}(-[a-z]{2,3})?",
-            rule = "a layout, as de or en-us",
-            optional = true)
-    private @Nullable String keyboard;
+    /** The UTF-8 byte order mark, read as ISO 8859-1, which maps each byte to one character. */
+    private static final String BOM = "\u00ef\u00bb\u00bf";
 
-    @FormParam("language")
-    @Field(
-            value = "language of the console",
-            pattern = "[a-z]{2}([_-][A-Za-z]{2})?",
-            rule = "a language, as de",
-            optional = true)
-    private @Nullable String language;
+    private static final Pattern COMMENT = Pattern.compile("(?md)^#([^\r\n]*)\r?\n?");
 
-    @FormParam("console")
-    @Field(value = "which viewer is used", pattern = "[a-z0-9]{1,16}", rule = "a viewer, as html5", optional = true)
-    private @Nullable String console;
+    private DatacenterOptions() {}
 
-    @FormParam("email_from")
-    @Field(value = "sender of mails", pattern = "[^@\\s]+@[^@\\s]+", rule = "an address", optional = true)
-    private @Nullable String emailFrom;
+    /** Returns a modifiable map of the typed options and the digest. */
+    static Map<String, Object> read(byte[] content) {
+        var options = new TreeMap<>(DatacenterConfig.parse(content).typedOptions());
+        var description = COMMENT.matcher(new String(content, UTF_8).replaceFirst("^\uFEFF", ""))
+                .results()
+                .map(comment -> TextEncoding.decode(comment.group(1)) + "\n")
+                .collect(Collectors.joining());
+        if (!description.isEmpty()) {
+            options.put(DESCRIPTION, description);
+        }
+        options.put("digest", Digest.of(content));
+        return options;
+    }
 
-    @FormParam("http_proxy")
-    @Field(value = "proxy for downloads", pattern = "https?://[^\\s]+", rule = "a URL", optional = true)
-    private @Nullable String httpProxy;
-
-    @FormParam("mac_prefix")
-    @Field(
-            value = "how hardware addresses of guests begin",
-            pattern = "[0-9A-Fa-f]{2}(:[0-9A-Fa-f]{2}){0,2}",
-            rule = "one to three bytes, as BC:24:11",
-            optional = true)
-    private @Nullable String macPrefix;
-
-    @FormParam("max_workers")
-    @Field(value = "how many actions run at once", pattern = "[1-9][0-9]{0,3}", rule = "a number", optional = true)
-    private @Nullable String maxWorkers;
-
-    @FormParam("migration")
-    @Field(value = "how guests move", pattern = WORDS, rule = WORDS_RULE, optional = true)
-    private @Nullable String migration;
-
-    @FormParam("ha")
-    @Field(
-            value = "what happens to services when a node is shut down",
-            pattern = WORDS,
-            rule = WORDS_RULE,
-            optional = true)
-    private @Nullable String ha;
-
-    @FormParam("next-id")
-    @Field(
-            value = "range of numbers for new guests",
-            pattern = "(lower|upper)=[0-9]{1,9}(,(lower|upper)=[0-9]{1,9})?",
-            rule = "a range, as lower=100,upper=1000",
-            optional = true)
-    private @Nullable String nextId;
-
-    /** Those that were given. */
-    Map<String, String> values() {
-        var values = new TreeMap<String, String>();
-        put(values, "keyboard", keyboard);
-        put(values, "language", language);
-        put(values, "console", console);
-        put(values, "email_from", emailFrom);
-        put(values, "http_proxy", httpProxy);
-        put(values, "mac_prefix", macPrefix);
-        put(values, "max_workers", maxWorkers);
-        put(values, "migration", migration);
-        put(values, "ha", ha);
-        put(values, "next-id", nextId);
+    /** Returns the parameters of a request as they are stored, or throws {@link ApiException}. */
+    static Map<String, String> validated(Map<String, String> given) {
+        var lines = new TreeMap<>(given);
+        var description = lines.remove(DESCRIPTION);
+        var values = new TreeMap<>(SchemaParameters.validated(DatacenterConfig.SCHEMA, lines));
+        if (description != null) {
+            values.put(DESCRIPTION, description);
+        }
+        values.computeIfPresent("registered-tags", (_, tags) -> String.join(";", Values.list(tags)));
         return values;
     }
 
-    private static void put(Map<String, String> values, String name, @Nullable String value) {
-        if (value != null) {
-            values.put(name, value);
+    /** Returns the next content. An unknown key can be deleted if the file has it. */
+    static byte[] changed(byte[] content, Map<String, String> values, UpdateParameters update) throws FormatException {
+        var file = DatacenterConfig.parse(content);
+        var changes = update.changes(
+                values,
+                key -> DatacenterConfig.SCHEMA.type(key).isPresent()
+                        || file.options().containsKey(key));
+        var description = changes.get(DESCRIPTION);
+        var removed = changes.keySet().stream()
+                .filter(key -> key.equals(DESCRIPTION) || "".equals(changes.get(key)))
+                .toList();
+        removed.forEach(changes::remove);
+        var next = file.with(changes, removed);
+        if (changes.containsKey("next-id") && next.lowerGuestId() >= next.upperGuestId()) {
+            throw ApiException.invalid("next-id", "lower must be less than upper, which is " + next.upperGuestId());
         }
+        if (description == null) {
+            return next.bytes();
+        }
+        var current = read(next.bytes()).get(DESCRIPTION);
+        return description.equals(current) ? next.bytes() : described(next.bytes(), description);
+    }
+
+    private static byte[] described(byte[] content, String description) {
+        var text = new String(content, ISO_8859_1);
+        var bom = text.startsWith(BOM) ? BOM : "";
+        var newline = text.contains("\r\n") ? "\r\n" : "\n";
+        var comments = description
+                .lines()
+                .map(line -> "#" + TextEncoding.encode(line) + newline)
+                .collect(Collectors.joining());
+        return (bom + comments + COMMENT.matcher(text.substring(bom.length())).replaceAll("")).getBytes(ISO_8859_1);
     }
 }

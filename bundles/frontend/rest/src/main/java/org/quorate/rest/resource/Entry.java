@@ -23,7 +23,12 @@ import org.quorate.tasks.Tasks;
 public final class Entry {
     private static final int IN_NO_CLUSTER = 424;
 
-    private final Tasks tasks;
+    /** Optional, so that the routes that only read the configuration work without it. */
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable Tasks tasks;
 
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
@@ -33,9 +38,7 @@ public final class Entry {
 
     /** Creates the component. */
     @Activate
-    public Entry(@Reference Tasks tasks) {
-        this.tasks = tasks;
-    }
+    public Entry() {}
 
     /** Returns the configuration of the cluster; empty on a standalone node. */
     Optional<ClusterConfig> cluster() {
@@ -58,7 +61,11 @@ public final class Entry {
             throw ApiException.conflict(
                     "this node already belongs to the cluster " + present.get().clusterName());
         }
-        return tasks.start(
+        var runner = tasks;
+        if (runner == null) {
+            throw ApiException.conflict("cannot start a task; start the bundle org.quorate.tasks on this node");
+        }
+        return runner.start(
                 type,
                 subject,
                 caller.getUserPrincipal().getName(),

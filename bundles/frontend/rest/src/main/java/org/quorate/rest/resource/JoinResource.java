@@ -61,7 +61,7 @@ public final class JoinResource {
         var cluster = entry.cluster().orElseThrow(Entry::inNoCluster);
         var nodes = cluster.nodes();
         if (node != null && nodes.stream().noneMatch(known -> known.name().equals(node))) {
-            throw ApiException.invalid("node", "there is no node " + node);
+            throw ApiException.notFound("node '" + node + "'");
         }
         return new ConfigReplies.JoinInformation(
                 nodes.stream().map(this::joinable).toList(),

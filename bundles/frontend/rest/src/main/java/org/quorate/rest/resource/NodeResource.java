@@ -22,16 +22,20 @@ public final class NodeResource {
     private static final String AUDIT = "Sys.Audit";
     private static final String PLACE = "/nodes/{node}";
 
-    private final Machine machine = new Machine();
+    private final Machine machine = new Machine(java.nio.file.Path.of("/proc"));
 
     /** The clock of a node, in seconds since 1970; {@code localtime} includes the offset of the time zone. */
     public record Time(String timezone, long time, long localtime) implements Reply {}
+
+    /** The subscription status of a node. */
+    public record Subscription(String status, String message) implements Reply {}
 
     /** Lists the paths below this one. */
     @GET
     @Allowed(Allowed.USERS)
     public List<IndexEntry> index(@PathParam("node") @Field("node name") String node) {
-        return IndexEntry.of("rrddata", "status", "tasks", "time", "version");
+        return IndexEntry.of(
+                "disks", "dns", "network", "rrddata", "status", "subscription", "tasks", "time", "version");
     }
 
     /** Returns the load, memory and disk usage. */
@@ -40,6 +44,14 @@ public final class NodeResource {
     @Allowed(value = AUDIT, path = PLACE)
     public Machine.Status status(@PathParam("node") @Field("node name") String node) throws IOException {
         return machine.status();
+    }
+
+    /** Returns the status of a Proxmox VE node without a subscription, because Quorate has none. */
+    @GET
+    @Path("subscription")
+    @Allowed(Allowed.USERS)
+    public Subscription subscription(@PathParam("node") @Field("node name") String node) {
+        return new Subscription("notfound", "Quorate does not use subscriptions");
     }
 
     /** Returns the time and the time zone. */

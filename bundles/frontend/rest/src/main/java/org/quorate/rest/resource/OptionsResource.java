@@ -1,105 +1,57 @@
 package org.quorate.rest.resource;
 
 import jakarta.ws.rs.BeanParam;
-import jakarta.ws.rs.FormParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.QueryParam;
-import java.util.List;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.SecurityContext;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
-import org.quorate.inventory.Inventory;
 import org.quorate.pve.formats.DatacenterConfig;
-import org.quorate.pve.formats.FormatException;
-import org.quorate.rest.response.ApiException;
+import org.quorate.rest.edit.ConfigFiles;
+import org.quorate.rest.edit.UpdateParameters;
+import org.quorate.rest.request.OpenParameters;
 import org.quorate.spi.rest.Allowed;
-import org.quorate.spi.rest.Field;
 import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeException;
 
-/** {@code /cluster/options} and {@code /cluster/nextid}: what {@code datacenter.cfg} says. */
+/** {@code /cluster/options}: the options in {@code datacenter.cfg}. */
 @Component(service = OptionsResource.class)
 @JakartarsResource
-@Path("cluster")
+@Path("cluster/options")
 public final class OptionsResource {
-    private final ClusterTree tree;
-    private final Inventory inventory;
+    private static final Set<String> PUBLIC_OPTIONS = Set.of("console", "tag-style");
 
-    /** Reads its file. */
+    private final ConfigFiles files;
+
+    /** Creates the resource. */
     @Activate
-    public OptionsResource(@Reference ClusterTree tree, @Reference Inventory inventory) {
-        this.inventory = inventory;
-        this.tree = tree;
+    public OptionsResource(@Reference ClusterTree tree) {
+        this.files = new ConfigFiles(tree);
     }
 
-    /** Each as it stands. */
+    /** Returns the options and the digest. Without {@code Sys.Audit}, callers see only those that a user interface needs. */
     @GET
-    @Path("options")
-    @Allowed("Sys.Audit")
-    public Map<String, String> options() {
-        return read().options();
-    }
-
-    /** What is not given stays as it is. */
-    @PUT
-    @Path("options")
-    @Allowed("Sys.Modify")
-    public void change(
-            @BeanParam DatacenterOptions given,
-            @FormParam("delete")
-                    @Field(value = "comma-separated options to delete", pattern = "[a-z0-9_, -]*", optional = true)
-                    @Nullable
-                    String deleted)
-            throws InterruptedException {
-        var next = given.values();
-        var gone = deleted == null ? List.<String>of() : List.of(deleted.split("[, ]+"));
-        try {
-            tree.update(
-                    DatacenterConfig.FILE,
-                    content -> DatacenterConfig.parse(content).with(next, gone).bytes());
-        } catch (FormatException e) {
-            throw ApiException.conflict(DatacenterConfig.FILE + ": " + e.getMessage());
-        } catch (TreeException e) {
-            throw ApiException.conflict(e.getMessage());
-        }
-    }
-
-    private DatacenterConfig read() {
-        try {
-            return DatacenterConfig.parse(tree.content(DatacenterConfig.FILE));
-        } catch (TreeException e) {
-            return DatacenterConfig.parse(new byte[0]); // no file, no options
-        }
-    }
-
-    /** The lowest number that no guest has, or the given one if that is free. */
-    @GET
-    @Path("nextid")
     @Allowed(Allowed.USERS)
-    public String nextId(
-            @QueryParam("vmid")
-                    @Field(value = "VMID to check for availability", least = 100, most = 999_999_999, optional = true)
-                    @Nullable
-                    Long wanted) {
-        var taken = inventory.guestIds();
-        if (wanted != null) {
-            if (taken.contains(wanted)) {
-                throw ApiException.invalid("vmid", "VM " + wanted + " already exists");
-            }
-            return wanted.toString();
+    public Map<String, Object> options(@Context SecurityContext caller) {
+        var options = DatacenterOptions.read(files.read(DatacenterConfig.FILE));
+        if (!caller.isUserInRole("Sys.Audit")) {
+            options.keySet().retainAll(PUBLIC_OPTIONS);
         }
-        var options = read();
-        long end = options.upperGuestId();
-        for (long id = options.lowerGuestId(); id < end; id++) {
-            if (!taken.contains(id)) {
-                return Long.toString(id);
-            }
-        }
-        throw ApiException.conflict("there is no free VMID below " + end + "; see next-id in datacenter.cfg");
+        return options;
+    }
+
+    /** Sets and removes options. Other lines of the file are unchanged. */
+    @PUT
+    @Allowed("Sys.Modify")
+    public void change(@BeanParam OpenParameters options, @BeanParam UpdateParameters update)
+            throws InterruptedException {
+        var values = DatacenterOptions.validated(options.values());
+        files.update(
+                DatacenterConfig.FILE, update.digest(), content -> DatacenterOptions.changed(content, values, update));
     }
 }

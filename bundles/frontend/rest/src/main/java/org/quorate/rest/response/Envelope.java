@@ -34,6 +34,10 @@ public final class Envelope implements ContainerResponseFilter {
                     new Annotation[0],
                     MediaType.APPLICATION_JSON_TYPE);
         }
+        if (response.getStatus() >= Response.Status.BAD_REQUEST.getStatusCode()) {
+            ReasonPhrase.of(response.getEntity())
+                    .ifPresent(reason -> request.setProperty(ReasonPhrase.ATTRIBUTE, reason));
+        }
         response.getHeaders().putSingle(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_JSON_TYPE.withCharset("UTF-8"));
     }
 

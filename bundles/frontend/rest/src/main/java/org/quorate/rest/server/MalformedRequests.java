@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Component;
+import org.quorate.rest.response.ReasonPhrase;
 
 /**
  * Replies with status 400 to a request whose query or chunks cannot be decoded. Jersey reads both before it calls any
@@ -25,8 +26,8 @@ import org.osgi.service.component.annotations.Component;
             "osgi.http.whiteboard.context.select=(osgi.http.whiteboard.context.name=*)"
         })
 public final class MalformedRequests implements Filter {
-    private static final String REPLY =
-            "{\"data\":null,\"message\":\"the query or the body cannot be decoded; check its encoding\"}";
+    private static final String MESSAGE = "the query or the body cannot be decoded; check its encoding";
+    private static final String REPLY = "{\"data\":null,\"message\":\"" + MESSAGE + "\"}";
 
     @Override
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
@@ -39,6 +40,7 @@ public final class MalformedRequests implements Filter {
                 throw e;
             }
             response.reset();
+            request.setAttribute(ReasonPhrase.ATTRIBUTE, MESSAGE);
             ((HttpServletResponse) response).setStatus(HttpServletResponse.SC_BAD_REQUEST);
             response.setContentType(MediaType.APPLICATION_JSON + ";charset=UTF-8");
             response.getWriter().write(REPLY);

@@ -1,5 +1,6 @@
 package org.quorate.rest.task;
 
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -46,8 +47,10 @@ public final class NodeTasksResource {
                     int start,
             @QueryParam("limit") @DefaultValue("50") @Field(value = "maximum number of entries", optional = true)
                     int limit,
+            @BeanParam TaskFilter filter,
             @Context SecurityContext caller) {
         return tasks.list((Caller) caller.getUserPrincipal()).stream()
+                .filter(filter::matches)
                 .skip(start)
                 .limit(limit)
                 .map(TaskReplies.Summary::of)
@@ -89,6 +92,6 @@ public final class NodeTasksResource {
     private Task task(String upid, SecurityContext caller) {
         return Upid.parse(upid)
                 .flatMap(id -> tasks.find(id, (Caller) caller.getUserPrincipal()))
-                .orElseThrow(() -> ApiException.invalid("upid", "there is no such task"));
+                .orElseThrow(() -> ApiException.notFound("task '" + upid + "'"));
     }
 }

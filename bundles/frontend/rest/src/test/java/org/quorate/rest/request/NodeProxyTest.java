@@ -46,7 +46,21 @@ class NodeProxyTest {
         proxy.directory = new Directory(List.of(LOCAL, REMOTE));
         assertThat(proxy.remoteNode("n1")).isEmpty();
         assertThat(proxy.remoteNode("n2")).contains(REMOTE);
-        assertThatThrownBy(() -> proxy.remoteNode("n9")).isInstanceOf(ApiException.class);
+        assertThatThrownBy(() -> proxy.remoteNode("n9"))
+                .isInstanceOf(ApiException.class)
+                .hasMessage("node 'n9' does not exist");
+    }
+
+    @Test
+    void localhostIsThisNodeUnlessAnotherHasThatName() {
+        var alias = new LocalhostAlias(proxy);
+        assertThat(alias.resolved("nodes/localhost")).hasValue("nodes/n1");
+        assertThat(alias.resolved("/nodes//localhost/tasks/localhost")).hasValue("nodes/n1/tasks/localhost");
+        assertThat(alias.resolved("nodes/localhost2/status")).isEmpty();
+        assertThat(alias.resolved("cluster/config/nodes/localhost")).isEmpty();
+
+        proxy.directory = new Directory(List.of(LOCAL, new ClusterNode(2, "localhost", "127.0.0.2", false, true)));
+        assertThat(alias.resolved("nodes/localhost/time")).hasValue("nodes/localhost/time");
     }
 
     @Test

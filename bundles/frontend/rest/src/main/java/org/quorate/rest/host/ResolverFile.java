@@ -1,0 +1,69 @@
+package org.quorate.rest.host;
+
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.List;
+import org.quorate.rest.response.ApiException;
+
+/** Reads and replaces {@code resolv.conf} on the local disk. Thread safe. */
+final class ResolverFile {
+    private final Path path;
+
+    ResolverFile(Path path) {
+        this.path = path.toAbsolutePath();
+    }
+
+    /** Returns the content; empty if the file does not exist. */
+    byte[] read() {
+        try {
+            return Files.readAllBytes(path);
+        } catch (NoSuchFileException _) {
+            return new byte[0];
+        } catch (IOException e) {
+            throw ApiException.conflict("cannot read " + path + ": " + e);
+        }
+    }
+
+    /** Refuses a symbolic link, whose target another program generates and would overwrite. */
+    synchronized void update(String search, List<String> servers) {
+        try {
+            if (Files.isSymbolicLink(path)) {
+                throw ApiException.conflict(path + " is a link to " + Files.readSymbolicLink(path)
+                        + "; change the DNS settings in the program that manages it, or replace the link with a file");
+            }
+            byte[] content = read();
+            byte[] next = new ResolvConf(content).with(search, servers);
+            if (!Arrays.equals(content, next)) {
+                replace(next);
+            }
+        } catch (IOException e) {
+            throw ApiException.conflict("cannot write " + path + ": " + e);
+        }
+    }
+
+    private void replace(byte[] content) throws IOException {
+        var temporary = Files.createTempFile(path.resolveSibling("."), ".resolv", ".tmp");
+        try {
+            Files.write(temporary, content, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+            Files.setPosixFilePermissions(
+                    temporary,
+                    Files.exists(path)
+                            ? Files.getPosixFilePermissions(path)
+                            : PosixFilePermissions.fromString("rw-r--r--"));
+            try {
+                Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
+            } catch (FileSystemException _) {
+                Files.write(path, content); // in a container, the file is a mount point and cannot be replaced
+            }
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
+    }
+}
