@@ -115,6 +115,11 @@ class InventoryTest {
     }
 
     @Test
+    void theLocalStorageExistsWithoutAFile() {
+        assertThat(inventory("").storages(ROOT)).extracting(Storage::name).containsExactly("local", "local");
+    }
+
+    @Test
     void poolsAndZonesAreListed() {
         files.put("sdn/zones.cfg", "simple: inner\n\tnodes n1\n");
         assertThat(inventory("").zones(ROOT)).containsExactly(new Zone("inner", "n1"));

@@ -1,0 +1,4 @@
+@NullMarked
+package org.quorate.rest.guest;
+
+import org.jspecify.annotations.NullMarked;

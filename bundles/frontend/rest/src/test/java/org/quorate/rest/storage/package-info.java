@@ -1,0 +1,4 @@
+@NullMarked
+package org.quorate.rest.storage;
+
+import org.jspecify.annotations.NullMarked;
