@@ -79,3 +79,12 @@ test('no answer, or one of something else, is no refusal', async () => {
   const client = new Client(async () => ({ ok: false, status: 404, json: async () => JSON.parse('there is') }), { cookie: '' }, () => {});
   await assert.rejects(client.get('x'), Unreachable);
 });
+
+test('a challenge is not stored, and the second factor completes the login', async () => {
+  const { asked, jar, client } = server({ data: { username: 'root@pam', ticket: 'PVE:!tfa!x', NeedTFA: 1 } }, entered);
+  const challenge = await client.login('root', 'pam', 'secret');
+  assert.equal(jar.text, '');
+  await client.completeLogin(challenge, '123456');
+  assert.equal(asked[1].body, 'username=root%40pam&tfa-challenge=PVE%3A%21tfa%21x&password=123456');
+  assert.equal(client.user, 'root@pam');
+});

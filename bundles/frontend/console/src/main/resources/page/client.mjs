@@ -39,9 +39,19 @@ export class Client {
     return userOf(ticket(this.#jar));
   }
 
+  /** Returns a challenge for `completeLogin` if the user must also present a second factor. */
   async login(username, realm, password) {
     const answer = await this.#call('POST', 'access/ticket', { username, realm, password });
+    if (answer.NeedTFA) {
+      return { username: answer.username, 'tfa-challenge': answer.ticket };
+    }
     this.#enter(answer);
+    return undefined;
+  }
+
+  /** `code` is a TOTP code or a recovery key; the API distinguishes them by their form. */
+  async completeLogin(challenge, code) {
+    this.#enter(await this.#call('POST', 'access/ticket', { ...challenge, password: code }));
   }
 
   /** A ticket is good for two hours, and until then for a new one. Who has logged out meanwhile stays out. */

@@ -18,9 +18,27 @@ public interface AccessControl {
      * @param user user ID with realm, such as {@code root@pam}
      * @param from origin of the attempt; after several failures, further attempts from it are refused for a time
      * @throws AccessRefusedException with the same message for a wrong password and an unknown user; also if the
-     *     account or its realm requires a second factor
+     *     account or its realm requires a second factor; see {@link #beginLogin}
      */
     Ticket login(String user, String password, String from) throws AccessRefusedException, InterruptedException;
+
+    /**
+     * Checks a password as {@link #login} does, but returns a {@linkplain Ticket#isChallenge challenge} if the user must also present a second
+     * factor. Only {@link #completeLogin} accepts a challenge.
+     *
+     * @throws AccessRefusedException also if a second factor is required and none of the user's can be verified
+     */
+    Ticket beginLogin(String user, String password, String from) throws AccessRefusedException, InterruptedException;
+
+    /**
+     * Checks a second factor, uses it up and returns a full ticket. Blocks while the use is written to the cluster file system.
+     *
+     * @param challenge the text of the ticket that {@link #beginLogin} has returned for this user within the last ten minutes
+     * @param response {@code totp:CODE} or {@code recovery:KEY}; the prefix is optional
+     * @throws AccessRefusedException with the same message for a wrong, used or locked factor and for an invalid challenge
+     */
+    Ticket completeLogin(String user, String challenge, String response, String from)
+            throws AccessRefusedException, InterruptedException;
 
     /** Returns the caller that a ticket identifies. */
     Caller ofTicket(String ticket) throws AccessRefusedException;

@@ -173,7 +173,7 @@ public interface ClusterTree {
      * </ul>
      *
      * <p>The lock is {@code file-PATH}, with {@code _} for each character other than ASCII letters, digits and {@code -}. As in release 0.1.0,
-     * files below {@code ha} share {@code domain-ha}, {@code priv/shadow.cfg} and {@code priv/token.cfg} use {@code file-user_cfg},
+     * files below {@code ha} share {@code domain-ha}, {@code priv/shadow.cfg} and {@code priv/token.cfg} use {@code file-user_cfg} (as does {@code priv/tfa.cfg}),
      * {@code priv/authorized_keys} uses {@code file-authorized_keys} and {@code priv/join-tokens} uses {@code file-join_tokens}. The cluster's keys
      * and certificates have other locks and must not be changed with this method. Locks are not reentrant: the caller must not hold this one.
      *

@@ -40,7 +40,7 @@ final class FileUpdate {
     /** Returns the lock that release 0.1.0 takes for a file. The names must not change: old and new nodes exclude each other by them. */
     private static String lockName(String path) {
         return switch (path) {
-            case "priv/shadow.cfg", "priv/token.cfg" -> "file-user_cfg";
+            case "priv/shadow.cfg", "priv/token.cfg", "priv/tfa.cfg" -> "file-user_cfg";
             case "priv/authorized_keys" -> "file-authorized_keys";
             case "priv/join-tokens" -> "file-join_tokens";
             default -> path.startsWith("ha/") ? "domain-ha" : "file-" + path.replaceAll("[^A-Za-z0-9_-]", "_");

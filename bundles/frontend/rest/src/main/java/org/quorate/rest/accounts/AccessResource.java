@@ -60,7 +60,7 @@ public final class AccessResource {
     @GET
     @Allowed(Allowed.USERS)
     public List<Child> index() {
-        return Stream.of("users", "groups", "roles", "acl", "domains", "ticket", "password", "permissions")
+        return Stream.of("users", "groups", "roles", "acl", "domains", "tfa", "ticket", "password", "permissions")
                 .map(Child::new)
                 .toList();
     }
@@ -155,7 +155,7 @@ public final class AccessResource {
             throw ApiException.invalid(CONFIRMATION, "must be the current password of " + caller);
         }
         try {
-            access.login(caller, password, from);
+            access.beginLogin(caller, password, from);
         } catch (AccessRefusedException e) {
             throw ApiException.forbidden(CONFIRMATION + " of " + caller + ": " + e.getMessage());
         }

@@ -36,7 +36,7 @@ public final class UserFields {
     private @Nullable String comment;
 
     @FormParam("keys")
-    @Field(value = "second factors; a user who has any cannot log in with a password", longest = 2048, optional = true)
+    @Field(value = "old-style TOTP secrets, or x for factors in priv/tfa.cfg", longest = 2048, optional = true)
     private @Nullable String keys;
 
     /** Those of before, with what is given in their place. */

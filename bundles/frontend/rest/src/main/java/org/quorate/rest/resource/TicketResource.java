@@ -26,7 +26,7 @@ import org.quorate.rest.response.Reply;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 
-/** {@code /access/ticket}: login with a password. */
+/** {@code /access/ticket}: login with a password and a second factor. */
 @Component(service = TicketResource.class)
 @JakartarsResource
 @Path("access/ticket")
@@ -39,13 +39,14 @@ public final class TicketResource {
     private final KnownNodes nodes;
     private final Accounts accounts;
 
-    /** A successful login. {@code cap} is always empty; {@code clustername} is omitted on a standalone node. */
+    /** A ticket, or with {@code NeedTFA} a challenge. {@code cap} is always empty; {@code clustername} is omitted on a standalone node. */
     public record Login(
             String username,
             String ticket,
             @JsonName("CSRFPreventionToken") String csrfToken,
             Map<String, Object> cap,
-            Optional<String> clustername)
+            Optional<String> clustername,
+            @JsonName("NeedTFA") Optional<Boolean> needsFactor)
             implements Reply {}
 
     /** Creates the resource. */
@@ -68,23 +69,47 @@ public final class TicketResource {
         // the status code is the result
     }
 
-    /** Creates a ticket. */
+    /** Creates a ticket. A user with a second factor gets a challenge first, unless the request has {@code otp}. */
     @POST
     @Allowed(Allowed.WORLD)
     public Login login(
             @FormParam("username") @Field("user name, with or without the realm") String username,
-            @FormParam("password") @Field(value = "password, or a valid ticket", longest = 4096) String password,
+            @FormParam("password")
+                    @Field(
+                            value = "password or valid ticket; with tfa-challenge, totp:CODE or recovery:KEY",
+                            longest = 4096)
+                    String password,
             @FormParam("realm") @Field(value = "realm of the user", optional = true) @Nullable String realm,
+            @FormParam("otp")
+                    @Field(value = "TOTP code or recovery key, to log in with one request", optional = true)
+                    @Nullable
+                    String otp,
+            @FormParam("tfa-challenge")
+                    @Field(value = "the ticket of a reply with NeedTFA", longest = 4096, optional = true)
+                    @Nullable
+                    String challenge,
+            @FormParam("new-format") @Field(value = "ignored", optional = true) @Nullable Boolean newFormat,
             @Context HttpServletRequest request)
             throws InterruptedException {
         var user = realm == null || hasRealm(username, realm) ? username : username + "@" + realm;
         var from = request.getRemoteAddr();
         try {
-            var ticket = access.login(user, password, from);
-            if (!password.startsWith(Ticket.START)) { // a renewal is not a new login
+            var ticket = challenge == null || challenge.isEmpty()
+                    ? access.beginLogin(user, password, from)
+                    : access.completeLogin(user, challenge, password, from);
+            if (ticket.isChallenge() && otp != null && !otp.isEmpty()) {
+                ticket = access.completeLogin(user, ticket.text(), otp, from);
+            }
+            if (!ticket.isChallenge() && !password.startsWith(Ticket.START)) { // a renewal is not a new login
                 audit.accepted(PROGRAM, user, from);
             }
-            return new Login(ticket.user(), ticket.text(), ticket.csrfToken(), Map.of(), nodes.clusterName());
+            return new Login(
+                    ticket.user(),
+                    ticket.text(),
+                    ticket.csrfToken(),
+                    Map.of(),
+                    nodes.clusterName(),
+                    ticket.isChallenge() ? Optional.of(true) : Optional.empty());
         } catch (AccessRefusedException e) {
             var why = String.valueOf(e.getMessage());
             audit.refused(PROGRAM, user, from, why);

@@ -7,12 +7,15 @@ import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.annotations.GogoCommand;
 import org.apache.sshd.common.session.Session;
 import org.apache.sshd.common.util.net.SshdSocketAddress;
 import org.apache.sshd.core.CoreModuleProperties;
 import org.apache.sshd.server.SshServer;
+import org.apache.sshd.server.auth.password.UserAuthPasswordFactory;
+import org.apache.sshd.server.auth.pubkey.UserAuthPublicKeyFactory;
 import org.apache.sshd.server.channel.ChannelSession;
 import org.apache.sshd.server.forward.ForwardingFilter;
 import org.apache.sshd.server.keyprovider.SimpleGeneratorHostKeyProvider;
@@ -82,6 +85,8 @@ public final class SshShell {
         server.setKeyPairProvider(key);
         server.setPasswordAuthenticator(users);
         server.setPublickeyAuthenticator(users);
+        server.setUserAuthFactories(List.of(
+                UserAuthPublicKeyFactory.INSTANCE, InteractiveLogin.factory(users), UserAuthPasswordFactory.INSTANCE));
         server.addSessionListener(users);
         server.setShellFactory(channel -> command(channel, home, ""));
         server.setCommandFactory((channel, command) -> command(channel, home, command));

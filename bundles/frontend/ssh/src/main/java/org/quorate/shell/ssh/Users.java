@@ -8,6 +8,7 @@ import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.sshd.common.AttributeRepository.AttributeKey;
 import org.apache.sshd.common.config.keys.AuthorizedKeyEntry;
@@ -24,12 +25,13 @@ import org.quorate.access.AccessControl;
 import org.quorate.access.AccessRefusedException;
 import org.quorate.access.AuditLog;
 import org.quorate.access.Caller;
+import org.quorate.access.Ticket;
 import org.quorate.access.UserConfig;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
 /**
- * Who may use the shell, which does whatever it is told: users of the cluster who may give themselves every right, with their password, and
+ * Who may use the shell, which does whatever it is told: users of the cluster who may give themselves every right, with their password and second factor, and
  * {@code root@pam}, also {@code root}, with one of the keys in {@code priv/authorized_keys}. Who comes in, and who does not, is in the cluster log.
  */
 @Component(service = Users.class)
@@ -75,18 +77,39 @@ public final class Users implements PasswordAuthenticator, PublickeyAuthenticato
     @Override
     public boolean authenticate(String name, String password, ServerSession session) {
         var user = withRealm(name);
+        return attempt(user, session, () -> access.login(user, password, from(session)))
+                .isPresent();
+    }
+
+    /** Checks a password. Returns a challenge if a second factor must follow, and empty if the login is refused. */
+    Optional<Ticket> beginLogin(String name, String password, ServerSession session) {
+        var user = withRealm(name);
+        return attempt(user, session, () -> access.beginLogin(user, password, from(session)));
+    }
+
+    /** Checks a second factor. Returns empty if the login is refused. */
+    Optional<Ticket> completeLogin(Ticket challenge, String response, ServerSession session) {
+        var user = challenge.user();
+        return attempt(user, session, () -> access.completeLogin(user, challenge.text(), response, from(session)));
+    }
+
+    private interface LoginStep {
+        Ticket run() throws AccessRefusedException, InterruptedException;
+    }
+
+    private Optional<Ticket> attempt(String user, ServerSession session, LoginStep step) {
         try {
-            var caller =
-                    access.ofTicket(access.login(user, password, from(session)).text());
-            session.setAttribute(CALLER, requireShell(caller));
+            var ticket = step.run();
+            if (!ticket.isChallenge()) {
+                session.setAttribute(CALLER, requireShell(access.ofTicket(ticket.text())));
+            }
+            return Optional.of(ticket);
         } catch (AccessRefusedException e) {
             audit.refused(PROGRAM, user, from(session), String.valueOf(e.getMessage()));
-            return false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return false;
         }
-        return true;
+        return Optional.empty();
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.quorate.config.ClusterMembers;
 import org.quorate.config.ClusterMembers.ResolvedNode;
@@ -31,6 +32,7 @@ final class Fakes {
 
     /** How a call is answered. */
     interface Answers {
+        @Nullable
         Object of(String method, Object[] words) throws Exception;
     }
 

@@ -16,9 +16,11 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.apache.sshd.client.SshClient;
+import org.apache.sshd.client.auth.keyboard.UserInteraction;
 import org.apache.sshd.client.channel.ClientChannelEvent;
 import org.apache.sshd.client.config.hosts.HostConfigEntryResolver;
 import org.apache.sshd.client.keyverifier.AcceptAllServerKeyVerifier;
@@ -30,6 +32,7 @@ import org.apache.sshd.common.config.keys.PublicKeyEntry;
 import org.apache.sshd.common.keyprovider.KeyIdentityProvider;
 import org.apache.sshd.common.util.net.SshdSocketAddress;
 import org.apache.sshd.common.util.security.SecurityUtils;
+import org.apache.sshd.core.CoreModuleProperties;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,6 +76,8 @@ class SshShellTest {
     void start() throws IOException {
         var access = Fakes.fake(AccessControl.class, (method, words) -> switch (method) {
             case "login" -> login((String) words[0], (String) words[1], (String) words[2]);
+            case "beginLogin" -> challenge(login((String) words[0], (String) words[1], (String) words[2]));
+            case "completeLogin" -> complete((String) words[0], (String) words[1], (String) words[2]);
             case "ofTicket" -> caller((String) words[0]);
             case "ofUser" -> active((String) words[0]);
             case "revalidate" -> active(((Caller) words[0]).getName());
@@ -122,6 +127,49 @@ class SshShellTest {
             throw new AccessRefusedException("authentication failure");
         }
         return new Ticket(user, user, "");
+    }
+
+    /** Only {@code admin@pve} has a second factor. */
+    private static Ticket challenge(Ticket full) {
+        return full.user().equals("admin@pve") ? new Ticket(full.user(), Ticket.CHALLENGE_START, "") : full;
+    }
+
+    private static Ticket complete(String user, String challenge, String code) throws AccessRefusedException {
+        if (!challenge.equals(Ticket.CHALLENGE_START) || !code.equals("123456")) {
+            throw new AccessRefusedException("authentication failure");
+        }
+        return new Ticket(user, user, "");
+    }
+
+    /** Logs in by keyboard-interactive, and returns the prompts. */
+    private List<String> answer(String user, String password, String code) throws IOException {
+        var prompts = new CopyOnWriteArrayList<String>();
+        try (var session = connect(user)) {
+            CoreModuleProperties.PASSWORD_PROMPTS.set(session, 2);
+            session.setUserAuthFactoriesNames("keyboard-interactive");
+            session.setUserInteraction(Fakes.fake(UserInteraction.class, (method, words) -> switch (method) {
+                case "isInteractionAllowed" -> true;
+                case "interactive" -> {
+                    var prompt = ((String[]) words[4])[0];
+                    prompts.add(prompt);
+                    yield new String[] {prompt.startsWith("Password") ? password : code};
+                }
+                default -> null;
+            }));
+            session.auth().verify(PATIENCE);
+        }
+        return prompts;
+    }
+
+    @Test
+    void keyboardInteractiveAsksForASecondFactorOnlyIfTheUserHasOne() throws Exception {
+        assertThat(answer("root", "root", "")).containsExactly("Password: ");
+        assertThat(nextTold()).isEqualTo("ssh accepted root@pam" + HERE);
+        assertThat(answer("admin@pve", "admin", "123456")).containsExactly("Password: ", "TOTP code or recovery key: ");
+        assertThat(nextTold()).isEqualTo("ssh accepted admin@pve" + HERE);
+        assertThatThrownBy(() -> answer("admin@pve", "admin", "654321")).isInstanceOf(SshException.class);
+        assertThatThrownBy(() -> answer("admin@pve", "wrong", "123456")).isInstanceOf(SshException.class);
+        assertThat(told).containsOnly("ssh refused admin@pve" + HERE + ": authentication failure");
     }
 
     private Caller caller(String user) {

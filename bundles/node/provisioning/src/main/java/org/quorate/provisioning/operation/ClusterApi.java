@@ -110,6 +110,11 @@ final class ClusterApi {
             throw loginFailure(user, response.status(), response.body());
         }
         var ticket = response.data();
+        if (ticket.containsKey("NeedTFA")) {
+            throw ProvisioningException.environment(
+                    address + ": " + user + " has a second factor, so the password is not"
+                            + " sufficient; run 'pvecm token' there and use the command that it prints, or join with --use_ssh");
+        }
         headers.put("Cookie", "PVEAuthCookie=" + URLEncoder.encode(text(ticket, "ticket"), UTF_8));
         headers.put("CSRFPreventionToken", text(ticket, "CSRFPreventionToken"));
     }

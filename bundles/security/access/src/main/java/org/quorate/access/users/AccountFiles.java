@@ -79,7 +79,12 @@ public final class AccountFiles implements Accounts {
     }
 
     /** Also of those who are new: what is there is of somebody else, who was taken out by hand. */
-    private void forget(UserConfig before, UserConfig after) throws TreeException, InterruptedException {
+    private void forget(UserConfig before, UserConfig after)
+            throws AccessRefusedException, TreeException, InterruptedException {
+        new FactorStore(tree)
+                .forget(
+                        before.entries(Kind.USER).keySet(),
+                        after.entries(Kind.USER).keySet());
         for (var user : different(
                 before.entries(Kind.USER).keySet(), after.entries(Kind.USER).keySet())) {
             // ann@example.org, of a realm that does not exist, has the line name of ann@example.org@pve

@@ -19,38 +19,70 @@ final class Tickets {
     /** As long as one is good. */
     static final Duration VALIDITY = Duration.ofHours(2);
 
+    private static final Duration CHALLENGE_VALIDITY = Duration.ofMinutes(10);
+
     /** Clocks of nodes may differ by so much. */
     private static final Duration TOLERANCE = Duration.ofMinutes(5);
 
     private static final Pattern FORM =
-            Pattern.compile("(PVE:([^:\\s]{1,129}):([0-9A-F]{8}))::([A-Za-z0-9+/=]{1,1024})");
+            Pattern.compile("(PVE:([^:\\s\\x00]{1,512}):([0-9A-F]{8}))::([A-Za-z0-9+/=]{1,1024})");
     private static final String ALGORITHM = "SHA256withRSA";
 
     private Tickets() {}
 
     static String issue(String user, Instant now, PrivateKey key) throws GeneralSecurityException {
-        var text = "PVE:%s:%08X".formatted(user, now.getEpochSecond());
+        return sign(user, "", now, key);
+    }
+
+    /**
+     * Issues a challenge. Its signature also covers the user, whom the text does not name, so no release accepts it as a ticket.
+     *
+     * @param factors JSON that lists the factors that the user can present
+     */
+    static String challenge(String user, String factors, Instant now, PrivateKey key) throws GeneralSecurityException {
+        return sign("!tfa!" + factors.replace(":", "%3A"), binding(user), now, key);
+    }
+
+    private static String binding(String user) {
+        return "\0" + user;
+    }
+
+    private static String sign(String subject, String binding, Instant now, PrivateKey key)
+            throws GeneralSecurityException {
+        var text = "PVE:%s:%08X".formatted(subject, now.getEpochSecond());
         var signature = Signature.getInstance(ALGORITHM);
         signature.initSign(key);
-        signature.update(text.getBytes(UTF_8));
+        signature.update((text + binding).getBytes(UTF_8));
         return text + "::" + Base64.getEncoder().encodeToString(signature.sign());
     }
 
-    /** Its user, if one of the keys has signed it and it is still good. */
+    /** Returns the user of a full ticket, if one of the keys has signed it and it has not expired. */
     static Optional<String> user(String ticket, Instant now, List<PublicKey> keys) throws GeneralSecurityException {
+        return subject(ticket, "", VALIDITY, now, keys);
+    }
+
+    /** Returns whether the text is a challenge for this user that has not expired. */
+    static boolean isChallengeOf(String user, String challenge, Instant now, List<PublicKey> keys)
+            throws GeneralSecurityException {
+        return subject(challenge, binding(user), CHALLENGE_VALIDITY, now, keys).isPresent();
+    }
+
+    private static Optional<String> subject(
+            String ticket, String binding, Duration validity, Instant now, List<PublicKey> keys)
+            throws GeneralSecurityException {
         var parts = FORM.matcher(ticket);
         if (!parts.matches()) {
             return Optional.empty();
         }
         var issued = Instant.ofEpochSecond(Long.parseLong(parts.group(3), 16));
-        if (issued.isAfter(now.plus(TOLERANCE)) || issued.isBefore(now.minus(VALIDITY))) {
+        if (issued.isAfter(now.plus(TOLERANCE)) || issued.isBefore(now.minus(validity))) {
             return Optional.empty();
         }
         byte[] signed = signature(parts.group(4));
         for (var key : keys) {
             var signature = Signature.getInstance(ALGORITHM);
             signature.initVerify(key);
-            signature.update(parts.group(1).getBytes(UTF_8));
+            signature.update((parts.group(1) + binding).getBytes(UTF_8));
             if (signed.length == signatureBytes(key) && signature.verify(signed)) {
                 return Optional.of(parts.group(2));
             }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -36,7 +37,8 @@ public final class UserDirectory implements AccessControl {
 
     private final ClusterTree tree;
     private final ParsedFile<Permissions> permissions;
-    private final ParsedFile<SecondFactors> factors;
+    private final FactorStore factors;
+    private final FactorVerifier verifier;
     private final Passwords passwords;
     private final Realms realms;
     private final Secrets secrets;
@@ -58,7 +60,8 @@ public final class UserDirectory implements AccessControl {
         this.realms = new Realms(files);
         this.passwords = new Passwords(files, realms);
         this.permissions = new ParsedFile<>(files, AccountFiles.USERS, Permissions::of);
-        this.factors = new ParsedFile<>(files, SecondFactors.FILE, SecondFactors::of);
+        this.factors = new FactorStore(tree);
+        this.verifier = new FactorVerifier(factors);
         this.secrets = new Secrets(files);
         this.origins = new KnownOrigins(files);
         this.keys = new TicketKeys(tree);
@@ -75,55 +78,118 @@ public final class UserDirectory implements AccessControl {
 
     @Override
     public Ticket login(String user, String password, String from) throws AccessRefusedException, InterruptedException {
+        var ticket = beginLogin(user, password, from);
+        if (ticket.isChallenge()) {
+            throw new AccessRefusedException(
+                    FAILURE + ": " + user + " has a second factor, and this login method cannot ask for it");
+        }
+        return ticket;
+    }
+
+    @Override
+    public Ticket beginLogin(String user, String password, String from)
+            throws AccessRefusedException, InterruptedException {
         var now = clock.instant();
         if (password.startsWith(Ticket.START)) {
             return renewed(user, password, now);
         }
+        var origin = admit(user, from, now);
+        boolean known = USER.matcher(user).matches() && isActive(user, now);
+        boolean right = isRight(user, known, password);
+        if (!known || !right) {
+            throw failed(origin, now);
+        }
+        var challenge = challenge(user);
+        return challenge.isPresent() ? ticket(user, challenge, now) : succeeded(user, origin, now);
+    }
+
+    @Override
+    public Ticket completeLogin(String user, String challenge, String response, String from)
+            throws AccessRefusedException, InterruptedException {
+        var now = clock.instant();
+        var origin = admit(user, from, now);
+        if (!isChallengeOf(user, challenge, now)
+                || !isActive(user, now)
+                || challenge(user).isEmpty()
+                || !verifier.verify(policy(user), response, now)) {
+            throw failed(origin, now);
+        }
+        return succeeded(user, origin, now);
+    }
+
+    private Origin admit(String user, String from, Instant now) throws AccessRefusedException {
         var origin = Origin.of(user, from);
         if (attempts.isLocked(origin, origins.has(origin), now)) {
             throw new AccessRefusedException("too many failed logins; wait a minute");
         }
-        boolean known = USER.matcher(user).matches() && isActive(user, now);
-        boolean right = isRight(user, known, password);
-        if (!known || !right) {
-            attempts.failed(origin, now);
-            throw new AccessRefusedException(FAILURE);
-        }
-        refuseSecondFactor(user);
-        attempts.succeeded(origin);
-        origins.add(origin);
-        return ticket(user, now);
+        return origin;
     }
 
-    /** Nobody guesses a ticket. An old one, which a browser still has, is no attempt to come in. */
+    private AccessRefusedException failed(Origin origin, Instant now) {
+        attempts.failed(origin, now);
+        return new AccessRefusedException(FAILURE);
+    }
+
+    private Ticket succeeded(String user, Origin origin, Instant now)
+            throws AccessRefusedException, InterruptedException {
+        attempts.succeeded(origin);
+        origins.add(origin);
+        return ticket(user, Optional.empty(), now);
+    }
+
+    /** An expired ticket, which a browser may still have, does not count as a failed login. */
     private Ticket renewed(String user, String ticket, Instant now)
             throws AccessRefusedException, InterruptedException {
         if (!user.equals(userOf(ticket, now)) || !isActive(user, now)) {
             throw new AccessRefusedException(FAILURE);
         }
-        refuseSecondFactor(user);
-        return ticket(user, now);
+        requireVerifiableFactors(user);
+        return ticket(user, Optional.empty(), now);
     }
 
-    /** Applies to tickets as well, because every ticket was issued for a password alone. */
-    private void refuseSecondFactor(String user) throws AccessRefusedException {
+    private FactorPolicy policy(String user) throws AccessRefusedException {
         var account = permissions().users().get(user);
         var realm = realms.of(user);
         if (account == null || realm.isEmpty()) {
             throw new AccessRefusedException(FAILURE);
         }
-        var obstacle = factors.current().obstacle(user, account.keys(), realm.get());
-        if (obstacle.isPresent()) {
-            throw new AccessRefusedException(FAILURE + ": " + obstacle.get());
+        return new FactorPolicy(user, account.keys(), realm.get());
+    }
+
+    /** Returns the factors that the user can present; empty if the password is sufficient. */
+    private Optional<String> challenge(String user) throws AccessRefusedException {
+        var policy = policy(user);
+        try {
+            return policy.challenge(factors.read());
+        } catch (AccessRefusedException e) {
+            throw new AccessRefusedException(FAILURE + ": " + e.getMessage());
         }
     }
 
-    private Ticket ticket(String user, Instant now) throws AccessRefusedException, InterruptedException {
+    /** Refuses the tickets and sessions of a user who could not log in now. */
+    private void requireVerifiableFactors(String user) throws AccessRefusedException {
+        var _ = challenge(user);
+    }
+
+    private Ticket ticket(String user, Optional<String> challenge, Instant now)
+            throws AccessRefusedException, InterruptedException {
         try {
-            var text = Tickets.issue(user, now, keys.signing(now));
+            var key = keys.signing(now);
+            var text = challenge.isPresent()
+                    ? Tickets.challenge(user, challenge.get(), now, key)
+                    : Tickets.issue(user, now, key);
             return new Ticket(user, text, Tickets.csrfToken(text));
         } catch (GeneralSecurityException | TreeException e) {
             throw new AccessRefusedException("cannot create a ticket: " + e.getMessage());
+        }
+    }
+
+    private boolean isChallengeOf(String user, String challenge, Instant now) {
+        try {
+            return Tickets.isChallengeOf(user, challenge, now, keys.verifying());
+        } catch (GeneralSecurityException e) {
+            LOG.log(System.Logger.Level.WARNING, "tickets cannot be verified: {0}", e.getMessage());
+            return false;
         }
     }
 
@@ -162,12 +228,15 @@ public final class UserDirectory implements AccessControl {
 
     @Override
     public Caller ofTicket(String ticket) throws AccessRefusedException {
+        if (ticket.startsWith(Ticket.CHALLENGE_START)) {
+            throw new AccessRefusedException("invalid ticket: the login needs a second factor");
+        }
         var now = clock.instant();
         var user = userOf(ticket, now);
         if (user.isEmpty() || !isActive(user, now)) {
             throw new AccessRefusedException("invalid ticket");
         }
-        refuseSecondFactor(user);
+        requireVerifiableFactors(user);
         return new KnownCaller(user, user, permissions());
     }
 
@@ -193,7 +262,7 @@ public final class UserDirectory implements AccessControl {
             case KnownCaller.External _ -> ofUser(known.user());
             case KnownCaller.Password password -> {
                 var current = active(known.user(), password);
-                refuseSecondFactor(known.user());
+                requireVerifiableFactors(known.user());
                 yield current;
             }
         };

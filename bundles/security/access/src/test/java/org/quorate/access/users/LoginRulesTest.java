@@ -67,7 +67,7 @@ class LoginRulesTest {
                 "pve: pve\n\t# note\nstray line\n\ttfa type=oath",
                 "\uFEFFpve:\tpve\t\r\n  tfa\ttype=yubico,id=1 \r\n",
             })
-    void aRealmWithASecondFactorRefusesPasswords(String realms) throws Exception {
+    void aRealmWithASecondFactorRefusesUsersWithoutOne(String realms) throws Exception {
         assertOnlyTokensWorkAfter(() -> put("domains.cfg", realms), "realm pve requires a second factor");
     }
 
@@ -79,18 +79,25 @@ class LoginRulesTest {
                 "{\"users\":{\"ann@pve\":{\"recovery\":{\"entries\":[\"00\"]}}}}",
                 "# old format\r\nann@pve:oath:e30=\r\n",
             })
-    void anEnrolledUserIsRefused(String factors) throws Exception {
+    void aUserWithoutAVerifiableFactorIsRefused(String factors) throws Exception {
         assertOnlyTokensWorkAfter(() -> put("priv/tfa.cfg", factors), "ann@pve has a second factor");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"x", "x!oath", "GEZDGNBVGY3TQOJQ"})
+    @ValueSource(strings = {"x", "x!oath", "cccccccbdefg"})
     void soIsAUserWithKeys(String keys) throws Exception {
         assertOnlyTokensWorkAfter(() -> account("1:0:::::" + keys), "ann@pve has a second factor");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{\"users\":{\"ann@pve\":", "{\"users\":[]}", "[]"})
+    @ValueSource(
+            strings = {
+                "{\"users\":{\"ann@pve\":",
+                "{\"users\":[]}",
+                "[]",
+                "{}{\"users\":{}}",
+                "{\"users\":{},\"users\":{}}"
+            })
     void aDamagedFileOfFactorsAdmitsNoPassword(String factors) throws Exception {
         assertOnlyTokensWorkAfter(() -> put("priv/tfa.cfg", factors), "priv/tfa.cfg is invalid");
     }
