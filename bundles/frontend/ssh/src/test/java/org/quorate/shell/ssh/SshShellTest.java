@@ -144,9 +144,9 @@ class SshShellTest {
     /** Logs in by keyboard-interactive, and returns the prompts. */
     private List<String> answer(String user, String password, String code) throws IOException {
         var prompts = new CopyOnWriteArrayList<String>();
+        CoreModuleProperties.PASSWORD_PROMPTS.set(client, 2);
+        client.setUserAuthFactoriesNames("keyboard-interactive");
         try (var session = connect(user)) {
-            CoreModuleProperties.PASSWORD_PROMPTS.set(session, 2);
-            session.setUserAuthFactoriesNames("keyboard-interactive");
             session.setUserInteraction(Fakes.fake(UserInteraction.class, (method, words) -> switch (method) {
                 case "isInteractionAllowed" -> true;
                 case "interactive" -> {

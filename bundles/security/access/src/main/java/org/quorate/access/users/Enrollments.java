@@ -1,6 +1,5 @@
 package org.quorate.access.users;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.quorate.access.users.FactorFile.JSON;
 
 import java.time.InstantSource;
@@ -140,9 +139,7 @@ public final class Enrollments implements SecondFactors {
     /** Returns the factors before the change. In this order of writes, a failure never leaves the mark without a factor. */
     private UserFactors change(String user, Edit edit) throws AccessRefusedException, InterruptedException {
         try (var _ = store.lock()) {
-            var config = UserConfig.parse(files.content(AccountFiles.USERS)
-                    .map(bytes -> new String(bytes, UTF_8))
-                    .orElse(""));
+            var config = UserConfig.parse(files.content(AccountFiles.USERS).orElse(new byte[0]));
             var fields = config.entries(Kind.USER).get(user);
             if (fields == null) {
                 throw new AccessRefusedException("user " + user + " does not exist");
@@ -168,6 +165,6 @@ public final class Enrollments implements SecondFactors {
             throws TreeException, InterruptedException {
         var next = new HashMap<>(fields);
         next.put("keys", keys);
-        files.put(AccountFiles.USERS, config.with(Kind.USER, user, next).text().getBytes(UTF_8));
+        files.put(AccountFiles.USERS, config.with(Kind.USER, user, next).bytes());
     }
 }

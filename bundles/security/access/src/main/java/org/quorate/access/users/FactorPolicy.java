@@ -77,6 +77,13 @@ record FactorPolicy(String user, String keys, Realm realm) {
         return Optional.empty();
     }
 
+    /** Refuses the tickets of a user who could not log in now, unless the user may just have used the last recovery key. */
+    void checkTicket(FactorFile file) throws AccessRefusedException {
+        if (realm.properties().containsKey("tfa") || !file.user(user).recovery().isValid()) {
+            var _ = challenge(file);
+        }
+    }
+
     @Override
     public String toString() {
         return "second factors of " + user;

@@ -166,9 +166,13 @@ public final class UserDirectory implements AccessControl {
         }
     }
 
-    /** Refuses the tickets and sessions of a user who could not log in now. */
     private void requireVerifiableFactors(String user) throws AccessRefusedException {
-        var _ = challenge(user);
+        var policy = policy(user);
+        try {
+            policy.checkTicket(factors.read());
+        } catch (AccessRefusedException e) {
+            throw new AccessRefusedException(FAILURE + ": " + e.getMessage());
+        }
     }
 
     private Ticket ticket(String user, Optional<String> challenge, Instant now)

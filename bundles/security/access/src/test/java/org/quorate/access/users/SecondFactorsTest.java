@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,11 @@ class SecondFactorsTest {
     private final ClusterTree tree = (ClusterTree) Proxy.newProxyInstance(
             ClusterTree.class.getClassLoader(), new Class<?>[] {ClusterTree.class}, (_, method, arguments) -> {
                 if (failing.contains(method.getName())) {
-                    throw new TreeException(TreeError.EACCES, "no quorum");
+                    var refusal = new TreeException(TreeError.EACCES, "no quorum");
+                    if (method.getReturnType() == CompletableFuture.class) {
+                        return CompletableFuture.failedFuture(refusal);
+                    }
+                    throw refusal;
                 }
                 try {
                     return method.invoke(MEMORY.tree, arguments);
