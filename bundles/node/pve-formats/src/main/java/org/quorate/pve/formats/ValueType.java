@@ -76,7 +76,8 @@ public final class ValueType {
         var valid = List.of(choices);
         return new ValueType(value -> {
             if (!valid.contains(value)) {
-                throw new FormatException("must be one of " + String.join(", ", valid) + Spelling.hint(value, valid));
+                var hint = InvisibleCharacters.find(value).isEmpty() ? Spelling.hint(value, valid) : "";
+                throw new FormatException("must be one of " + String.join(", ", valid) + hint);
             }
             return value;
         });

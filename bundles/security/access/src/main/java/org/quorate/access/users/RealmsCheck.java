@@ -23,6 +23,7 @@ public final class RealmsCheck implements FileCheck {
     /** The reference is static, so the check is registered again, and runs again, when a realm plugin starts or stops. */
     @Reference(
             service = RealmPasswords.class,
+            target = "(!(component.name=org.quorate.access.ldap.*))", // the built-in types are always valid
             cardinality = ReferenceCardinality.MULTIPLE,
             policyOption = ReferencePolicyOption.GREEDY)
     void addPlugin(Map<String, ?> properties) {
