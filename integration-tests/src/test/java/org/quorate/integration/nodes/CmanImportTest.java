@@ -91,10 +91,10 @@ class CmanImportTest {
         Files.setPosixFilePermissions(
                 Files.writeString(agents.resolve("fence_ilo"), RECORDING_AGENT),
                 PosixFilePermissions.fromString("rwx------"));
+        var services = new FileServices(directory);
         var calls = agents.resolve("calls");
         try (var machines = new BareMachines(directory, NETWORK)) {
             var output = convert(machines);
-            System.out.println(output);
             assertThat(output)
                     .contains("line 2: alias of <cluster", "copying error")
                     .doesNotContain("without fencing", "hpilopword");
@@ -106,9 +106,13 @@ class CmanImportTest {
                             .replace("nodeB.your.domain", machines.address(0, 2)));
             machines.copyFiles(1, 2);
             for (int node = 1; node <= 2; node++) {
-                Files.writeString(machines.home(node).resolve("etc/quorate.json"), """
-                        { "org.quorate.fence.exec": { "folder": "%s" }, "org.quorate.ha": { "fence.delay.seconds": 1 } }
-                        """.formatted(agents));
+                services.install(node, machines.home(node), "\"fence.delay.seconds\": 1");
+                var settings = machines.home(node).resolve("etc/quorate.json");
+                Files.writeString(
+                        settings,
+                        Files.readString(settings)
+                                .replaceFirst(
+                                        "\\{", "{ \"org.quorate.fence.exec\": { \"folder\": \"" + agents + "\" },"));
                 machines.startAs(node, node == 1 ? "nodeA" : "nodeB");
             }
             machines.awaitVotes(1, 2);
@@ -117,11 +121,12 @@ class CmanImportTest {
                     .content()
                     .contains("action=status ip=nodeA.your.domain password=hpilopword username=hpilologin");
 
-            // With two_node, HA fences the absent node before it starts a service.
-            machines.shell(1, "ha:add ocf:idle agent=heartbeat:Dummy state=stopped");
-            Await.match("nodeA online, nodeB online", () -> machines.shell(1, "ha:status"));
+            machines.shell(1, "tree:put ha/rules.cfg 'node-affinity: b\n\tresources ocf:web\n\tnodes nodeB\n'");
+            machines.shell(1, "ha:add ocf:web agent=test:File");
+            Await.match("ocf:web +started +nodeB ", () -> machines.shell(1, "ha:status"));
             machines.kill(2);
-            Await.match("nodeB +off .*nodeB-fenceNodeB", () -> machines.shell(1, "fence:history"));
+            Await.match("ocf:web +started +nodeA ", () -> machines.shell(1, "ha:status"));
+            assertThat(machines.shell(1, "fence:history")).containsPattern("nodeB +off +power +nodeB-fenceNodeB");
             assertThat(calls)
                     .content()
                     .contains("action=off ip=nodeB.your.domain password=hpilologin username=hpilologin");
@@ -134,7 +139,6 @@ class CmanImportTest {
                     .content()
                     .contains("action=off ip=box password=own")
                     .doesNotContain("action=on ip=box");
-            System.out.println(Files.readString(calls));
         }
     }
 }

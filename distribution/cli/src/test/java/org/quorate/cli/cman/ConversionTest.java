@@ -139,6 +139,13 @@ class ConversionTest {
     }
 
     @Test
+    void twoNodeWarnsThatAFencedNodeIsNotRebooted() throws Exception {
+        var fence = "<fence><method><device name='ilo' action='reboot'/></method></fence>";
+        var conversion = cluster(fence, fence, DEVICES + "<cman two_node='1' expected_votes='1'/>");
+        assertThat(conversion.warnings()).singleElement().asString().contains("leaves a fenced node off");
+    }
+
+    @Test
     void aDeviceThatUnfencesLeavesTheNodeCutOff() throws Exception {
         var conversion = cluster(
                 "<fence><method name='1'><device name='san'/></method></fence><unfence><device name='san' action='on'/></unfence>",
