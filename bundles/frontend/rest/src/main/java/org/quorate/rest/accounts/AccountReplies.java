@@ -18,15 +18,18 @@ public final class AccountReplies {
     /** A path below {@code /access}. */
     public record Child(String subdir) implements Reply {}
 
-    /** A realm, as offered at login. */
+    /** A realm, as offered at login. {@code tfa} is the type of a compulsory second factor. */
     public record ListedRealm(
             String realm,
             String type,
             Optional<String> comment,
-            @JsonName("default") Optional<String> isDefault) implements Reply {}
+            Optional<String> tfa,
+            @JsonName("default") Optional<Boolean> isDefault)
+            implements Reply {}
 
     /** The configuration of a realm without its secrets. The options depend on the type. */
-    public record RealmDetails(String type, @Inline Map<String, String> options) implements Reply {}
+    public record RealmDetails(
+            String type, String digest, @Inline Map<String, Object> options) implements Reply {}
 
     /** The attributes of a user. {@code keys} only shows that second factors exist, because old-style keys are secrets. */
     public record User(

@@ -95,6 +95,18 @@ record Rights(Accounts accounts, Caller caller) {
         require("Realm.AllocateUser", "/access/realm/" + UserConfig.realmOf(user));
     }
 
+    /** Requires that the caller may decide how a realm authenticates, which controls the accounts of all its users. */
+    void requireAuthenticate(String realm) {
+        if (caller.isRootEquivalent()) {
+            return;
+        }
+        var file = accounts.present();
+        file.entries(UserConfig.Kind.USER).keySet().stream()
+                .filter(user -> UserConfig.realmOf(user).equals(realm))
+                .forEach(
+                        user -> accounts.findPrivilegeBeyond(caller, file, user).ifPresent(Rights::refuse));
+    }
+
     /** Requires {@code User.Modify} on each group, or on all groups if none is named. */
     void requireGroups(Collection<String> groups) {
         if (groups.isEmpty() && !caller.may(MODIFY, GROUPS)) {

@@ -47,6 +47,11 @@ public final class DomainsConfig {
         return new DomainsConfig(content);
     }
 
+    /** Returns the keys of a built-in realm type; empty for any other type. */
+    public static Optional<KeySchema> keys(String type) {
+        return Optional.ofNullable(DomainsSchema.TYPES.get(type));
+    }
+
     /** Returns the realms by name, including the built-in {@code pam} and {@code pve}. A true {@code secure} has the value 1. */
     public SortedMap<String, Realm> realms() {
         return Collections.unmodifiableSortedMap(realms);

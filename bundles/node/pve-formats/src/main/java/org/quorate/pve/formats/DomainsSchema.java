@@ -57,7 +57,7 @@ final class DomainsSchema {
             .unapplied("the TLS version is negotiated; remove it", STRING, "sslversion")
             .unapplied("move the password to priv/realm/NAME.pw", STRING, "password");
 
-    private static final Map<String, KeySchema> TYPES = Map.of(
+    static final Map<String, KeySchema> TYPES = Map.of(
             "pam",
             COMMON,
             "pve",

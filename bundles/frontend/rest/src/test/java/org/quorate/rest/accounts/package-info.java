@@ -1,0 +1,4 @@
+@NullMarked
+package org.quorate.rest.accounts;
+
+import org.jspecify.annotations.NullMarked;
