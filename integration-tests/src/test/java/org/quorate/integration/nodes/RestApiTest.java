@@ -423,7 +423,7 @@ class RestApiTest {
         expect(200, "null", api.call("PUT", "cluster/ha/resources/ocf:web", "max_restart=2&delete=port"));
         expect(
                 200,
-                "{\"agent\":\"no:Such\",\"max_restart\":\"2\",\"sid\":\"ocf:web\",\"state\":\"stopped\",\"type\":\"ocf\"}",
+                "\"max_restart\":2,\"sid\":\"ocf:web\",\"state\":\"stopped\",\"type\":\"ocf\"}",
                 api.call("GET", "cluster/ha/resources/ocf:web", ""));
         Await.until(
                 "it is known",
@@ -432,7 +432,17 @@ class RestApiTest {
                         .contains("\"status\":\"ocf:web (stopped)\""));
         expect(409, "ocf:web cannot go to n1", api.call("POST", "cluster/ha/resources/ocf:web/relocate", "node=n1"));
         expect(200, "null", api.call("DELETE", "cluster/ha/resources/ocf:web", ""));
-        expect(400, "there is no service ocf:web", api.call("GET", "cluster/ha/resources/ocf:web", ""));
+        expect(404, "no such resource", api.call("GET", "cluster/ha/resources/ocf:web", ""));
+        expect(200, "null", api.call("POST", "cluster/ha/groups", "group=first&nodes=n1:2&restricted=1"));
+        expect(200, "null", api.call("POST", "cluster/ha/resources", "sid=vm:100&type=vm&state=ignored"));
+        var rule = "rule=home&type=node-affinity&resources=vm:100&comment=a:b&strict=1&nodes=";
+        expect(409, "n9 is not a node", api.call("POST", "cluster/ha/rules", rule + "n9"));
+        expect(200, "null", api.call("POST", "cluster/ha/rules", rule + "n1"));
+        expect(200, "\"comment\":\"a:b\"", api.call("GET", "cluster/ha/rules?resource=vm:100", ""));
+        expect(409, "modified configuration", api.call("PUT", "cluster/ha/groups/first", "nofailback=1&digest=0"));
+        expect(200, "\"restricted\":1", api.call("GET", "cluster/ha/groups/first", ""));
+        expect(200, "null", api.call("DELETE", "cluster/ha/resources/100", ""));
+        expect(404, "no such ha rule", api.call("GET", "cluster/ha/rules/home", ""));
         expect(200, "\"nodes\"", api.call("GET", "cluster/links", ""));
         expect(200, "[]", api.call("GET", "cluster/fence/devices", ""));
     }

@@ -14,6 +14,9 @@ public interface HighAvailability {
     /** Returns the keys and values of each service in {@code ha/resources.cfg}. */
     SortedMap<String, SortedMap<String, String>> configuration();
 
+    /** Returns the editor of the services, rules and groups. */
+    HaEditor editor();
+
     /** Describes the types of service that this node can run, sorted by name. May block for several seconds. */
     default List<ServiceType> types() throws InterruptedException {
         return List.of();

@@ -8,11 +8,16 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -23,11 +28,15 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.Caller;
-import org.quorate.ha.HaRefusedException;
-import org.quorate.ha.HighAvailability;
+import org.quorate.ha.HaFile;
+import org.quorate.ha.HaSection;
+import org.quorate.inventory.Inventory;
+import org.quorate.node.NodeIdentity;
 import org.quorate.quorum.Quorum;
-import org.quorate.rest.response.ApiException;
+import org.quorate.rest.edit.UpdateParameters;
 import org.quorate.rest.response.Inline;
+import org.quorate.rest.response.JsonName;
+import org.quorate.rest.response.Numeric;
 import org.quorate.rest.response.Reply;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
@@ -37,18 +46,20 @@ import org.quorate.spi.rest.Field;
 @JakartarsResource
 @Path("cluster/ha")
 public final class HaResource {
-    private static final String AUDIT = "Sys.Audit";
-    private static final String CONSOLE = "Sys.Console";
-    private static final String SERVICE = "[a-z][a-z0-9-]*:[A-Za-z0-9][A-Za-z0-9_.-]*";
-    private static final String SERVICE_RULE = "TYPE:NAME";
+    private static final String AUDIT = HaAccess.AUDIT;
+    private static final String CONSOLE = HaAccess.CONSOLE;
+    private static final String SERVICE = "[a-z][a-z0-9-]*:" + HaAccess.NAME + "|[0-9]{1,9}";
+    private static final String SERVICE_RULE = "TYPE:NAME or the ID of a guest";
 
+    private final HaAccess ha;
     private final Quorum quorum;
+    private final NodeIdentity self;
 
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
             policy = ReferencePolicy.DYNAMIC,
             policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable HighAvailability availability;
+    private volatile @Nullable Inventory inventory;
 
     /** A path below this route. */
     public record Child(String id) implements Reply {}
@@ -57,42 +68,51 @@ public final class HaResource {
     public record Resource(
             String sid,
             String type,
+            @JsonName("max_restart") Optional<Numeric> maxRestart,
+            @JsonName("max_relocate") Optional<Numeric> maxRelocate,
+            Optional<Numeric> failback,
+            Optional<Map<String, String>> errors,
+            String digest,
+            @Inline({"state", "group", "comment"}) Map<String, String> values)
+            implements Reply {
+        static Resource of(HaSection section) {
+            var values = new HashMap<>(section.values());
+            values.replace("state", "enabled", "started");
+            return new Resource(
+                    section.id(),
+                    section.type(),
+                    HaAccess.text(section, "max_restart").map(Numeric::new),
+                    HaAccess.text(section, "max_relocate").map(Numeric::new),
+                    HaAccess.flag(section, "failback"),
+                    HaAccess.errors(section),
+                    section.digest(),
+                    values);
+        }
+    }
 
-            @Inline({"state", "max_restart", "max_relocate", "failback", "comment"})
-            Map<String, String> values)
+    /** An accepted move. Both lists are empty: a move that other services block or would have to follow is refused. */
+    public record Move(
+            String sid,
+            @JsonName("requested-node") String requestedNode,
+            @JsonName("comigrated-resources") List<String> comigrated,
+            @JsonName("blocking-resources") List<Map<String, String>> blocking)
             implements Reply {}
 
     /** Creates the resource. */
     @Activate
-    public HaResource(@Reference Quorum quorum) {
+    public HaResource(@Reference HaAccess ha, @Reference Quorum quorum, @Reference NodeIdentity self) {
+        this.ha = ha;
         this.quorum = quorum;
-    }
-
-    private interface Order {
-        void to(HighAvailability availability) throws HaRefusedException, InterruptedException;
-    }
-
-    private HighAvailability availability() {
-        var present = availability;
-        if (present == null) {
-            throw ApiException.conflict("the HA service is not running on this node");
-        }
-        return present;
-    }
-
-    private void order(Order order) throws InterruptedException {
-        try {
-            order.to(availability());
-        } catch (HaRefusedException e) {
-            throw ApiException.conflict(e.getMessage());
-        }
+        this.self = self;
     }
 
     /** Lists the paths below this one. */
     @GET
     @Allowed(AUDIT)
     public List<Child> index() {
-        return Stream.of("maintenance", "resources", "status").map(Child::new).toList();
+        return Stream.of("groups", "maintenance", "resources", "rules", "status")
+                .map(Child::new)
+                .toList();
     }
 
     /** Lists the state of the quorum, the master, the nodes and the services. */
@@ -100,29 +120,40 @@ public final class HaResource {
     @Path("status/current")
     @Allowed(AUDIT)
     public List<HaStatusReply> current() {
-        var status = availability().status();
+        var status = ha.service().status();
+        long now = Instant.now().getEpochSecond();
         var all = new ArrayList<HaStatusReply>();
-        all.add(HaStatusReply.QuorumItem.of(quorum.status().quorate()));
+        all.add(HaStatusReply.QuorumItem.of(self.name(), quorum.status().quorate()));
         if (!status.master().isEmpty()) {
-            all.add(HaStatusReply.MasterItem.of(status.master(), status.problem()));
+            all.add(HaStatusReply.MasterItem.of(status, now));
         }
-        status.nodes().forEach(node -> all.add(HaStatusReply.NodeItem.of(node)));
+        status.nodes()
+                .forEach(node ->
+                        all.add(HaStatusReply.NodeItem.of(node, HaStatusReply.timestamp(status, node.name(), now))));
         status.services().forEach(service -> all.add(HaStatusReply.ServiceItem.of(service)));
         return all;
+    }
+
+    /** Returns the plan of the master and the state of the nodes. */
+    @GET
+    @Path("status/manager_status")
+    @Allowed(AUDIT)
+    public HaManagerReply managerStatus() {
+        var local = new HaManagerReply.HaQuorum(self.name(), quorum.status().quorate());
+        return HaManagerReply.of(ha.service().status(), local, Instant.now().getEpochSecond());
     }
 
     /** Lists the configured services. */
     @GET
     @Path("resources")
     @Allowed(AUDIT)
-    public List<Resource> resources() {
-        return availability().configuration().entrySet().stream()
-                .map(service -> resource(service.getKey(), service.getValue()))
+    public List<Resource> resources(
+            @QueryParam("type") @Field(value = "only services of this type", optional = true) @Nullable String type) {
+        return ha.sections(HaFile.RESOURCES).stream()
+                .filter(section -> type == null || section.type().equals(type))
+                .sorted(Comparator.comparing(HaSection::id))
+                .map(Resource::of)
                 .toList();
-    }
-
-    private static Resource resource(String service, Map<String, String> values) {
-        return new Resource(service, service.substring(0, service.indexOf(':')), values);
     }
 
     /** Returns the configuration of a service. */
@@ -130,12 +161,16 @@ public final class HaResource {
     @Path("resources/{sid}")
     @Allowed(AUDIT)
     public Resource resource(
-            @PathParam("sid") @Field(value = "service ID", pattern = SERVICE, rule = SERVICE_RULE) String service) {
-        var values = availability().configuration().get(service);
-        if (values == null) {
-            throw ApiException.invalid("sid", "there is no service " + service);
-        }
-        return resource(service, values);
+            @PathParam("sid") @Field(value = "service ID", pattern = SERVICE, rule = SERVICE_RULE) String sid) {
+        return Resource.of(require(sid));
+    }
+
+    private HaSection require(String sid) {
+        var ids = List.of(sid, "vm:" + sid, "ct:" + sid);
+        return ha.sections(HaFile.RESOURCES).stream()
+                .filter(section -> ids.contains(section.id()))
+                .findFirst()
+                .orElseThrow(() -> HaAccess.missing("resource", sid));
     }
 
     /** Adds a service. */
@@ -143,12 +178,29 @@ public final class HaResource {
     @Path("resources")
     @Allowed(CONSOLE)
     public void add(
-            @FormParam("sid") @Field(value = "service ID", pattern = SERVICE, rule = SERVICE_RULE) String service,
+            @FormParam("sid") @Field(value = "service ID", pattern = SERVICE, rule = SERVICE_RULE) String sid,
             @BeanParam HaValues values,
             @Context SecurityContext context)
             throws InterruptedException {
-        HaValues.authorize(values.given().keySet(), (Caller) context.getUserPrincipal());
-        order(present -> present.configure(service, values.given(), true));
+        var caller = (Caller) context.getUserPrincipal();
+        HaValues.authorize(values.given().keySet(), caller);
+        var id = sid.contains(":")
+                ? sid
+                : guestType(sid, caller).or(values::type).orElseThrow(() -> HaAccess.missing("resource", sid)) + ":"
+                        + sid;
+        values.checkType(id);
+        ha.change(service -> service.editor().create(HaFile.RESOURCES, id, values.given()));
+    }
+
+    private Optional<String> guestType(String id, Caller caller) {
+        var present = inventory;
+        if (present == null) {
+            return Optional.empty();
+        }
+        return present.guests(caller).stream()
+                .filter(guest -> Long.toString(guest.id()).equals(id))
+                .map(guest -> guest.type().equals("lxc") ? "ct" : "vm")
+                .findFirst();
     }
 
     /** Updates a service. Omitted fields are unchanged. */
@@ -156,20 +208,18 @@ public final class HaResource {
     @Path("resources/{sid}")
     @Allowed(CONSOLE)
     public void change(
-            @PathParam("sid") @Field(value = "service ID", pattern = SERVICE, rule = SERVICE_RULE) String service,
+            @PathParam("sid") @Field(value = "service ID", pattern = SERVICE, rule = SERVICE_RULE) String sid,
             @BeanParam HaValues values,
-            @FormParam("delete")
-                    @Field(value = "comma-separated keys to delete", pattern = "[A-Za-z0-9_, -]*", optional = true)
-                    @Nullable
-                    String deleted,
+            @BeanParam UpdateParameters update,
             @Context SecurityContext context)
             throws InterruptedException {
         var next = values.given();
-        if (deleted != null) {
-            Stream.of(deleted.split("[, ]+")).filter(key -> !key.isEmpty()).forEach(key -> next.put(key, ""));
-        }
+        update.deleted().forEach(key -> next.put(key, "")); // as in release 0.1.0, this overrides a given value
         HaValues.authorize(next.keySet(), (Caller) context.getUserPrincipal());
-        order(present -> present.configure(service, next, false));
+        var id = require(sid).id();
+        values.checkType(id);
+        ha.change(service -> service.editor()
+                .update(HaFile.RESOURCES, id, next, update.digest().expected()));
     }
 
     /** Removes a service, which stops it. */
@@ -177,21 +227,44 @@ public final class HaResource {
     @Path("resources/{sid}")
     @Allowed(CONSOLE)
     public void remove(
-            @PathParam("sid") @Field(value = "service ID", pattern = SERVICE, rule = SERVICE_RULE) String service)
+            @PathParam("sid") @Field(value = "service ID", pattern = SERVICE, rule = SERVICE_RULE) String sid,
+            @QueryParam("purge")
+                    @Field(value = "also remove the service from the rules; the default is 1", optional = true)
+                    @Nullable
+                    Boolean purge)
             throws InterruptedException {
-        order(present -> present.remove(service));
+        var id = require(sid).id();
+        if (purge == null || purge) {
+            ha.change(service -> service.editor().purge(id));
+        } else {
+            ha.change(service -> service.remove(id));
+        }
     }
 
     /** Stops a service and starts it on the target node. */
     @POST
     @Path("resources/{sid}/relocate")
     @Allowed(CONSOLE)
-    public void relocate(
-            @PathParam("sid") @Field(value = "service ID", pattern = SERVICE, rule = SERVICE_RULE) String service,
+    public Move relocate(
+            @PathParam("sid") @Field(value = "service ID", pattern = SERVICE, rule = SERVICE_RULE) String sid,
             @FormParam("node") @Field(value = "target node", pattern = NodeName.PATTERN, rule = NodeName.RULE)
                     String node)
             throws InterruptedException {
-        order(present -> present.relocate(service, node));
+        var id = require(sid).id();
+        ha.change(service -> service.relocate(id, node));
+        return new Move(id, node, List.of(), List.of());
+    }
+
+    /** Relocates a service, because no type of service can move while it runs. */
+    @POST
+    @Path("resources/{sid}/migrate")
+    @Allowed(CONSOLE)
+    public Move migrate(
+            @PathParam("sid") @Field(value = "service ID", pattern = SERVICE, rule = SERVICE_RULE) String sid,
+            @FormParam("node") @Field(value = "target node", pattern = NodeName.PATTERN, rule = NodeName.RULE)
+                    String node)
+            throws InterruptedException {
+        return relocate(sid, node);
     }
 
     /** Starts or ends the maintenance of a node. Proxmox VE has only a command for this. */
@@ -203,6 +276,6 @@ public final class HaResource {
                     String node,
             @FormParam("enable") @Field("1 starts maintenance, 0 ends it") boolean begins)
             throws InterruptedException {
-        order(present -> present.maintenance(node, begins));
+        ha.change(service -> service.maintenance(node, begins));
     }
 }

@@ -4,30 +4,35 @@ import java.util.Locale;
 import java.util.Optional;
 import org.quorate.ha.HaNode;
 import org.quorate.ha.HaService;
+import org.quorate.ha.HaStatus;
 import org.quorate.rest.response.JsonName;
 import org.quorate.rest.response.Reply;
 
 /** An entry of {@code /cluster/ha/status/current}. */
 public sealed interface HaStatusReply extends Reply {
     /** The quorum of the responding node. */
-    record QuorumItem(String id, String type, String status, boolean quorate) implements HaStatusReply {
-        static QuorumItem of(boolean quorate) {
-            return new QuorumItem("quorum", "quorum", quorate ? "OK" : "No quorum on node", quorate);
+    record QuorumItem(String id, String type, String node, String status, boolean quorate) implements HaStatusReply {
+        static QuorumItem of(String node, boolean quorate) {
+            return new QuorumItem("quorum", "quorum", node, quorate ? "OK" : "No quorum on node", quorate);
         }
     }
 
     /** The node that runs the HA manager. */
-    record MasterItem(String id, String type, String node, String status) implements HaStatusReply {
-        static MasterItem of(String node, String problem) {
+    record MasterItem(String id, String type, String node, String status, Optional<Long> timestamp)
+            implements HaStatusReply {
+        static MasterItem of(HaStatus status, long now) {
+            var node = status.master();
+            var problem = status.problem().isEmpty() ? "" : ": " + status.problem();
             return new MasterItem(
-                    "master", "master", node, node + " (active)" + (problem.isEmpty() ? "" : ": " + problem));
+                    "master", "master", node, node + " (active)" + problem, HaStatusReply.timestamp(status, node, now));
         }
     }
 
     /** The local resource manager of a node. */
-    record NodeItem(String id, String type, String node, String state, String fencing, String status)
+    record NodeItem(
+            String id, String type, String node, String state, String fencing, String status, Optional<Long> timestamp)
             implements HaStatusReply {
-        static NodeItem of(HaNode node) {
+        static NodeItem of(HaNode node, Optional<Long> timestamp) {
             var state = lowerCase(node.state());
             return new NodeItem(
                     "lrm:" + node.name(),
@@ -35,7 +40,8 @@ public sealed interface HaStatusReply extends Reply {
                     node.name(),
                     state,
                     lowerCase(node.fencing()),
-                    node.name() + " (" + state + ")");
+                    node.name() + " (" + state + ")",
+                    timestamp);
         }
     }
 
@@ -66,7 +72,17 @@ public sealed interface HaStatusReply extends Reply {
         }
     }
 
-    private static String lowerCase(Enum<?> value) {
+    /** Returns the current time for a node that takes part. Nodes write no periodic timestamps, and clients take an old one for a failure. */
+    static Optional<Long> timestamp(HaStatus status, String name, long now) {
+        return status.nodes().stream()
+                .filter(node -> node.name().equals(name))
+                .filter(node -> node.state() == HaNode.State.ONLINE || node.state() == HaNode.State.MAINTENANCE)
+                .findFirst()
+                .map(_ -> now);
+    }
+
+    /** Returns the word for a state. */
+    static String lowerCase(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -3,6 +3,7 @@ package org.quorate.rest.resource;
 import jakarta.ws.rs.FormParam;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.access.Caller;
@@ -12,7 +13,8 @@ import org.quorate.spi.rest.Field;
 /** What can be said of a service. */
 public final class HaValues {
     /** Keys that only the resource manager reads. All others reach a runtime. */
-    private static final Set<String> OF_MANAGER = Set.of("state", "max_restart", "max_relocate", "failback", "comment");
+    private static final Set<String> OF_MANAGER =
+            Set.of("state", "group", "max_restart", "max_relocate", "failback", "comment");
 
     @FormParam("state")
     @Field(
@@ -31,8 +33,20 @@ public final class HaValues {
     private @Nullable Integer maxRelocate;
 
     @FormParam("failback")
-    @Field(value = "move the service to a node with a higher priority", most = 1, optional = true)
-    private @Nullable Integer failback;
+    @Field(value = "move the service to a node with a higher priority", optional = true)
+    private @Nullable Boolean failback;
+
+    @FormParam("group")
+    @Field(value = "HA group", pattern = "(" + HaAccess.NAME + ")?", rule = HaAccess.NAME_RULE, optional = true)
+    private @Nullable String group;
+
+    @FormParam("type")
+    @Field(
+            value = "service type, which must match the ID",
+            pattern = "[a-z][a-z0-9-]*",
+            rule = "a type such as vm",
+            optional = true)
+    private @Nullable String type;
 
     @FormParam("comment")
     @Field(value = "comment", longest = 4096, optional = true)
@@ -61,20 +75,27 @@ public final class HaValues {
     /** By key of the file. */
     Map<String, String> given() {
         var given = new LinkedHashMap<String, String>();
-        put(given, "state", state);
-        put(given, "max_restart", maxRestart);
-        put(given, "max_relocate", maxRelocate);
-        put(given, "failback", failback);
-        put(given, "comment", comment);
+        HaAccess.put(given, "state", state);
+        HaAccess.put(given, "max_restart", maxRestart);
+        HaAccess.put(given, "max_relocate", maxRelocate);
+        HaAccess.put(given, "failback", failback);
+        HaAccess.put(given, "group", group);
+        HaAccess.put(given, "comment", comment);
         if (options != null) {
             options.lines().map(line -> line.split("=", 2)).forEach(option -> given.put(option[0], option[1]));
         }
         return given;
     }
 
-    private static void put(Map<String, String> given, String key, @Nullable Object value) {
-        if (value != null) {
-            given.put(key, value.toString());
+    /** Returns the type that the client gave. */
+    Optional<String> type() {
+        return Optional.ofNullable(type);
+    }
+
+    /** Refuses a type that contradicts the service ID. */
+    void checkType(String service) {
+        if (type != null && !service.startsWith(type + ":")) {
+            throw ApiException.invalid("type", "'" + type + "' does not match the service ID " + service);
         }
     }
 }

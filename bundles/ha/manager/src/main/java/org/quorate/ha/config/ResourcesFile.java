@@ -1,112 +1,120 @@
 package org.quorate.ha.config;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import org.quorate.ha.HaFile;
 import org.quorate.ha.RequestedState;
 import org.quorate.pve.formats.Section;
+import org.quorate.pve.formats.Spelling;
+import org.quorate.pve.formats.Values;
 
 /** Interprets {@code ha/resources.cfg}. Keys that HA does not define are options for the runtime of the resource type. */
 public final class ResourcesFile {
     /** The path in the cluster file system. */
-    public static final String PATH = "ha/resources.cfg";
+    public static final String PATH = HaFile.RESOURCES.path();
+
+    static final String GROUP = "group";
 
     private static final String STATE = "state";
+    private static final String FAILBACK = "failback";
     private static final String MAX_RESTART = "max_restart";
     private static final String MAX_RELOCATE = "max_relocate";
-    private static final List<String> REMARKS = List.of("comment", "group");
+    private static final List<String> KEYS = List.of(STATE, GROUP, FAILBACK, MAX_RESTART, MAX_RELOCATE, "comment");
+    private static final Set<String> NOT_STARTED = Set.of("stopped", "disabled", "ignored");
     private static final int MAX_COUNT = 10;
 
-    private ResourcesFile() {}
+    final HaSections sections;
+    private final SortedMap<String, ResourceConfig> resources = new TreeMap<>();
 
-    /**
-     * Returns the services by id.
-     *
-     * @throws HaConfigException listing every error
-     */
-    public static SortedMap<String, ResourceConfig> parse(String text) throws HaConfigException {
-        var resources = new TreeMap<String, ResourceConfig>();
-        var problems = new ArrayList<String>();
-        for (var section : HaSections.parse(PATH, text)) {
-            try {
-                resources.put(section.id(), resource(section));
-            } catch (HaConfigException e) {
-                problems.add(HaSections.describe(section, e));
-            }
-        }
-        if (!problems.isEmpty()) {
-            throw new HaConfigException(String.join("; ", problems));
-        }
-        return Collections.unmodifiableSortedMap(resources);
+    ResourcesFile(String text) {
+        sections =
+                new HaSections(HaFile.RESOURCES, text, "HA neither starts nor stops the service until this is fixed");
+        sections.all().forEach(check -> resources.put(check.section().id(), resource(check)));
     }
 
-    /** Returns the keys and values of each service as they are written; empty if the file has a syntax error. */
-    public static SortedMap<String, SortedMap<String, String>> written(String text) {
-        var written = new TreeMap<String, SortedMap<String, String>>();
-        try {
-            HaSections.parse(PATH, text)
-                    .forEach(section -> written.put(section.id(), new TreeMap<>(section.properties())));
-        } catch (HaConfigException e) {
-            return new TreeMap<>(); // the HA status reports the error
-        }
-        return written;
+    /** Returns the services by id. A service whose section has an error is {@linkplain ResourceConfig#unreadable unreadable}. */
+    public static SortedMap<String, ResourceConfig> parse(String text) {
+        return new ResourcesFile(text).resources();
     }
 
-    /** Returns the section of each service by id, for the line numbers. */
-    public static Map<String, Section> sections(String text) throws HaConfigException {
+    /** Returns the section of each service by id. */
+    public static Map<String, Section> sections(String text) {
         var sections = new TreeMap<String, Section>();
-        HaSections.parse(PATH, text).forEach(section -> sections.put(section.id(), section));
+        new ResourcesFile(text)
+                .sections
+                .all()
+                .forEach(check -> sections.put(check.section().id(), check.section()));
         return sections;
     }
 
-    private static ResourceConfig resource(Section section) throws HaConfigException {
+    SortedMap<String, ResourceConfig> resources() {
+        return Collections.unmodifiableSortedMap(resources);
+    }
+
+    private static ResourceConfig resource(SectionCheck check) {
+        var section = check.section();
         var options = new LinkedHashMap<>(section.properties());
-        REMARKS.forEach(options::remove);
-        return new ResourceConfig(
+        KEYS.forEach(options::remove);
+        options.forEach((key, value) -> checkSpelling(check, key, value));
+        var resource = new ResourceConfig(
                 section.type(),
                 section.name(),
-                state(options.remove(STATE)),
-                count(options, MAX_RESTART),
-                count(options, MAX_RELOCATE),
-                isSet(options.remove("failback")),
+                state(check),
+                count(check, MAX_RESTART),
+                count(check, MAX_RELOCATE),
+                failback(check),
                 options);
+        return check.firstError()
+                .map(error -> ResourceConfig.unreadable(section.id(), options, error.place() + ": " + error.message()))
+                .orElse(resource);
+    }
+
+    /** Reports an option that was probably meant as a key of HA. Names such as {@code status} are common among real options. */
+    private static void checkSpelling(SectionCheck check, String key, String value) {
+        var meant = Spelling.nearest(key, KEYS).orElse("");
+        var message = "'" + key + "' is not a key of HA; did you mean " + meant + "?";
+        if ((meant.equals(STATE) && NOT_STARTED.contains(value.toLowerCase(Locale.ROOT)))
+                || key.equalsIgnoreCase(GROUP)) {
+            check.error(key, message);
+        } else if (key.equalsIgnoreCase(meant) || meant.startsWith("max_")) {
+            check.warn(key, message, "it is passed to the service as an option");
+        }
     }
 
     /** {@code enabled} is the older word for {@code started}. */
-    private static RequestedState state(@Nullable String word) throws HaConfigException {
-        return switch (word) {
-            case null -> RequestedState.STARTED;
-            case "enabled" -> RequestedState.STARTED;
-            case "started", "stopped", "disabled", "ignored" -> RequestedState.valueOf(word.toUpperCase(Locale.ROOT));
-            default ->
-                throw new HaConfigException(
-                        STATE, "state '" + word + "' must be 'started', 'stopped', 'disabled' or 'ignored'");
-        };
+    private static RequestedState state(SectionCheck check) {
+        var word = check.section().properties().getOrDefault(STATE, "started");
+        if (word.equals("started") || word.equals("enabled")) {
+            return RequestedState.STARTED;
+        }
+        if (NOT_STARTED.contains(word)) {
+            return RequestedState.valueOf(word.toUpperCase(Locale.ROOT));
+        }
+        check.error(STATE, SectionCheck.mustBe(STATE, word, "'started', 'stopped', 'disabled' or 'ignored'"));
+        return RequestedState.IGNORED;
     }
 
-    private static boolean isSet(@Nullable String word) throws HaConfigException {
-        return switch (word) {
-            case null -> true;
-            case "", "1" -> true;
-            case "0" -> false;
-            default -> throw new HaConfigException("failback", "failback '" + word + "' must be 0 or 1");
-        };
+    private static boolean failback(SectionCheck check) {
+        var word = check.section().properties().getOrDefault(FAILBACK, "1");
+        boolean failback = Values.bool(word).orElse(false);
+        if (!word.matches("[01]?")) { // release 0.1.0 accepts nothing else
+            check.warn(FAILBACK, SectionCheck.mustBe(FAILBACK, word, "0 or 1"), (failback ? 1 : 0) + " applies");
+        }
+        return failback;
     }
 
-    private static int count(Map<String, String> options, String key) throws HaConfigException {
-        var text = options.remove(key);
-        if (text == null) {
-            return 1;
+    private static int count(SectionCheck check, String key) {
+        var text = check.section().properties().getOrDefault(key, "1");
+        if (text.matches("[0-9]{1,2}") && Integer.parseInt(text) <= MAX_COUNT) {
+            return Integer.parseInt(text);
         }
-        if (!text.matches("[0-9]{1,2}") || Integer.parseInt(text) > MAX_COUNT) {
-            throw new HaConfigException(key, key + " '" + text + "' must be 0 to " + MAX_COUNT);
-        }
-        return Integer.parseInt(text);
+        check.warn(key, SectionCheck.mustBe(key, text, "0 to " + MAX_COUNT), "the default of 1 applies");
+        return 1;
     }
 }

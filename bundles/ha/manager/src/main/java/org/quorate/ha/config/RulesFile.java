@@ -1,118 +1,108 @@
 package org.quorate.ha.config;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
-import java.util.Optional;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.quorate.ha.HaFile;
 import org.quorate.ha.config.Rules.NodeAffinity;
 import org.quorate.ha.config.Rules.ResourceAffinity;
-import org.quorate.pve.formats.Section;
 
 /** Interprets {@code ha/rules.cfg}. */
 public final class RulesFile {
     /** The path in the cluster file system. */
-    public static final String PATH = "ha/rules.cfg";
+    public static final String PATH = HaFile.RULES.path();
 
-    private static final Pattern NODE =
-            Pattern.compile("([A-Za-z0-9][A-Za-z0-9-]*)(?:\\.[A-Za-z0-9.-]+)?(?::([0-9]{1,4}))?");
+    static final String NODE_AFFINITY = "node-affinity";
+    static final String RESOURCE_AFFINITY = "resource-affinity";
+    static final String RESOURCES = "resources";
+
     private static final Pattern SERVICE = Pattern.compile("[a-z][a-z0-9-]*:[A-Za-z0-9][A-Za-z0-9_.-]*");
-    private static final Set<String> NODE_KEYS = Set.of("resources", "nodes", "strict", "disable", "comment");
-    private static final Set<String> RESOURCE_KEYS = Set.of("resources", "affinity", "disable", "comment");
+    private static final Set<String> NODE_KEYS = Set.of(RESOURCES, "nodes", "strict", "disable", "comment");
+    private static final Set<String> RESOURCE_KEYS = Set.of(RESOURCES, "affinity", "disable", "comment");
 
-    private RulesFile() {}
+    final HaSections sections;
+    private final List<NodeAffinity> nodes = new ArrayList<>();
+    private final List<ResourceAffinity> resources = new ArrayList<>();
+    private final Map<String, Set<String>> applied = new HashMap<>();
 
-    /**
-     * Returns the rules that are not disabled.
-     *
-     * @throws HaConfigException listing every error
-     */
-    public static Rules parse(String text) throws HaConfigException {
-        var nodes = new ArrayList<NodeAffinity>();
-        var resources = new ArrayList<ResourceAffinity>();
-        var problems = new ArrayList<String>();
-        for (var section : HaSections.parse(PATH, text)) {
-            try {
-                switch (section.type()) {
-                    case "node-affinity" -> nodeAffinity(section).ifPresent(nodes::add);
-                    case "resource-affinity" -> resourceAffinity(section).ifPresent(resources::add);
-                    default -> throw new HaConfigException("must be 'node-affinity' or 'resource-affinity'");
-                }
-            } catch (HaConfigException e) {
-                problems.add(HaSections.describe(section, e));
+    RulesFile(String text) {
+        sections = new HaSections(
+                HaFile.RULES,
+                text,
+                "until this is fixed, the last valid rules stay active, and other services in this rule are not started or moved");
+        for (var check : sections.all()) {
+            switch (check.section().type()) {
+                case NODE_AFFINITY -> addNodeAffinity(check);
+                case RESOURCE_AFFINITY -> addResourceAffinity(check);
+                default -> check.error("", "the type must be 'node-affinity' or 'resource-affinity'");
             }
         }
-        if (!problems.isEmpty()) {
-            throw new HaConfigException(String.join("; ", problems));
-        }
+    }
+
+    /** Returns the rules that are valid and not disabled. */
+    public static Rules parse(String text) {
+        return new RulesFile(text).rules();
+    }
+
+    Rules rules() {
         return new Rules(nodes, resources);
     }
 
-    private static Optional<NodeAffinity> nodeAffinity(Section section) throws HaConfigException {
-        check(section, NODE_KEYS);
-        var services = services(section, 1);
-        var nodes = new TreeMap<String, Integer>();
-        for (var word : words(section, "nodes", 1)) {
-            var node = NODE.matcher(word);
-            if (!node.matches()) {
-                throw new HaConfigException("nodes", "nodes: '" + word + "' must be NODE or NODE:PRIORITY");
-            }
-            nodes.put(
-                    node.group(1),
-                    Optional.ofNullable(node.group(2)).map(Integer::valueOf).orElse(0));
-        }
-        return isSet(section, "disable")
-                ? Optional.empty()
-                : Optional.of(new NodeAffinity(section.name(), services, nodes, isSet(section, "strict")));
+    /** Returns the services to which the rule {@code TYPE:NAME} is applied. */
+    Set<String> servicesOf(String id) {
+        return applied.getOrDefault(id, Set.of());
     }
 
-    private static Optional<ResourceAffinity> resourceAffinity(Section section) throws HaConfigException {
-        check(section, RESOURCE_KEYS);
-        var services = services(section, 2);
-        var affinity = section.properties().getOrDefault("affinity", "");
+    /** Returns the number of services below which a rule of a type has no effect. */
+    static int minimum(String type) {
+        return type.equals(RESOURCE_AFFINITY) ? 2 : 1;
+    }
+
+    private void addNodeAffinity(SectionCheck check) {
+        check.allowOnly(NODE_KEYS);
+        var rule = new NodeAffinity(check.section().name(), services(check), check.nodes(), check.flag("strict"));
+        if (applies(check, rule.services())) {
+            nodes.add(rule);
+        }
+    }
+
+    private void addResourceAffinity(SectionCheck check) {
+        check.allowOnly(RESOURCE_KEYS);
+        var services = services(check);
+        var affinity = check.section().properties().getOrDefault("affinity", "");
         if (!affinity.equals("positive") && !affinity.equals("negative")) {
-            throw new HaConfigException("affinity", "affinity '" + affinity + "' must be 'positive' or 'negative'");
+            check.error("affinity", SectionCheck.mustBe("affinity", affinity, "'positive' or 'negative'"));
         }
-        return isSet(section, "disable")
-                ? Optional.empty()
-                : Optional.of(new ResourceAffinity(section.name(), services, affinity.equals("positive")));
-    }
-
-    private static void check(Section section, Set<String> known) throws HaConfigException {
-        for (var key : section.properties().keySet()) {
-            if (!known.contains(key)) {
-                throw new HaConfigException(
-                        key,
-                        "'" + key + "' is unknown; valid keys are "
-                                + String.join(", ", known.stream().sorted().toList()));
-            }
+        if (applies(check, services)) {
+            resources.add(new ResourceAffinity(check.section().name(), services, affinity.equals("positive")));
         }
     }
 
-    private static Set<String> services(Section section, int least) throws HaConfigException {
-        var services = words(section, "resources", least);
+    private boolean applies(SectionCheck check, Set<String> services) {
+        boolean disabled = check.flag("disable");
+        int minimum = minimum(check.section().type());
+        if (services.size() < minimum) {
+            check.warn(
+                    RESOURCES,
+                    "resources must name " + (minimum == 1 ? "one" : "two") + " or more",
+                    "the rule has no effect");
+        } else if (!disabled && check.isValid()) {
+            applied.put(check.section().id(), services);
+        }
+        return applied.containsKey(check.section().id());
+    }
+
+    private static Set<String> services(SectionCheck check) {
+        var services = new LinkedHashSet<>(check.section().list(RESOURCES));
         for (var service : services) {
             if (!SERVICE.matcher(service).matches()) {
-                throw new HaConfigException("resources", "resources: '" + service + "' must be TYPE:NAME");
+                check.error(RESOURCES, SectionCheck.mustBe("resources:", service, "TYPE:NAME"));
             }
         }
         return services;
-    }
-
-    private static Set<String> words(Section section, String key, int least) throws HaConfigException {
-        var words = new LinkedHashSet<>(section.list(key));
-        if (words.size() < least) {
-            throw new HaConfigException(key, key + " must name " + (least == 1 ? "one or more" : "two or more"));
-        }
-        return words;
-    }
-
-    private static boolean isSet(Section section, String key) throws HaConfigException {
-        return switch (section.properties().getOrDefault(key, "0")) {
-            case "", "1" -> true;
-            case "0" -> false;
-            default -> throw new HaConfigException(key, key + " must be 0 or 1");
-        };
     }
 }

@@ -1,7 +1,8 @@
 /**
- * {@code ha/resources.cfg}: what high availability keeps running. The format is that of Proxmox VE.
+ * Interprets {@code ha/resources.cfg}, {@code ha/rules.cfg} and {@code ha/groups.cfg}, which have the formats of Proxmox VE.
  *
- * <p>A file with an error is not used at all: a service whose section cannot be read would else be stopped.
+ * <p>An error affects only its own section. Dropping that section could stop a service or lift a restriction, so the services concerned stay
+ * where they are.
  *
  * <p>Exported for the simulator only; not a contract.
  */

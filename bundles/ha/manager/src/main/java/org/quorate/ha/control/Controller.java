@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.quorate.ha.HaRefusedException;
 import org.quorate.ha.HaStatus;
 import org.quorate.ha.manager.Claim;
@@ -144,9 +145,9 @@ public final class Controller {
     }
 
     private void follow(Partition partition) throws TreeException, InterruptedException {
-        wanted.read();
         var plan = store.plan();
         var claims = store.claims();
+        wanted.read(Set.copyOf(partition.names()), claims);
         if (wanted.resources().isEmpty() && claims.isEmpty() && plan.services().isEmpty()) {
             ownership.release();
             if (selfFence.filter(SelfFence::mayRun).isEmpty()) {

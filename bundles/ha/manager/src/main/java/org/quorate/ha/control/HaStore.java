@@ -29,6 +29,9 @@ public interface HaStore {
     /** Returns {@code ha/rules.cfg}. */
     TextFile rules();
 
+    /** Returns {@code ha/groups.cfg}. */
+    TextFile groups();
+
     /** Returns the saved copy of the last valid rules. */
     Optional<String> validRules();
 

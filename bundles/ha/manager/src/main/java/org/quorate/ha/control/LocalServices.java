@@ -142,6 +142,9 @@ final class LocalServices {
             return;
         }
         var assignment = plan.services().get(id);
+        if (resource != null && !resource.error().isEmpty() && assignment != null && assignment.isRunOn(self.node())) {
+            assignment = null; // the master has not read the invalid section yet, or runs release 0.1.0
+        }
         var duty = Duty.of(assignment, configured, claims, self, state);
         if (duty == Duty.START && !mayStart(id, gate)) {
             duty = state.condition() == Condition.UNKNOWN ? Duty.RESUME : Duty.NONE;

@@ -2,21 +2,25 @@ package org.quorate.ha.control;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.quorate.ha.config.HaConfigException;
+import org.quorate.ha.HaFile;
+import org.quorate.ha.config.HaConfig;
+import org.quorate.ha.config.HaProblem;
+import org.quorate.ha.config.HaTexts;
 import org.quorate.ha.config.ResourceConfig;
-import org.quorate.ha.config.ResourcesFile;
 import org.quorate.ha.config.Rules;
-import org.quorate.ha.config.RulesFile;
 import org.quorate.ha.control.HaStore.TextFile;
+import org.quorate.ha.manager.Claim;
 import org.quorate.tree.TreeException;
 
 /**
- * The configuration in force. While a file is invalid or is being written, its previous content stays active. The last valid rules are
+ * The configuration in force. While a file is being written, its previous content stays active. The last valid rules are
  * also saved in the cluster file system, so they survive restarts and changes of the master.
  */
 final class Wanted {
@@ -26,19 +30,22 @@ final class Wanted {
     private final Ports.Host host;
     private final Edits resourceEdits = new Edits();
     private final Edits ruleEdits = new Edits();
+    private final Edits groupEdits = new Edits();
 
+    private volatile HaConfig config = HaConfig.EMPTY;
     private volatile Map<String, ResourceConfig> resources = Map.of();
-    private volatile Rules rules = Rules.NONE;
     private volatile String problem = "";
 
-    /** The texts from which the above were parsed; null until a valid one was read. */
+    // The last complete text of each file; null until it was read.
+
     private volatile @Nullable String resourcesText;
-
     private volatile @Nullable String rulesText;
+    private @Nullable String groupsText;
 
-    private String resourcesProblem = "";
-    private String rulesProblem = "";
+    private @Nullable HaTexts parsed;
+    private HaConfig reported = HaConfig.EMPTY;
     private boolean rulesPending;
+    private boolean groupsPending;
 
     /** Detects a file that is being written in place, and may be incomplete. */
     private static final class Edits {
@@ -66,91 +73,88 @@ final class Wanted {
         this.host = ports.host();
     }
 
-    void read() {
-        readResources();
-        readRules();
-        var found = Stream.of(resourcesProblem, rulesProblem)
-                .filter(text -> !text.isEmpty())
-                .collect(Collectors.joining("; "));
-        if (!found.isEmpty() && !found.equals(problem)) {
-            host.log(Level.ERROR, found);
+    void read(Set<String> nodes, Map<String, List<Claim>> claims) {
+        long now = host.nanos();
+        var resourcesFile = store.resources();
+        if (resourceEdits.isComplete(resourcesFile, now) || resourcesText == null) {
+            resourcesText = resourcesFile.text();
         }
-        problem = found;
+        var saved = store.validRules();
+        var rulesFile = store.rules();
+        if (ruleEdits.isComplete(rulesFile, now)) {
+            rulesText = rulesFile.text();
+        } else if (rulesText == null) {
+            rulesText = saved.orElse(null);
+        }
+        rulesPending = !rulesFile.text().equals(rulesText);
+        var groupsFile = store.groups();
+        if (groupEdits.isComplete(groupsFile, now)) {
+            groupsText = groupsFile.text();
+        }
+        groupsPending = !groupsFile.text().equals(groupsText);
+        use(new HaTexts(
+                resourcesText,
+                rulesText == null ? "" : rulesText,
+                groupsText == null ? groupsFile.text() : groupsText,
+                saved.orElse(config.validRules()),
+                nodes));
+        resources = withHidden(claims);
     }
 
-    private void readResources() {
-        var file = store.resources();
-        if (!resourceEdits.isComplete(file, host.nanos()) && isKnown()) {
+    /** Logs only the problems between files; the file check logs the others. */
+    private void use(HaTexts texts) {
+        if (!texts.equals(parsed)) {
+            parsed = texts;
+            config = new HaConfig(texts);
+        } else if (reported == config) {
             return;
         }
-        try {
-            if (!file.text().equals(resourcesText)) {
-                resources = ResourcesFile.parse(file.text());
-                resourcesText = file.text();
-            }
-            resourcesProblem = "";
-        } catch (HaConfigException e) {
-            resourcesProblem = "ha/resources.cfg: " + e.getMessage()
-                    + (isKnown()
-                            ? "; the previous configuration stays active until the file is fixed"
-                            : "; this node manages no service until the file is fixed");
+        if (areRulesPending()) {
+            return; // a new group or rule may resolve a reference
         }
+        var references = config.references();
+        references.stream()
+                .filter(found -> !reported.references().contains(found))
+                .forEach(found -> host.log(Level.WARNING, found.toString()));
+        problem = config.problems().stream()
+                .filter(found -> found.error() || references.contains(found))
+                .map(HaProblem::toString)
+                .collect(Collectors.joining("; "));
+        reported = config;
     }
 
-    private void readRules() {
-        var file = store.rules();
-        boolean complete = ruleEdits.isComplete(file, host.nanos());
-        var error = complete ? useRules(file.text()) : "";
-        if (!complete || !error.isEmpty()) {
-            useSavedRules();
+    /** Adds the claimed services that an invalid header may hide. They would otherwise count as removed, and be stopped. */
+    private Map<String, ResourceConfig> withHidden(Map<String, List<Claim>> claims) {
+        var lost = config.lostHeader(HaFile.RESOURCES).orElse(null);
+        if (lost == null) {
+            return config.resources();
         }
-        rulesPending = !complete && !file.text().equals(rulesText);
-        if (complete) {
-            rulesProblem = error.isEmpty()
-                    ? ""
-                    : "ha/rules.cfg: " + error
-                            + (rulesText == null
-                                    ? "; no valid rules are known, so no service is started or moved until the file is fixed"
-                                    : "; the last valid rules stay active until the file is fixed");
-        }
-    }
-
-    private void useSavedRules() {
-        store.validRules().ifPresent(this::useRules);
-    }
-
-    /** Returns the error in the text; empty if the rules are now in force. */
-    private String useRules(String text) {
-        try {
-            if (!text.equals(rulesText)) {
-                rules = RulesFile.parse(text);
-                rulesText = text;
-            }
-            return "";
-        } catch (HaConfigException e) {
-            return String.valueOf(e.getMessage());
-        }
+        var all = new TreeMap<>(config.resources());
+        var error = "its section was not found; " + lost.place() + ": " + lost.message();
+        claims.forEach((id, owners) -> all.putIfAbsent(
+                id, ResourceConfig.unreadable(id, owners.getFirst().options(), error)));
+        return all;
     }
 
     /** Saves the rules in force. Every node calls this before it acts on them. */
     void saveRules() throws TreeException, InterruptedException {
-        var text = rulesText;
-        if (text != null && !store.validRules().equals(Optional.of(text))) {
+        var text = config.validRules();
+        if (!rulesPending && !store.validRules().equals(Optional.of(text))) {
             store.writeValidRules(text);
         }
     }
 
-    /** Returns whether new rules are being written, so that placement should wait for them. */
+    /** Returns whether new rules or groups are being written, so that placement should wait for them. */
     boolean areRulesPending() {
-        return rulesPending;
+        return rulesPending || groupsPending;
     }
 
     /** Returns why no service may be placed; empty if the rules are known. */
     String hold() {
-        return rulesText == null ? "waiting for a valid ha/rules.cfg" : "";
+        return rulesText == null ? "waiting for ha/rules.cfg to be written" : "";
     }
 
-    /** Returns whether the services are known: a node that has just started may find an invalid file. */
+    /** Returns whether the services have been read. */
     boolean isKnown() {
         return resourcesText != null;
     }
@@ -161,10 +165,10 @@ final class Wanted {
     }
 
     Rules rules() {
-        return rules;
+        return config.rules();
     }
 
-    /** Returns why a file is ignored; empty if none is. */
+    /** Returns the errors in the files and the problems between them; empty if there are none. */
     String problem() {
         return problem;
     }

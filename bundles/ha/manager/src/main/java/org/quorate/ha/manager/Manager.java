@@ -41,7 +41,10 @@ public final class Manager {
         var resource = Optional.ofNullable(world.resources().get(service));
         var requested = resource.map(ResourceConfig::requested).orElse(RequestedState.DISABLED);
         return switch (requested) {
-            case IGNORED -> Assignment.NEW.to(ServiceState.IGNORED, holder(service));
+            case IGNORED ->
+                Assignment.NEW
+                        .to(ServiceState.IGNORED, holder(service))
+                        .because(resource.orElseThrow().error());
             case STOPPED, DISABLED -> stop(service);
             case STARTED -> start(service, resource.orElseThrow());
         };
@@ -109,7 +112,7 @@ public final class Manager {
                             .because(last.node()
                                     + " failed to stop it earlier; set its state to disabled, then to started");
         }
-        if (!world.hold().isEmpty()) {
+        if (!world.holdOf(service).isEmpty()) {
             return held(service, holder, last);
         }
         if (!last.node().isEmpty()
@@ -146,11 +149,11 @@ public final class Manager {
     private Assignment held(String service, String holder, Assignment last) {
         var next = last.asked(0);
         if (holder.isEmpty()) {
-            return next.to(ServiceState.RECOVERY, last.node()).because(world.hold());
+            return next.to(ServiceState.RECOVERY, last.node()).because(world.holdOf(service));
         }
         return isRunning(service, holder)
                 ? next.to(ServiceState.STARTED, holder).because("")
-                : next.to(ServiceState.REQUEST_START, holder).because(world.hold());
+                : next.to(ServiceState.REQUEST_START, holder).because(world.holdOf(service));
     }
 
     /** Somebody may have started it by hand, or its machine did at its boot: first all look whether it runs there. */

@@ -53,8 +53,7 @@ final class Placement {
         var left = new TreeSet<>(usable);
         left.removeAll(tried);
         var affinity = affinity(service);
-        affinity.filter(NodeAffinity::strict)
-                .ifPresent(rule -> left.retainAll(rule.nodes().keySet()));
+        left.removeIf(node -> !rules.allows(service, node));
         partners(service, false).forEach(left::remove);
         if (failback || !left.contains(current)) {
             int best = left.stream()
@@ -83,13 +82,16 @@ final class Placement {
         if (chosen.equals(node)) {
             return Optional.empty();
         }
-        return affinity.filter(rule -> rule.strict() && !rule.nodes().containsKey(node))
-                .map(rule -> "the strict rule '" + rule.name() + "' allows only "
-                        + String.join(", ", new TreeSet<>(rule.nodes().keySet())))
+        return rules.nodes().stream()
+                .filter(rule -> rule.forbids(service, node))
+                .findFirst()
+                .map(rule ->
+                        (rule.group() ? "the restricted group '" : "the strict rule '") + rule.name() + "' allows only "
+                                + String.join(", ", new TreeSet<>(rule.nodes().keySet())))
                 .or(() -> partnerRule(service, false, node))
                 .or(() -> affinity.filter(_ -> failback && priority(affinity, chosen) > priority(affinity, node))
-                        .map(rule -> "the rule '" + rule.name() + "' prefers " + chosen
-                                + "; to override it, run 'ha:set " + service + " failback=0'"))
+                        .map(rule -> rule.description() + " prefers " + chosen + "; to override it, run 'ha:set "
+                                + service + " failback=0'"))
                 .or(() -> partnerRule(service, true, chosen));
     }
 

@@ -19,12 +19,15 @@ public final class Relocations {
     }
 
     private static String reason(World world, Plan next, String service, String node) {
-        if (!world.hold().isEmpty()) {
-            return world.hold();
+        if (!world.holdOf(service).isEmpty()) {
+            return world.holdOf(service);
         }
         var resource = world.resources().get(service);
         if (resource == null) {
             return "it is no longer configured";
+        }
+        if (!resource.error().isEmpty()) {
+            return resource.error();
         }
         if (resource.requested() != RequestedState.STARTED) {
             return "its requested state is " + word(resource.requested()) + "; run 'ha:set " + service

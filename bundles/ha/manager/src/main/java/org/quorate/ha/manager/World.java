@@ -39,6 +39,11 @@ public record World(
         this(stamp, resources, rules, nodes, claims, "");
     }
 
+    /** Returns why a service may not be started or moved; empty if it may. */
+    String holdOf(String service) {
+        return hold.isEmpty() ? rules.holds().getOrDefault(service, "") : hold;
+    }
+
     /** Those that are configured, and those that run although they are not any more. */
     TreeSet<String> services() {
         var services = new TreeSet<>(resources.keySet());

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
+import org.quorate.ha.HaFile;
 import org.quorate.ha.config.ResourcesFile;
 import org.quorate.ha.config.RulesFile;
 import org.quorate.ha.control.HaStore;
@@ -48,7 +49,8 @@ final class HaFiles implements HaStore {
         this.tree = tree;
     }
 
-    private byte[] read(String path) {
+    /** Returns the content of a file; empty if it does not exist. */
+    byte[] read(String path) {
         try {
             return tree.content(path);
         } catch (TreeException e) {
@@ -69,6 +71,11 @@ final class HaFiles implements HaStore {
     @Override
     public TextFile rules() {
         return textFile(RULES);
+    }
+
+    @Override
+    public TextFile groups() {
+        return textFile(HaFile.GROUPS.path());
     }
 
     /** Reads the text before the entry, so that a concurrent write is noticed by its version. */

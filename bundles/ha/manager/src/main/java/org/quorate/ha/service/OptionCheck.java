@@ -14,7 +14,6 @@ import org.quorate.ha.HaRefusedException;
 import org.quorate.ha.HaService;
 import org.quorate.ha.HaStatus;
 import org.quorate.ha.RequestedState;
-import org.quorate.ha.config.HaConfigException;
 import org.quorate.ha.config.ResourceConfig;
 import org.quorate.ha.config.ResourcesFile;
 import org.quorate.ha.service.GuardedRuntime.Problem;
@@ -87,18 +86,19 @@ final class OptionCheck {
                 }
             });
             problems = found;
-        } catch (HaConfigException _) {
-            problems = Map.of(); // the controller reports an invalid file
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private Map<String, String> check(String text) throws HaConfigException, InterruptedException {
+    private Map<String, String> check(String text) throws InterruptedException {
         var found = new TreeMap<String, String>();
         var faults = new HashMap<String, Problem>(); // by type; a runtime that blocks is called only once
         var sections = ResourcesFile.sections(text);
         for (var service : ResourcesFile.parse(text).values()) {
+            if (!service.error().isEmpty()) {
+                continue; // its options may be incomplete
+            }
             List<Problem> invalid;
             try {
                 var fault = faults.get(service.type());

@@ -1,7 +1,5 @@
 package org.quorate.ha.service;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
@@ -11,12 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -32,13 +32,15 @@ import org.quorate.config.KnownNodes;
 import org.quorate.events.EventLog;
 import org.quorate.events.Occurrence;
 import org.quorate.fence.Fencing;
+import org.quorate.ha.HaEditor;
+import org.quorate.ha.HaFile;
 import org.quorate.ha.HaRefusedException;
 import org.quorate.ha.HaStatus;
 import org.quorate.ha.HighAvailability;
 import org.quorate.ha.ServiceType;
-import org.quorate.ha.config.HaConfigException;
 import org.quorate.ha.config.ResourcesFile;
 import org.quorate.ha.control.Controller;
+import org.quorate.ha.control.Partition;
 import org.quorate.ha.control.Ports;
 import org.quorate.ha.control.Settings;
 import org.quorate.ha.manager.Absences;
@@ -47,9 +49,6 @@ import org.quorate.ha.manager.Place;
 import org.quorate.ha.manager.Request;
 import org.quorate.node.FatalErrors;
 import org.quorate.node.NodeIdentity;
-import org.quorate.pve.formats.FormatException;
-import org.quorate.pve.formats.SectionFile;
-import org.quorate.pve.formats.SectionSyntax;
 import org.quorate.quorum.Quorum;
 import org.quorate.spi.ha.ResourceRuntime;
 import org.quorate.spi.metrics.MetricSink;
@@ -155,7 +154,7 @@ public final class ResourceManager implements HighAvailability, MetricSource {
     private final Optional<SelectedWatchdog> watchdogDevice;
     private final Handover handover;
     private final WriteFailures writeFailures = new WriteFailures();
-    private final ClusterTree tree;
+    private final HaEditor editor;
     private final TreeWatch watch;
 
     /** Polls that are requested after its shutdown are discarded. */
@@ -186,7 +185,6 @@ public final class ResourceManager implements HighAvailability, MetricSource {
         this.errors = errors;
         this.self = identity.name();
         this.files = new HaFiles(tree);
-        this.tree = tree;
         var timeout = Duration.ofSeconds(config.timeout_seconds());
         var memory = new ProcessMemory(self);
         this.runtimes = new Runtimes(timeout, memory);
@@ -201,6 +199,12 @@ public final class ResourceManager implements HighAvailability, MetricSource {
         var lease = new Lease(
                 Duration.ofSeconds(config.lease_seconds()), timeout, Duration.ofSeconds(config.watchdog_seconds()));
         var host = new NodeHost(nodes, quorum, members, rings, tree, this::lookSoon, this::record);
+        this.editor = new ConfigEditor(
+                tree,
+                options,
+                () -> host.partition().nodes().stream()
+                        .map(Partition.Node::name)
+                        .collect(Collectors.toSet()));
         this.watchdogDevice = config.watchdog().isBlank()
                 ? Optional.empty()
                 : Optional.of(new SelectedWatchdog(config.watchdog(), lease.watchdog(), watchdogProviders, memory));
@@ -400,50 +404,30 @@ public final class ResourceManager implements HighAvailability, MetricSource {
 
     @Override
     public SortedMap<String, SortedMap<String, String>> configuration() {
-        return ResourcesFile.written(files.resourcesText());
+        var written = new TreeMap<String, SortedMap<String, String>>();
+        ResourcesFile.sections(files.resourcesText())
+                .forEach((id, section) -> written.put(id, new TreeMap<>(section.properties())));
+        return written;
+    }
+
+    @Override
+    public HaEditor editor() {
+        return editor;
     }
 
     @Override
     public void configure(String service, Map<String, String> values, boolean isNew)
             throws HaRefusedException, InterruptedException {
-        edit(service, !isNew, file -> file.with(service, values));
+        if (isNew) {
+            editor.create(HaFile.RESOURCES, service, values);
+        } else {
+            editor.update(HaFile.RESOURCES, service, values, Optional.empty());
+        }
     }
 
     @Override
     public void remove(String service) throws HaRefusedException, InterruptedException {
-        edit(service, true, file -> file.without(service));
-    }
-
-    private interface Edit {
-        SectionFile apply(SectionFile file) throws FormatException;
-    }
-
-    private void edit(String service, boolean mustExist, Edit edit) throws HaRefusedException, InterruptedException {
-        try {
-            tree.update(ResourcesFile.PATH, content -> edited(content, service, mustExist, edit));
-        } catch (TreeException e) {
-            throw new HaRefusedException("ha/resources.cfg cannot be changed: " + e.getMessage());
-        }
-    }
-
-    /** Applies an edit. The file must be valid before and after it. */
-    private byte[] edited(byte[] content, String service, boolean mustExist, Edit edit) throws HaRefusedException {
-        try {
-            var before = ResourcesFile.parse(new String(content, UTF_8));
-            if (before.containsKey(service) != mustExist) {
-                throw new HaRefusedException(
-                        mustExist ? "there is no service " + service : service + " already exists");
-            }
-            var next = edit.apply(SectionFile.parse(ResourcesFile.PATH, SectionSyntax.HA, content))
-                    .bytes();
-            var after = ResourcesFile.parse(new String(next, UTF_8)).get(service);
-            if (after != null) {
-                options.checkChange(before.get(service), after);
-            }
-            return next;
-        } catch (HaConfigException | FormatException e) {
-            throw new HaRefusedException(ResourcesFile.PATH + ": " + e.getMessage());
-        }
+        editor.remove(HaFile.RESOURCES, service);
     }
 
     @Override

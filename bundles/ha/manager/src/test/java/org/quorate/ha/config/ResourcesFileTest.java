@@ -1,7 +1,6 @@
 package org.quorate.ha.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -9,7 +8,7 @@ import org.quorate.ha.RequestedState;
 
 class ResourcesFileTest {
     @Test
-    void keysThatAreNotOfHighAvailabilityBelongToTheRuntime() throws HaConfigException {
+    void keysThatAreNotOfHighAvailabilityBelongToTheRuntime() {
         var resources = ResourcesFile.parse("""
                 # the shop
                 ocf: web
@@ -40,28 +39,5 @@ class ResourcesFileTest {
                         Map.entry(
                                 "vm:100",
                                 new ResourceConfig("vm", "100", RequestedState.STARTED, 1, 1, true, Map.of())));
-    }
-
-    @Test
-    void allThatIsWrongIsToldAtOnceWithItsLine() {
-        assertThatThrownBy(() -> ResourcesFile.parse("""
-                	port 80
-                ocf web
-                ocf: web
-                	port 80
-                	port 81
-                ocf: web
-                """))
-                .hasMessage("line 1: expected a 'TYPE: NAME' line before this key; "
-                        + "line 2: expected 'TYPE: NAME' or an indented 'KEY VALUE'; "
-                        + "line 5: duplicate key port; line 6: ocf:web is already defined in line 3");
-        assertThatThrownBy(() -> ResourcesFile.parse("""
-                ocf: a
-                	state on
-                ocf: b
-                	max_restart 11
-                """))
-                .hasMessage("line 2: ocf:a: state 'on' must be 'started', 'stopped', 'disabled' or 'ignored'; "
-                        + "line 4: ocf:b: max_restart '11' must be 0 to 10");
     }
 }

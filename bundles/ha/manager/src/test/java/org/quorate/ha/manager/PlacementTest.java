@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.quorate.ha.config.HaConfigException;
 import org.quorate.ha.config.Rules;
 import org.quorate.ha.config.RulesFile;
 
@@ -12,7 +11,7 @@ class PlacementTest {
     private static final String WEB = "ocf:web";
     private static final String DATABASE = "ocf:db";
 
-    private static Placement placement(String rules) throws HaConfigException {
+    private static Placement placement(String rules) {
         return new Placement(RulesFile.parse(rules), Set.of("n1", "n2", "n3"), Plan.NONE);
     }
 
@@ -31,7 +30,7 @@ class PlacementTest {
     }
 
     @Test
-    void theHighestPriorityThatIsThereIsTaken() throws HaConfigException {
+    void theHighestPriorityThatIsThereIsTaken() {
         var placement = placement("node-affinity: r\n\tresources ocf:web\n\tnodes n1:1,n2:2\n");
         assertThat(choose(placement, "n1")).isEqualTo("n2");
         assertThat(choose(placement, "", "n2")).isEqualTo("n1");
@@ -40,14 +39,14 @@ class PlacementTest {
     }
 
     @Test
-    void aStrictRuleAllowsNoOtherNode() throws HaConfigException {
+    void aStrictRuleAllowsNoOtherNode() {
         var placement = placement("node-affinity: r\n\tresources ocf:web\n\tnodes n1\n\tstrict 1\n");
         assertThat(choose(placement, "n2")).isEqualTo("n1");
         assertThat(choose(placement, "", "n1")).isEqualTo("nowhere");
     }
 
     @Test
-    void someAreKeptApart() throws HaConfigException {
+    void someAreKeptApart() {
         var placement = placement("resource-affinity: r\n\tresources ocf:web,ocf:db\n\taffinity negative\n");
         placement.put(DATABASE, "n1");
         assertThat(choose(placement, "n1")).isEqualTo("n2");
@@ -55,7 +54,7 @@ class PlacementTest {
     }
 
     @Test
-    void someAreKeptTogether() throws HaConfigException {
+    void someAreKeptTogether() {
         var placement =
                 placement("resource-affinity: r\n\tresources ocf:web,ocf:db,ocf:a,ocf:b\n\taffinity positive\n");
         placement.put(DATABASE, "n2");
@@ -71,7 +70,7 @@ class PlacementTest {
 
     /** So those that are to be with it follow it there. */
     @Test
-    void aNodeWithAPriorityGoesBeforeCompany() throws HaConfigException {
+    void aNodeWithAPriorityGoesBeforeCompany() {
         var placement = placement("""
                 node-affinity: r
                 	resources ocf:web

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.quorate.ha.ServiceState;
-import org.quorate.ha.config.HaConfigException;
 import org.quorate.ha.config.ResourcesFile;
 import org.quorate.ha.config.RulesFile;
 import org.quorate.ha.manager.NodeView.Presence;
@@ -19,7 +18,7 @@ class RelocationsTest {
     private ServiceState state = ServiceState.STARTED;
 
     /** Both services are on n2 unless the rules separate them; n3 is in maintenance, and n4 is offline. */
-    private String refusal(String options, String rules, String node) throws HaConfigException {
+    private String refusal(String options, String rules, String node) {
         var online = new NodeView(Presence.ONLINE, true, Map.of(), Map.of("ocf:web", 1L, "ocf:www", 1L), "");
         var nodes = new TreeMap<>(
                 Map.of("n1", online, "n2", online, "n3", online, "n4", NodeView.silent(Presence.MISSING, "")));
@@ -37,7 +36,7 @@ class RelocationsTest {
     }
 
     @Test
-    void namesTheRule() throws HaConfigException {
+    void namesTheRule() {
         assertThat(refusal("", PREFERS_N2 + "\tstrict 1", "n1")).isEqualTo("the strict rule 'big' allows only n2");
         assertThat(refusal("", PREFERS_N2, "n1"))
                 .startsWith("the rule 'big' prefers n2")
@@ -48,14 +47,14 @@ class RelocationsTest {
     }
 
     @Test
-    void namesThePartnerThatCannotFollow() throws HaConfigException {
+    void namesThePartnerThatCannotFollow() {
         var pinned = "node-affinity: pin\n\tresources ocf:www\n\tnodes n2\n\tstrict 1\n";
         assertThat(refusal("", pinned + PAIR + "positive", "n1"))
                 .isEqualTo("the rule 'pair' keeps it together with ocf:www, which is on n2");
     }
 
     @Test
-    void namesTheStateOfTheNodeOrService() throws HaConfigException {
+    void namesTheStateOfTheNodeOrService() {
         assertThat(refusal("", "", "n1")).isEqualTo("accepted");
         assertThat(refusal("", "", "n3")).startsWith("n3 is in maintenance");
         assertThat(refusal("", "", "n4")).startsWith("n4 is offline");

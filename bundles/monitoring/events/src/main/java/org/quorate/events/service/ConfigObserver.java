@@ -41,6 +41,7 @@ public final class ConfigObserver {
             "domains.cfg",
             "ha/resources.cfg",
             "ha/rules.cfg",
+            "ha/groups.cfg",
             "ha/fence.cfg");
 
     private final Recorder log;

@@ -77,6 +77,11 @@ final class SimulatedStore implements HaStore {
     }
 
     @Override
+    public TextFile groups() {
+        return TextFile.ABSENT;
+    }
+
+    @Override
     public Optional<String> validRules() {
         return view.validRules;
     }

@@ -107,22 +107,11 @@ class HaMutantTest {
                         "FAILED_STOP,SERVICE_CRASH",
                         HaInvariant.FAILED_STOP_IS_SHOWN),
                 argumentSet(
-                        "the last valid rules are lost at a restart",
-                        Edit.call(
-                                "ha.control.Wanted",
-                                "useSavedRules",
-                                "validRules",
-                                (code, _) -> code.pop()
-                                        .aload(0)
-                                        .getfield(
-                                                ClassDesc.of("org.quorate.ha.control.Wanted"),
-                                                "rulesText",
-                                                ConstantDescs.CD_String)
-                                        .invokestatic(
-                                                ClassDesc.of(HaReverts.class.getName()),
-                                                "rulesInMemory",
-                                                MethodTypeDesc.of(
-                                                        ClassDesc.of("java.util.Optional"), ConstantDescs.CD_String))),
+                        "a rule with a typo is dropped",
+                        Edit.body(
+                                "ha.config.EffectiveRules",
+                                "isDisabled",
+                                code -> code.iconst_1().ireturn()),
                         "MAJORITY",
                         "RULES_TYPO,RESTART,POWER_LOSS",
                         HaInvariant.STRICT_RULES),

@@ -3,9 +3,7 @@ package org.quorate.simulator.mutant;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
-import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.quorate.ha.control.Ports;
 import org.quorate.ha.manager.LocalState;
 import org.quorate.ha.manager.Place;
@@ -36,10 +34,5 @@ public final class HaReverts {
         return failed.report().orElse(null) instanceof Report.NotStarted(var _, var remedy) && remedy != Remedy.HERE
                 ? new LocalState(LocalState.Condition.STOPPED, failed.report(), 0, failed.answered())
                 : failed;
-    }
-
-    /** Falls back on the rules that this process has read, and on no rules after a restart. */
-    public static Optional<String> rulesInMemory(@Nullable String text) {
-        return Optional.of(text == null ? "" : text);
     }
 }
