@@ -51,11 +51,13 @@ build() {
 cp -R "$here/quorate" "$main"
 cp -R "$here/quorate-compat" "$compat"
 
-move "$compat" usr/share/man/man1 "$program"/share/man/man1/pvecm*
-move "$compat" usr/share/bash-completion/completions "$program"/share/bash-completion/completions/pvecm \
+move "$compat" usr/share/man/man1 "$program"/share/man/man1/pve*
+move "$compat" usr/share/bash-completion/completions "$program"/share/bash-completion/completions/pve* \
     "$program"/share/bash-completion/completions/corosync-*
 mkdir -p "$compat/usr/bin"
-ln -s ../lib/quorate/bin/pvecm "$compat/usr/bin/pvecm"
+for tool in pvecm pvesh pveum; do
+    ln -s "../lib/quorate/bin/$tool" "$compat/usr/bin/$tool"
+done
 for tool in "$program"/bin/corosync-*; do
     ln -s "../lib/quorate/bin/${tool##*/}" "$compat/usr/sbin/${tool##*/}"
     ln -s corosync-tools.8.gz "$compat/usr/share/man/man8/${tool##*/}.8.gz"

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
+import org.quorate.cli.api.PveshProgram;
+import org.quorate.cli.api.PveumProgram;
 import org.quorate.cli.backup.BackupCommand;
 import org.quorate.cli.backup.RestoreCommand;
 import org.quorate.cli.client.CorosyncTool;
@@ -46,6 +48,8 @@ public final class CommandCatalog {
         commands.put("wait-quorate", command("wait-quorate"));
         commands.put("plugin", PluginProgram.group());
         commands.put("pvecm", PvecmProgram.group());
+        commands.put("pvesh", PveshProgram.group());
+        commands.put("pveum", PveumProgram.group());
         CorosyncTool.NAMES.forEach(name -> commands.put(name, CorosyncToolHelp.completionSpec(name)));
         for (var name : tools().map(Tools::names).orElse(List.of())) {
             commands.put(name, command(name));

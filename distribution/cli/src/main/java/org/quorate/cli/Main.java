@@ -3,6 +3,8 @@ package org.quorate.cli;
 import java.io.PrintStream;
 import java.util.Arrays;
 import java.util.List;
+import org.quorate.cli.api.PveshProgram;
+import org.quorate.cli.api.PveumProgram;
 import org.quorate.cli.client.CorosyncTool;
 import org.quorate.cli.client.PvecmProgram;
 import org.quorate.cli.options.Commands;
@@ -53,11 +55,14 @@ public final class Main {
     public static int run(List<String> arguments) throws StartException {
         String command = arguments.isEmpty() ? "help" : arguments.getFirst();
         List<String> rest = arguments.isEmpty() ? arguments : arguments.subList(1, arguments.size());
-        if (rest.equals(List.of("--version")) && (command.equals("pvecm") || CorosyncTool.NAMES.contains(command))) {
+        if (rest.equals(List.of("--version"))
+                && (List.of("pvecm", "pvesh", "pveum").contains(command) || CorosyncTool.NAMES.contains(command))) {
             return new VersionCommand().call();
         }
         return switch (command) {
             case "pvecm" -> PvecmProgram.run(rest);
+            case "pvesh" -> PveshProgram.run(rest);
+            case "pveum" -> PveumProgram.run(rest);
             case "node" -> NodeCommand.run(rest, System.getProperty("quorate.options.file"));
             case "plugin" -> PluginProgram.run(rest);
             case "corosync-cfgtool", "corosync-quorumtool", "corosync-cmapctl" -> CorosyncTool.run(command, rest);

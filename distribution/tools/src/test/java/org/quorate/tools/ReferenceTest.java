@@ -45,6 +45,8 @@ class ReferenceTest {
                         "netcheck",
                         "plugin",
                         "pvecm",
+                        "pvesh",
+                        "pveum",
                         "corosync-cfgtool",
                         "corosync-quorumtool",
                         "corosync-cmapctl",
@@ -81,6 +83,7 @@ class ReferenceTest {
                 .contains("\\fB\\-\\-engine ENGINE\\fR", "quorate(1)");
         assertThat(pages.resolve("quorate-plugin-new.1")).content().contains("\\-\\-package");
         assertThat(pages.resolve("pvecm-add.1")).content().contains("\\-\\-fingerprint");
+        assertThat(pages.resolve("pveum-user-token-add.1")).content().contains("\\-\\-privsep");
         assertThat(pages.resolve("quorate.1")).content().contains(".SH COMMANDS", "\\fBsimulate\\fR");
     }
 
@@ -89,6 +92,8 @@ class ReferenceTest {
         "quorate de, demo",
         "quorate plugin ne, new",
         "pvecm st, status",
+        "pvesh cr, create",
+        "pveum user token add --pr, --privsep",
         "quorate pvecm exp, expected explain",
         "quorate node --eng, --engine",
         "quorate node --engine c, corosync",

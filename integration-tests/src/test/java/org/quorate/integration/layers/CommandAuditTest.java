@@ -26,7 +26,7 @@ class CommandAuditTest {
             bundle:list config:plan config:status config:warnings
             fence:agent fence:agents fence:check fence:history fence:status ha:status ha:types inventory:list node:state plugin:list
             pvecm:apiver pvecm:explain pvecm:leavecheck pvecm:mtunnel pvecm:netcheck pvecm:nodes pvecm:status
-            quorate:__bundles quorate:__commands quorate:__loggers quorate:__tree quorum:status rest:port ssh:port
+            quorate:__bundles quorate:__commands quorate:__loggers quorate:__tree quorum:status rest:port rest:readaccess ssh:port
             bundle:diag complete:__bundle complete:__node complete:__service log:tail
             settings:__key settings:__pid settings:__value settings:list settings:show
             ring:links ring:matrix ring:status shell:exit shell:help shell:json

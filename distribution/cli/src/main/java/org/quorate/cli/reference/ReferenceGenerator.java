@@ -5,6 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.quorate.cli.CommandCatalog;
+import org.quorate.cli.api.PveshProgram;
+import org.quorate.cli.api.PveumProgram;
 import org.quorate.cli.client.CorosyncTool;
 import org.quorate.cli.client.CorosyncToolHelp;
 import org.quorate.cli.client.PvecmProgram;
@@ -26,23 +28,30 @@ public final class ReferenceGenerator {
     public static void generate(Path share) throws IOException, StartException {
         var pages = Files.createDirectories(share.resolve("man/man1"));
         var completions = Files.createDirectories(share.resolve("bash-completion/completions"));
-        for (var program :
-                List.of(CommandCatalog.group().model(), PvecmProgram.group().model())) {
+        for (var program : List.of(
+                CommandCatalog.group().model(),
+                PvecmProgram.group().model(),
+                PveshProgram.group().model(),
+                PveumProgram.group().model())) {
             writeCompletion(completions, program);
             writePage(pages, program);
             for (var command : program.getSubcommands().values()) {
-                // pvecm has pages under its own name, and the corosync tools keep corosync's help.
-                if (!command.getCommandName().equals("pvecm")
+                // pvecm, pvesh and pveum have pages under their own names, and the corosync tools keep corosync's help.
+                if (!List.of("pvecm", "pvesh", "pveum").contains(command.getCommandName())
                         && !CorosyncTool.NAMES.contains(command.getCommandName())) {
-                    writePage(pages, command);
-                    for (var nested : command.getSubcommands().values()) {
-                        writePage(pages, nested);
-                    }
+                    writePages(pages, command);
                 }
             }
         }
         for (var name : CorosyncTool.NAMES) {
             writeCompletion(completions, Commands.model(name, CorosyncToolHelp.completionSpec(name)));
+        }
+    }
+
+    private static void writePages(Path directory, CommandLine command) throws IOException {
+        writePage(directory, command);
+        for (var nested : command.getSubcommands().values()) {
+            writePages(directory, nested);
         }
     }
 

@@ -15,6 +15,7 @@ import org.quorate.access.AccessRefusedException;
 import org.quorate.access.AuditLog;
 import org.quorate.access.Caller;
 import org.quorate.access.JoinTokens;
+import org.quorate.access.LocalCredentials;
 import org.quorate.rest.response.ApiException;
 
 /** Finds out who calls: by the cookie with a ticket, or by a token in the header {@code Authorization}. */
@@ -35,13 +36,19 @@ public final class Callers {
     private final AccessControl access;
     private final JoinTokens tokens;
     private final AuditLog audit;
+    private final LocalCredentials local;
 
     /** Asks these, and tells who was refused with a token. */
     @Activate
-    public Callers(@Reference AccessControl access, @Reference JoinTokens tokens, @Reference AuditLog audit) {
+    public Callers(
+            @Reference AccessControl access,
+            @Reference JoinTokens tokens,
+            @Reference AuditLog audit,
+            @Reference LocalCredentials local) {
         this.access = access;
         this.tokens = tokens;
         this.audit = audit;
+        this.local = local;
     }
 
     /** Whoever it is; a request that changes something needs more than the cookie, which browsers send for any page. */
@@ -50,6 +57,9 @@ public final class Callers {
             var header = request.getHeaderString(HttpHeaders.AUTHORIZATION);
             if (header != null && header.startsWith(TOKEN)) {
                 return ofToken(header.substring(TOKEN.length()), Origin.of(request));
+            }
+            if (header != null && header.startsWith(LocalCredentials.PREFIX)) {
+                return local.verify(header, !request.getMethod().equals("GET"));
             }
             var cookie = RequestLimits.cookies(request).get(COOKIE);
             if (cookie == null) {

@@ -1,0 +1,75 @@
+package org.quorate.cli.api;
+
+import java.util.List;
+import java.util.function.Supplier;
+import org.quorate.cli.options.CommandGroup;
+import org.quorate.cli.options.Commands;
+import org.quorate.launcher.StartException;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+
+/** Builds the picocli models from which help, man pages and completion are generated. */
+final class Help {
+    static final String COMMON =
+            "Acts as root@pam for whoever may use the node's shell socket; the node must run with --rest."
+                    + " Options are the API's parameters. Give --password without a value: it is prompted for, or read from standard input."
+                    + " The exit code is 0 on success, 1 on failure, and 2 for invalid arguments.";
+
+    private Help() {}
+
+    static CommandSpec command(String summary) {
+        var spec = CommandSpec.create();
+        spec.usageMessage().header(summary);
+        return spec;
+    }
+
+    static void addArgument(CommandSpec spec, String label, boolean required, String description) {
+        spec.addPositional(PositionalParamSpec.builder()
+                .index(String.valueOf(spec.positionalParameters().size()))
+                .paramLabel(label)
+                .arity(required ? "1" : "0..1")
+                .required(required)
+                .description(description)
+                .build());
+    }
+
+    /** Adds an option; an empty label means that it takes no value. */
+    static void addOption(CommandSpec spec, String name, String label, String description) {
+        var option = OptionSpec.builder("--" + name).description(description);
+        spec.addOption((label.isEmpty() ? option : option.type(String.class).paramLabel(label)).build());
+    }
+
+    static CommandSpec withCommonOptions(CommandSpec spec) {
+        addOption(spec, "home", "DIR", "Home directory of the node. Default: $QUORATE_HOME.");
+        spec.addOption(OptionSpec.builder("--output-format")
+                .type(String.class)
+                .paramLabel("FORMAT")
+                .completionCandidates(Output.FORMATS)
+                .description("text (default), json, json-pretty or yaml.")
+                .build());
+        addOption(spec, "noborder", "", "Print tables without borders.");
+        addOption(spec, "noheader", "", "Print tables without the header.");
+        addOption(spec, "quiet", "", "Do not print the result.");
+        return spec;
+    }
+
+    /** Prints the help of the command that the words name, if the arguments ask for it or are empty; returns whether it did. */
+    static boolean printIfRequested(Arguments arguments, List<String> words, Supplier<CommandGroup> group)
+            throws StartException {
+        boolean named = !words.isEmpty() && words.getFirst().equals("help");
+        if (!arguments.takeFlag("help") && !arguments.takeFlag("h") && !named && !words.isEmpty()) {
+            return false;
+        }
+        var command = group.get().model();
+        for (var word : words.subList(named ? 1 : 0, words.size())) {
+            if (!command.getSubcommands().isEmpty() && !command.getSubcommands().containsKey(word)) {
+                throw arguments.error("unknown command " + word + "; valid commands are "
+                        + String.join(", ", command.getSubcommands().keySet()));
+            }
+            command = command.getSubcommands().getOrDefault(word, command);
+        }
+        System.out.print(Commands.help(command));
+        return true;
+    }
+}
