@@ -151,7 +151,10 @@ final class NodeApi implements Api {
                     throw StartException.usage(
                             program + ": /" + String.join("/", path) + " is an event stream; use 'quorate timeline'");
                 }
-                return result(response.statusCode(), new String(body.readAllBytes(), UTF_8));
+                return result(
+                        verb.method() + " /" + String.join("/", path),
+                        response.statusCode(),
+                        new String(body.readAllBytes(), UTF_8));
             }
         } catch (ConnectException _) {
             throw new NotReadyException("nothing listens at " + access.address());
@@ -163,7 +166,7 @@ final class NodeApi implements Api {
         }
     }
 
-    private JsonObject result(int status, String text) throws StartException, NotReadyException {
+    private JsonObject result(String request, int status, String text) throws StartException, NotReadyException {
         JsonObject body;
         try (var reader = Json.createReader(new StringReader(text))) {
             body = reader.readObject();

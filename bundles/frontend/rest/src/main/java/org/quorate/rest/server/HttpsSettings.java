@@ -214,6 +214,9 @@ public final class HttpsSettings {
         server.put("org.apache.felix.http.jetty.headerBufferSize", RequestLimits.MAX_HEADER_BYTES);
         server.put(
                 "org.eclipse.jetty.UriComplianceMode", "LEGACY"); // else '//' in a path is refused, see EmptySegments
+        // Other nodes and pvesh connect by address and pin the fingerprint; a custom certificate rarely lists that
+        // address.
+        server.put("org.apache.felix.https.ssl.sni.hostCheck", false);
         if (colon > 0) {
             server.put("org.apache.felix.http.host", text.substring(0, colon));
         }
