@@ -37,10 +37,11 @@ public final class HaCheck implements HealthCheck {
     static List<Finding> findings(HaStatus status) {
         var findings = new ArrayList<Finding>();
         if (!status.problem().isEmpty()) {
-            findings.add(Finding.ofNode(
-                    Severity.WARNING,
-                    status.problem(),
-                    "resolve the cause that the message names, then check ha:status"));
+            // One finding for each line of a file, because a long message is cut.
+            for (var problem : status.problem().split("; (?=ha/[a-z]+\\.cfg: line )", -1)) {
+                findings.add(Finding.ofNode(
+                        Severity.WARNING, problem, "resolve the cause that the message names, then check ha:status"));
+            }
         }
         status.services().forEach(service -> ofService(service).ifPresent(findings::add));
         var busy = status.services().stream()
