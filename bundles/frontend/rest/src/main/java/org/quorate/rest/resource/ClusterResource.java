@@ -76,6 +76,7 @@ public final class ClusterResource {
     @Allowed(Allowed.USERS)
     public List<IndexEntry> index() {
         return IndexEntry.of(
+                "backup-info",
                 "config",
                 "events",
                 "fence",
@@ -86,7 +87,9 @@ public final class ClusterResource {
                 "metrics",
                 "nextid",
                 "options",
+                "plugins",
                 "quorum",
+                "replication",
                 "resources",
                 "status",
                 "tasks",

@@ -35,7 +35,19 @@ public final class NodeResource {
     @Allowed(Allowed.USERS)
     public List<IndexEntry> index(@PathParam("node") @Field("node name") String node) {
         return IndexEntry.of(
-                "disks", "dns", "network", "rrddata", "status", "subscription", "tasks", "time", "version");
+                "disks",
+                "dns",
+                "lxc",
+                "network",
+                "qemu",
+                "replication",
+                "rrddata",
+                "status",
+                "storage",
+                "subscription",
+                "tasks",
+                "time",
+                "version");
     }
 
     /** Returns the load, memory and disk usage. */

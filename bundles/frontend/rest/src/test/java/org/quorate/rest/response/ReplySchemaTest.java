@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 class ReplySchemaTest {
     /** Replies whose keys come from a file, from another node or from another standard. */
     private static final Set<String> OPEN_MAPS = Set.of(
+            "GET access/permissions", // keyed by path and privilege
             "GET access/roles/{roleid}", // keyed by privilege
             "GET cluster/config/totem", // the keys of corosync.conf
             "GET cluster/options", // the keys of datacenter.cfg
@@ -106,7 +107,7 @@ class ReplySchemaTest {
     }
 
     /** Finds the return type of every route in the bundle's classes. */
-    private static Map<String, Type> routes() throws Exception {
+    static Map<String, Type> routes() throws Exception {
         var root = Paths.get(
                 Reply.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         var routes = new TreeMap<String, Type>();

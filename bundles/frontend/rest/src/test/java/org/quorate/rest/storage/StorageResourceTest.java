@@ -76,7 +76,11 @@ class StorageResourceTest {
         }
         assertThatThrownBy(
                         () -> resource.update("local", PLAIN, OpenParameters.of(Map.of("bwlimit", "1\n\ndir: more"))))
-                .hasMessageContaining("one line");
+                .isInstanceOfSatisfying(
+                        ApiException.class,
+                        refusal -> assertThat(refusal.getResponse().getEntity())
+                                .asString()
+                                .contains("bwlimit=must be one line"));
         assertThatThrownBy(() -> resource.create("far", "dir", OpenParameters.of(Map.of("path", "/a"))))
                 .isInstanceOf(ApiException.class);
         assertThatThrownBy(() -> resource.create("near", "dir", disable)).isInstanceOf(ApiException.class);
