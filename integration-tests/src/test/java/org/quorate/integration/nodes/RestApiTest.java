@@ -405,14 +405,14 @@ class RestApiTest {
         expect(200, "null", api.call("DELETE", "access/users/joe@pve", ""));
         expect(200, "null", api.call("PUT", "cluster/options", "keyboard=de&delete=next-id"));
         expect(200, "\"keyboard\":\"de\"}}", api.call("GET", "cluster/options", ""));
-        expect(200, "null", api.call("POST", "cluster/metrics/server/m", "type=graphite&server=127.0.0.1&disable=1"));
-        expect(409, "another digest", api.call("DELETE", "cluster/metrics/server/m", "digest=00"));
-        expect(200, "null", api.call("DELETE", "cluster/metrics/server/m", ""));
         expect(409, "already belongs to the cluster rest", api.call("POST", "cluster/config", "clustername=other"));
         configureServices(api);
         assertThat(shell("status:log"))
                 .contains("joe@pve", "PUT access/password: 200")
                 .doesNotContain("secret");
+        expect(200, "null", api.call("POST", "cluster/metrics/server/m", "type=graphite&server=127.0.0.1&disable=1"));
+        expect(409, "another digest", api.call("DELETE", "cluster/metrics/server/m", "digest=00"));
+        expect(200, "null", api.call("DELETE", "cluster/metrics/server/m", ""));
     }
 
     private void configureServices(ApiClient api) throws IOException, InterruptedException {
