@@ -74,7 +74,7 @@ if [ -f "$program/share/quorate.cdx.json" ]; then
 fi
 gzip -9n <"$here/../../CHANGELOG.md" >"$main/usr/share/doc/quorate/NEWS.gz"
 cp -R "$here/../../docs" "$main/usr/share/doc/quorate/manual"
-rm -r "$program/etc" "$program/LICENSE"
+rm -r "${program:?}/etc" "$program/LICENSE"
 cp -al "$program/." "$main/usr/lib/quorate"
 mkdir -p "$main/usr/bin" "$main/etc/corosync"
 ln -s ../lib/quorate/bin/quorate "$main/usr/bin/quorate"

@@ -6,6 +6,7 @@ set -eu
 distribution=$1
 output=$2
 . "$distribution/lib/java25.sh"
+# shellcheck disable=SC2154 # java25.sh sets it
 jdk=${java%/bin/java}
 
 # Plugins may use any part of Java SE, so the list is not limited to what the built-in bundles import.

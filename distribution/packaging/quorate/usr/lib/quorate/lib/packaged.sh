@@ -1,3 +1,4 @@
+# shellcheck shell=sh disable=SC1090,SC2034,SC2154 # shares variables with bin/quorate
 # Sourced by bin/quorate in the Debian package: applies the packaged defaults and /etc/default/quorate.
 
 # Run from the active release, whose files dpkg never replaces (libexec/releases). A new plugin project records the path of the SDK,
