@@ -64,4 +64,4 @@ class Client(unittest.TestCase):
         self.assertEqual("images", self.api.storage("thin").get()["content"])
 
 
-unittest.main(argv=sys.argv[:1])
+unittest.main(argv=sys.argv[:1], warnings="ignore")

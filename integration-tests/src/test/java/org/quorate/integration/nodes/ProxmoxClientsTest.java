@@ -43,6 +43,10 @@ class ProxmoxClientsTest {
                 Files.writeString(target, Files.readString(file).replace("@DIRECTORY@", storage.toString()));
             }
         }
+        // The first requests load the server's classes, and proxmoxer waits only 5 s.
+        try (var api = demo.login()) {
+            Replay.run(api, "GET version -> version\nGET access/users -> []");
+        }
     }
 
     @AfterAll
