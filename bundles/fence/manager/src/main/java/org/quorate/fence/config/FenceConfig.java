@@ -28,6 +28,7 @@ public final class FenceConfig {
 
     private final Map<String, Device> devices = new LinkedHashMap<>();
     private final List<Connection> connections = new ArrayList<>();
+    private final SortedMap<Integer, String> warnings = new TreeMap<>();
 
     private record Device(String name, String agent, Map<String, String> parameters, int line) {}
 
@@ -46,10 +47,15 @@ public final class FenceConfig {
         int number = 0;
         for (var line : text.replaceFirst("^\\uFEFF", "").lines().toList()) {
             number++;
+            var tokenizer = new LineTokenizer();
             try {
-                config.add(LineTokenizer.split(line), number);
+                config.add(tokenizer.split(line), number);
+                if (tokenizer.invisibleCharacter().isPresent()) {
+                    config.warnings.put(number, tokenizer.invisibleCharacter().get());
+                }
             } catch (FenceConfigException e) {
-                problems.add("line " + number + ": " + e.getMessage());
+                problems.add(
+                        "line " + number + ": " + tokenizer.invisibleCharacter().orElse(e.getMessage()));
             }
         }
         if (!problems.isEmpty()) {
@@ -118,6 +124,11 @@ public final class FenceConfig {
             }
         }
         return parameters;
+    }
+
+    /** Returns the probable mistakes in this valid file, by line number. */
+    public SortedMap<Integer, String> warnings() {
+        return Collections.unmodifiableSortedMap(warnings);
     }
 
     /** Nodes with a device, each with its levels in the order in which they are tried. */

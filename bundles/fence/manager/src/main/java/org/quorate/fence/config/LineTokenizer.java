@@ -2,6 +2,7 @@ package org.quorate.fence.config;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Splits a line into tokens as a shell does: quotes group characters, and {@code #} starts a comment. */
@@ -12,14 +13,15 @@ final class LineTokenizer {
     private final List<String> words = new ArrayList<>();
     private final StringBuilder word = new StringBuilder();
     private boolean begun;
+    private Optional<String> invisible = Optional.empty();
 
-    private LineTokenizer() {}
-
-    static List<String> split(String line) throws FenceConfigException {
-        return new LineTokenizer().read(line);
+    /** Describes the first unquoted invisible character outside a secret, which is probably a mistake. */
+    Optional<String> invisibleCharacter() {
+        return invisible;
     }
 
-    private List<String> read(String line) throws FenceConfigException {
+    /** Splits the line. An instance reads only one. */
+    List<String> split(String line) throws FenceConfigException {
         char quote = NONE;
         for (int at = 0; at < line.length(); at++) {
             char next = line.charAt(at);
@@ -42,7 +44,7 @@ final class LineTokenizer {
             } else if (next == '#' && !begun) {
                 break;
             } else {
-                refuseInvisible(line, at);
+                noteInvisible(line, at);
                 put(next);
             }
         }
@@ -53,13 +55,13 @@ final class LineTokenizer {
         return words;
     }
 
-    /** A secret may contain any character. Elsewhere, an unquoted invisible character is a mistake that the operator cannot see. */
-    private void refuseInvisible(String line, int at) throws FenceConfigException {
+    private void noteInvisible(String line, int at) {
         int character = line.codePointAt(at);
         int type = Character.getType(character);
         if ((type == Character.SPACE_SEPARATOR || type == Character.FORMAT || type == Character.CONTROL)
+                && invisible.isEmpty()
                 && !SECRET.matcher(word).lookingAt()) {
-            throw new FenceConfigException(
+            invisible = Optional.of(
                     "column %d has the invisible character U+%04X (%s); delete it or replace it with a space"
                             .formatted(
                                     at + 1,

@@ -99,7 +99,6 @@ class FenceConfigTest {
                 "device a fence_x action=on | line 3: action must be 'off' or 'reboot'",
                 "device a fence_x action | line 3: action must be 'off' or 'reboot'",
                 "device\u00A0a fence_x b | line 3: column 7 has the invisible character U+00A0 (NO-BREAK SPACE)",
-                "connect known node=n\u200B | line 3: column 21 has the invisible character U+200B (ZERO WIDTH SPACE)",
                 "\uFEFFdevice a fence_x | line 3: column 1 has the invisible character U+FEFF (BYTE ORDER MARK)",
                 "Device a fence_x | line 3: 'Device' must be 'device' or 'connect'",
                 "connect a node=n      | line 3: device a is not defined before this line",
@@ -111,5 +110,13 @@ class FenceConfigTest {
         assertThatThrownBy(() -> FenceConfig.parse("device known fence_y\n\n" + line + "\nconnect known\n"))
                 .hasMessageContaining(problem)
                 .hasMessageContaining("; line 4: ");
+    }
+
+    @Test
+    void aFileThatRelease010AcceptedKeepsItsDevicesDespiteAnInvisibleCharacter() throws Exception {
+        var config = FenceConfig.parse("device a fence_x\nconnect a node=n1\nconnect a node=n2 plug=guest\u00A0two\n");
+        assertThat(config.nodes()).containsOnlyKeys("n1", "n2");
+        assertThat(config.warnings()).containsOnlyKeys(3);
+        assertThat(config.warnings().get(3)).contains("column 29", "U+00A0");
     }
 }
