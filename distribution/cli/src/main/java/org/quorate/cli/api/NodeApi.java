@@ -181,8 +181,8 @@ final class NodeApi implements Api {
             return body;
         }
         var lines = new ArrayList<String>();
-        lines.add(
-                program + ": " + body.getString("message", "the request failed").strip() + " (" + status + ")");
+        lines.add(program + ": " + request + ": "
+                + body.getString("message", "the request failed").strip() + " (" + status + ")");
         if (body.get("errors") instanceof JsonObject errors) {
             errors.forEach((name, problem) -> lines.add("--" + name + ": " + TextTable.cell(problem)));
         }
