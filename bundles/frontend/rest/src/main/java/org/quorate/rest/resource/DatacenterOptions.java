@@ -53,13 +53,11 @@ final class DatacenterOptions {
         return values;
     }
 
-    /** Returns the next content. An unknown key can be deleted if the file has it. */
+    /** Returns the next content. As in release 0.1.0, any key can be deleted, and a key that is also set is kept. */
     static byte[] changed(byte[] content, Map<String, String> values, UpdateParameters update) throws FormatException {
         var file = DatacenterConfig.parse(content);
-        var changes = update.changes(
-                values,
-                key -> DatacenterConfig.SCHEMA.type(key).isPresent()
-                        || file.options().containsKey(key));
+        var changes = new TreeMap<>(values);
+        update.deleted().forEach(key -> changes.putIfAbsent(key, ""));
         var description = changes.get(DESCRIPTION);
         var removed = changes.keySet().stream()
                 .filter(key -> key.equals(DESCRIPTION) || "".equals(changes.get(key)))

@@ -72,8 +72,13 @@ class DatacenterOptionsTest {
         assertThat(errors(Map.of("ha", "shutdown_policy=never", "keybord", "de", "consent-text", "a\nb"), ""))
                 .containsOnlyKeys("ha", "keybord", "consent-text");
         assertThat(errors(Map.of("next-id", "lower=300,upper=200"), "")).containsOnlyKeys("next-id");
-        assertThat(errors(Map.of(), "keybord")).containsOnlyKeys("delete");
-        assertThat(errors(Map.of("keyboard", "de"), "keyboard")).containsOnlyKeys("delete");
+    }
+
+    @Test
+    void deleteAcceptsWhatRelease010Accepted() throws FormatException {
+        assertThat(changed("keyboard: fr\n", Map.of(), "absent")).isEqualTo("keyboard: fr\n");
+        assertThat(changed("keyboard: fr\n", Map.of("keyboard", "de"), "keyboard"))
+                .isEqualTo("keyboard: de\n");
     }
 
     @Test
