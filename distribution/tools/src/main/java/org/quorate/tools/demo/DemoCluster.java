@@ -18,6 +18,7 @@ import org.quorate.config.Problem;
 import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.Mounts;
 import org.quorate.launcher.StartException;
+import org.quorate.tools.JsonOutput;
 
 /**
  * The directories and processes of a demo.
@@ -40,7 +41,30 @@ record DemoCluster(Path directory, List<DemoNode> nodes, String net, boolean fre
                                 + "', or choose another --dir");
             }
         }
-        return Files.exists(new DemoNode(directory, 1).config()) ? reuse(options) : create(options);
+        var cluster = Files.exists(new DemoNode(directory, 1).config()) ? reuse(options) : create(options);
+        for (var node : cluster.nodes()) {
+            writeSettings(node);
+        }
+        return cluster;
+    }
+
+    /** Keeps the demo's API from changing the DNS servers of this machine. Existing settings are left alone. */
+    private static void writeSettings(DemoNode node) throws StartException {
+        var settings = node.config().resolveSibling("quorate.json");
+        var resolver = settings.resolveSibling("resolv.conf").toAbsolutePath().toString();
+        try {
+            if (!Files.exists(settings)) {
+                Files.writeString(
+                        settings,
+                        JsonOutput.object(json -> json.writeStartObject("org.quorate.rest.host")
+                                        .write("resolv.conf", resolver)
+                                        .writeEnd())
+                                + "\n");
+            }
+        } catch (IOException e) {
+            throw StartException.environment(
+                    settings + " cannot be written (" + IoErrors.describe(e) + "); choose another --dir");
+        }
     }
 
     /** Finds the existing nodes. */

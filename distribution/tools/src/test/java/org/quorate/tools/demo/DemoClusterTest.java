@@ -46,6 +46,13 @@ class DemoClusterTest {
     }
 
     @Test
+    void theApiOfADemoEditsItsOwnResolverFile() throws Exception {
+        var home =
+                DemoCluster.prepare(options("--nodes", "1")).nodes().getFirst().home();
+        assertThat(home.resolve("etc/quorate.json")).content().contains(home + "/etc/resolv.conf");
+    }
+
+    @Test
     void eachHomeHasACopyAndASecondStartKeepsThem() throws Exception {
         var first = DemoCluster.prepare(options("--nodes", "2"));
         assertThat(first.fresh()).isTrue();
