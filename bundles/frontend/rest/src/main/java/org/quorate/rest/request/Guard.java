@@ -91,7 +91,7 @@ final class Guard implements ContainerRequestFilter {
                         .filter(rule -> isAllowed(caller, rule, path))
                         .isPresent();
         if (!may) {
-            var needed = declaration.allowed().map(rule -> rule.value() + " on " + place(rule, path));
+            var needed = declaration.allowed().map(rule -> rule.value() + " on " + place(declaration, rule, path));
             throw new ApiException(
                     FORBIDDEN, "Permission check failed (" + needed.orElse("only root@pam is allowed") + ")");
         }
@@ -110,15 +110,17 @@ final class Guard implements ContainerRequestFilter {
         refuse(errors);
     }
 
-    private static boolean isAllowed(Caller caller, Allowed rule, Map<String, List<String>> path) {
-        return rule.value().equals(Allowed.USERS) || caller.may(rule.value(), place(rule, path));
+    private boolean isAllowed(Caller caller, Allowed rule, Map<String, List<String>> path) {
+        return rule.value().equals(Allowed.USERS) || caller.may(rule.value(), place(declaration, rule, path));
     }
 
-    private static String place(Allowed rule, Map<String, List<String>> path) {
+    /** Returns the ACL path. {@code /vms/0100} would miss the entries of guest 100, including {@code NoAccess}. */
+    static String place(Declaration declaration, Allowed rule, Map<String, List<String>> path) {
         var place = rule.path();
         for (var parameter : path.entrySet()) {
-            place = place.replace(
-                    "{" + parameter.getKey() + "}", parameter.getValue().getFirst());
+            var value = parameter.getValue().getFirst();
+            var declared = declaration.parameters().get(parameter.getKey());
+            place = place.replace("{" + parameter.getKey() + "}", declared == null ? value : declared.canonical(value));
         }
         return place;
     }

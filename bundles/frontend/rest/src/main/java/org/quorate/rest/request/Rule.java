@@ -35,6 +35,11 @@ record Rule(Field field, Class<?> type) {
         }
     }
 
+    /** Returns a value as the route receives it: a number loses its leading zeros. */
+    String canonical(String value) {
+        return NUMBERS.contains(type) && isNumber(value) ? Long.toString(Long.parseLong(value)) : value;
+    }
+
     private boolean isNumber(String value) {
         if (!value.matches("-?[0-9]{1,18}")) {
             return false;
