@@ -22,6 +22,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.Accounts;
 import org.quorate.access.Realm;
+import org.quorate.access.UserConfig;
 import org.quorate.pve.formats.Digest;
 import org.quorate.pve.formats.DomainsConfig;
 import org.quorate.pve.formats.FormatException;
@@ -48,6 +49,9 @@ public final class RealmsResource {
     private static final String PLACE = "/access/realm";
     private static final String PASSWORDS = "priv/realm";
     private static final Set<String> BUILT_IN = Set.of("pam", "pve");
+
+    /** The keys that cannot affect who receives the bind password. */
+    private static final Set<String> LOCAL_KEYS = Set.of("comment", RealmOptions.DEFAULT, "tfa");
 
     private final Accounts accounts;
     private final ClusterTree tree;
@@ -112,6 +116,8 @@ public final class RealmsResource {
             if (DomainsConfig.parse(file.bytes()).realms().containsKey(name)) {
                 throw ApiException.invalid("realm", "already exists");
             }
+            requireUnambiguous(name);
+            requireNoStoredPassword(name, context, "remove that file first");
             return with(file, type + ":" + name, values);
         });
         if (password != null) {
@@ -143,10 +149,11 @@ public final class RealmsResource {
         }
         files.updateSections(Realm.FILE, SectionSyntax.REALMS, update.digest(), file -> {
             var realm = existing(file.bytes(), name);
-            return with(
-                    file,
-                    realm.type() + ":" + name,
-                    RealmOptions.changes(realm.type(), realm.properties(), options.values(), update));
+            var changes = RealmOptions.changes(realm.type(), realm.properties(), options.values(), update);
+            if (changesConnection(realm, changes)) {
+                requireNoStoredPassword(name, context, "first send delete=password in a request of its own");
+            }
+            return with(file, realm.type() + ":" + name, changes);
         });
         if (password != null || deletesPassword) {
             storePassword(name, password == null ? "" : password);
@@ -167,12 +174,40 @@ public final class RealmsResource {
             throw ApiException.invalid("realm", "realm " + name + " is built in and cannot be deleted");
         }
         Rights.of(accounts, context).requireAuthenticate(name);
-        files.updateSections(
-                Realm.FILE,
-                SectionSyntax.REALMS,
-                digest,
-                file -> file.without(existing(file.bytes(), name).type() + ":" + name));
+        files.updateSections(Realm.FILE, SectionSyntax.REALMS, digest, file -> {
+            var realm = existing(file.bytes(), name);
+            requireUnambiguous(name);
+            return file.without(realm.type() + ":" + name);
+        });
         storePassword(name, "");
+    }
+
+    private static boolean changesConnection(Realm realm, Map<String, String> changes) {
+        return changes.entrySet().stream()
+                .filter(change -> !LOCAL_KEYS.contains(change.getKey()))
+                .anyMatch(change -> !change.getValue().equals(realm.properties().getOrDefault(change.getKey(), "")));
+    }
+
+    /** The next login would send the stored password to a server that the caller chose. Only root-equivalent callers can read it anyway. */
+    private void requireNoStoredPassword(String name, SecurityContext context, String remedy) {
+        if (!Rights.of(accounts, context).caller().isRootEquivalent() && tree.has(passwordPath(name))) {
+            throw ApiException.forbidden("Permissions.Modify on /, because the change could disclose the password in "
+                    + passwordPath(name) + "; or " + remedy);
+        }
+    }
+
+    /** The name of the line of {@code ann@NAME@pve} in {@code priv/shadow.cfg} depends on whether realm NAME exists. */
+    private void requireUnambiguous(String name) {
+        for (var user : accounts.present().entries(UserConfig.Kind.USER).keySet()) {
+            if (user.endsWith("@" + name + "@pve") && accounts.hasPassword(user)) {
+                throw ApiException.conflict("adding or deleting realm " + name + " would invalidate the password of "
+                        + user + "; edit " + Realm.FILE + " instead, and then set that password again");
+            }
+        }
+    }
+
+    private static String passwordPath(String name) {
+        return PASSWORDS + "/" + name + ".pw";
     }
 
     private static Realm existing(byte[] content, String name) {
@@ -196,7 +231,7 @@ public final class RealmsResource {
 
     /** An empty password removes the file. */
     private void storePassword(String name, String password) throws InterruptedException {
-        var path = PASSWORDS + "/" + name + ".pw";
+        var path = passwordPath(name);
         try {
             if (!password.isEmpty()) {
                 tree.makeFolders(PASSWORDS);
