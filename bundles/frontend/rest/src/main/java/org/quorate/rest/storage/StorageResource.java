@@ -155,6 +155,10 @@ public final class StorageResource {
             @BeanParam UpdateParameters update,
             @BeanParam OpenParameters parameters)
             throws InterruptedException {
+        if (update.deleted().contains(PASSWORD)
+                && !parameters.values().getOrDefault(PASSWORD, "").isEmpty()) {
+            throw ApiException.invalid("delete", "cannot set and delete 'password' in one request");
+        }
         var type = new AtomicReference<>("");
         files.updateSections(StorageConfig.FILE, SectionSyntax.STANDARD, update.digest(), file -> {
             var config = new StorageConfig(file);

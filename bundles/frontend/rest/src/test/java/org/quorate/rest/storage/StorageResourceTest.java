@@ -52,6 +52,15 @@ class StorageResourceTest {
     }
 
     @Test
+    void aPasswordCannotBeSetAndDeletedAtOnce() throws InterruptedException {
+        resource.create("smb", "cifs", OpenParameters.of(Map.of("server", "nas", "share", "a", "password", "old")));
+        assertThatThrownBy(() -> resource.update(
+                        "smb", UpdateParameters.of(null, "password"), OpenParameters.of(Map.of("password", "new"))))
+                .isInstanceOf(ApiException.class);
+        assertThat(files).containsEntry("priv/storage/smb.pw", "password=old\n");
+    }
+
+    @Test
     void aStorageOfAnUnknownTypeCanBeChanged() throws InterruptedException {
         resource.update(
                 "far",
