@@ -3,8 +3,10 @@ package org.quorate.integration.nodes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -85,6 +87,17 @@ final class ApiClient implements AutoCloseable {
                 .method(method, HttpRequest.BodyPublishers.noBody())
                 .build();
         return client.send(request, BodyHandlers.ofString());
+    }
+
+    /** Sends an anonymous GET with another {@code Host} header, which Java's HTTP client does not permit. */
+    String statusLine(String path, String host) throws IOException {
+        var address = URI.create(server);
+        try (var socket = client.sslContext().getSocketFactory().createSocket(address.getHost(), address.getPort())) {
+            socket.setSoTimeout(60_000);
+            var request = "GET /api2/json/" + path + " HTTP/1.1\r\nHost: " + host + "\r\n\r\n";
+            socket.getOutputStream().write(request.getBytes(UTF_8));
+            return new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).readLine();
+        }
     }
 
     /** Is that user from now on. */

@@ -114,6 +114,12 @@ class RestPluginsTest {
         }
     }
 
+    /** Other nodes and pvesh connect by address, which a custom certificate rarely lists. */
+    @Test
+    void theServerAnswersForAnAddressThatItsCertificateDoesNotList() throws Exception {
+        assertThat(api.statusLine("access/ticket", "127.0.0.99")).isEqualTo("HTTP/1.1 200 OK");
+    }
+
     /** Waits for the task that a reply names, and returns its status. */
     private static String result(String reply) throws Exception {
         assertThat(reply).contains("UPID:n1:");
