@@ -441,7 +441,7 @@ class RestApiTest {
         expect(200, "\"comment\":\"a:b\"", api.call("GET", "cluster/ha/rules?resource=vm:100", ""));
         expect(409, "modified configuration", api.call("PUT", "cluster/ha/groups/first", "nofailback=1&digest=0"));
         expect(200, "\"restricted\":1", api.call("GET", "cluster/ha/groups/first", ""));
-        expect(200, "null", api.call("DELETE", "cluster/ha/resources/100", ""));
+        expect(200, "null", api.call("DELETE", "cluster/ha/resources/100?purge=1", ""));
         expect(404, "no such ha rule", api.call("GET", "cluster/ha/rules/home", ""));
         expect(200, "\"nodes\"", api.call("GET", "cluster/links", ""));
         expect(200, "[]", api.call("GET", "cluster/fence/devices", ""));

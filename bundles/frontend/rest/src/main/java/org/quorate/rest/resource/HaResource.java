@@ -222,19 +222,19 @@ public final class HaResource {
                 .update(HaFile.RESOURCES, id, next, update.digest().expected()));
     }
 
-    /** Removes a service, which stops it. */
+    /** Removes a service, which stops it. Its rules stay by default, as in release 0.1.0. */
     @DELETE
     @Path("resources/{sid}")
     @Allowed(CONSOLE)
     public void remove(
             @PathParam("sid") @Field(value = "service ID", pattern = SERVICE, rule = SERVICE_RULE) String sid,
             @QueryParam("purge")
-                    @Field(value = "also remove the service from the rules; the default is 1", optional = true)
+                    @Field(value = "also remove the service from the rules; the default is 0", optional = true)
                     @Nullable
                     Boolean purge)
             throws InterruptedException {
         var id = require(sid).id();
-        if (purge == null || purge) {
+        if (purge != null && purge) {
             ha.change(service -> service.editor().purge(id));
         } else {
             ha.change(service -> service.remove(id));
