@@ -17,21 +17,44 @@ import org.quorate.ha.HighAvailability;
 import org.quorate.ha.ServiceState;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
+import org.quorate.health.files.FilesCheck;
 import org.quorate.spi.health.HealthCheck;
 
 /** Checks the HA configuration and services, and that the nodes that run services can be fenced. */
 @Component(property = HealthCheck.NAME + "=ha")
 public final class HaCheck implements HealthCheck {
+    /** The check of the files cuts longer messages. */
+    private static final int COMPARED_CHARS = 300;
+
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
             policy = ReferencePolicy.DYNAMIC,
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable HighAvailability ha;
 
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    private volatile @Nullable FilesCheck files;
+
     @Override
     public List<Finding> check() {
         var service = ha;
-        return service == null ? Findings.notRunning(Severity.WARNING, "the HA manager") : findings(service.status());
+        if (service == null) {
+            return Findings.notRunning(Severity.WARNING, "the HA manager");
+        }
+        var fileCheck = files;
+        return without(fileCheck == null ? List.of() : fileCheck.check(), findings(service.status()));
+    }
+
+    /** Omits the errors in the HA files that the check of the files has reported. */
+    static List<Finding> without(List<Finding> reported, List<Finding> findings) {
+        var known = reported.stream().map(HaCheck::beginning).collect(Collectors.toSet());
+        return findings.stream()
+                .filter(finding -> !known.contains(beginning(finding)))
+                .toList();
+    }
+
+    private static String beginning(Finding finding) {
+        return finding.message().substring(0, Math.min(finding.message().length(), COMPARED_CHARS));
     }
 
     static List<Finding> findings(HaStatus status) {

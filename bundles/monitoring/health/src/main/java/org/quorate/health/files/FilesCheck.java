@@ -19,7 +19,10 @@ import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 
 /** Reports the problems that the {@link FileCheck} services find. */
-@Component(immediate = true, property = HealthCheck.NAME + "=files")
+@Component(
+        immediate = true,
+        service = {HealthCheck.class, FilesCheck.class},
+        property = HealthCheck.NAME + "=files")
 public final class FilesCheck implements HealthCheck {
     /** Combines a burst of changes into one pass, and lets an editor finish writing. */
     private static final long DELAY_MILLIS = 500;

@@ -208,6 +208,16 @@ class ChecksTest {
     }
 
     @Test
+    void anErrorInAnHaFileIsReportedOnce() {
+        var error = "ha/resources.cfg: line 2: ocf:a: duplicate key state";
+        var reference = "ha/rules.cfg: line 3: node-affinity:b: n9 is not a node";
+        var findings = HaCheck.findings(new HaStatus("n1", List.of(), List.of(), error + "; " + reference));
+        assertThat(HaCheck.without(List.of(Finding.ofCluster(Severity.WARNING, error, "edit it")), findings))
+                .extracting(Finding::message)
+                .containsExactly(reference);
+    }
+
+    @Test
     void mixedVersions() {
         assertThat(VersionCheck.findings(Map.of("n1", "0.2.0", "n2", "0.2.0"))).isEmpty();
         assertThat(lines(VersionCheck.findings(Map.of("n1", "0.2.0", "n2", "0.3.0", "n3", "0.2.0"))))
