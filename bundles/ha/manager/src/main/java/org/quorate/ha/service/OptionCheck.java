@@ -14,6 +14,7 @@ import org.quorate.ha.HaRefusedException;
 import org.quorate.ha.HaService;
 import org.quorate.ha.HaStatus;
 import org.quorate.ha.RequestedState;
+import org.quorate.ha.ServiceState;
 import org.quorate.ha.config.ResourceConfig;
 import org.quorate.ha.config.ResourcesFile;
 import org.quorate.ha.service.GuardedRuntime.Problem;
@@ -119,6 +120,16 @@ final class OptionCheck {
         return found;
     }
 
+    /** A node waits for a missing plugin before it reports, so the plan does not name this cause at first. */
+    private String missingPlugin(HaService service) {
+        var problem = Runtimes.noPlugin(service.id());
+        return service.state() == ServiceState.RECOVERY
+                        && runtimes.isMissing(service.id())
+                        && !service.problem().contains(problem)
+                ? problem
+                : "";
+    }
+
     /** Adds the problems in the file to those of the services. */
     HaStatus annotate(HaStatus status) {
         var known = problems;
@@ -128,7 +139,7 @@ final class OptionCheck {
                         service.state(),
                         service.node(),
                         service.requested(),
-                        Stream.of(service.problem(), known.getOrDefault(service.id(), ""))
+                        Stream.of(missingPlugin(service), service.problem(), known.getOrDefault(service.id(), ""))
                                 .filter(text -> !text.isEmpty())
                                 .collect(Collectors.joining("; "))))
                 .toList();

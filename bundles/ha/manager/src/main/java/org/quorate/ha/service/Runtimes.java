@@ -78,6 +78,10 @@ final class Runtimes implements Ports.Agents {
         return service.substring(0, service.indexOf(':'));
     }
 
+    static String noPlugin(String service) {
+        return "this node has no plugin for services of type '" + type(service) + "'";
+    }
+
     @Override
     public boolean isMissing(String service) {
         return runtimes.of(type(service)).isEmpty();
@@ -129,8 +133,7 @@ final class Runtimes implements Ports.Agents {
                 memory.reserve(GuardedRuntime.changeKey(service), Duration.ZERO).orElse(null)) {
             return idle == null
                     ? GuardedRuntime.blocked("start or stop")
-                    : new ResourceAnswer.Failed(
-                            "this node has no plugin for services of type '" + type(service) + "'", Remedy.ELSEWHERE);
+                    : new ResourceAnswer.Failed(noPlugin(service), Remedy.ELSEWHERE);
         }
     }
 }

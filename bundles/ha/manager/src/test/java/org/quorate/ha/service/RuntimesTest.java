@@ -228,6 +228,16 @@ class RuntimesTest {
     }
 
     @Test
+    void aWaitingServiceNamesItsMissingPlugin() {
+        var waiting = new HaService("vm:1", ServiceState.RECOVERY, "", RequestedState.STARTED, "n1 has not reported");
+        var status = new HaStatus("n1", List.of(), List.of(waiting), "");
+        assertThat(options.annotate(status).services().getFirst().problem())
+                .isEqualTo("this node has no plugin for services of type 'vm'; n1 has not reported");
+        runtimes.add(new Vendor("", ""), PROPERTIES);
+        assertThat(options.annotate(status)).isEqualTo(status);
+    }
+
+    @Test
     void invalidOptionsInTheFileAreReportedOnceWithTheirLine() {
         runtimes.add(new Vendor("", ""), PROPERTIES);
         for (int poll = 0; poll < 3; poll++) {
