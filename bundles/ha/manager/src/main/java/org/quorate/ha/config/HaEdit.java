@@ -36,13 +36,13 @@ public final class HaEdit {
                 throw new HaRefusedException(section.id() + " already exists");
             }
         }
-        return checked(id, with(content, id, values).bytes());
+        return checked(id, values, with(content, id, values).bytes());
     }
 
     /** Changes the keys of a section; an empty value removes its key. */
     public byte[] update(String id, Map<String, String> values) throws HaRefusedException {
         require(id);
-        return checked(id, with(content, id, values).bytes());
+        return checked(id, values, with(content, id, values).bytes());
     }
 
     /** Removes a section. */
@@ -99,21 +99,31 @@ public final class HaEdit {
     }
 
     /** Refuses content that has a new problem, or an error in the changed section. A new group changes how missing ones are described. */
-    private byte[] checked(String id, byte[] next) throws HaRefusedException {
+    private byte[] checked(String id, Map<String, String> values, byte[] next) throws HaRefusedException {
         var known = before.problems().stream().map(HaEdit::identity).collect(Collectors.toSet());
-        var refusals = new HaConfig(texts.with(file, new String(next, UTF_8)))
-                .problems().stream()
-                        .filter(problem -> file != HaFile.GROUPS || problem.file() != HaFile.RESOURCES)
-                        .filter(problem -> !known.contains(identity(problem))
-                                || (problem.error()
-                                        && problem.file() == file
-                                        && problem.section().equals(id)))
-                        .map(problem -> problem.place() + ": " + problem.cause())
-                        .collect(Collectors.joining("; "));
+        var after = new HaConfig(texts.with(file, new String(next, UTF_8)));
+        // As in release 0.1.0, a service may have any option, and may be added whatever the rules say.
+        boolean strict = file != HaFile.RESOURCES || changesGroup(id, values, after);
+        var refusals = after.problems().stream()
+                .filter(problem -> strict || problem.error() || ResourcesFile.isNumeric(problem.key()))
+                .filter(problem -> file != HaFile.GROUPS || problem.file() != HaFile.RESOURCES)
+                .filter(problem -> !known.contains(identity(problem))
+                        || (problem.error()
+                                && problem.file() == file
+                                && problem.section().equals(id)))
+                .map(problem -> problem.place() + ": " + problem.cause())
+                .collect(Collectors.joining("; "));
         if (!refusals.isEmpty()) {
             throw new HaRefusedException(refusals);
         }
         return next;
+    }
+
+    /** Returns whether a change sets the group of a service, or puts it on hold with a misspelled key, while groups exist. */
+    private boolean changesGroup(String id, Map<String, String> values, HaConfig after) {
+        boolean held =
+                after.rules().holds().containsKey(id) && !before.rules().holds().containsKey(id);
+        return !before.sections(HaFile.GROUPS).isEmpty() && (held || values.containsKey(ResourcesFile.GROUP));
     }
 
     /** Identifies a problem even if its lines move or the suggestion in its message changes. */

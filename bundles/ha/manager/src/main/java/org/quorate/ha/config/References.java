@@ -50,10 +50,14 @@ final class References {
         for (var other : rules.nodes()) {
             var shared = shared(rule.services(), other.services());
             if (!other.equals(rule) && !shared.isEmpty()) {
+                var nowhere = new TreeSet<>(shared);
+                nowhere.removeIf(service -> nodes.stream().anyMatch(node -> rules.allows(service, node)));
                 problems.add(source.warning(
                         RESOURCES,
                         other.description() + " also places " + String.join(", ", shared),
-                        "every restriction applies, but only the priorities of the first rule"));
+                        nowhere.isEmpty()
+                                ? "every restriction applies, but only the priorities of the first rule"
+                                : "no node may run " + String.join(", ", nowhere) + ", so HA cannot recover it"));
             }
         }
     }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.quorate.ha.HaFile;
 import org.quorate.ha.RequestedState;
 import org.quorate.pve.formats.Section;
@@ -28,6 +29,9 @@ public final class ResourcesFile {
     private static final List<String> KEYS = List.of(STATE, GROUP, FAILBACK, MAX_RESTART, MAX_RELOCATE, "comment");
     private static final Set<String> NOT_STARTED = Set.of("stopped", "disabled", "ignored");
     private static final int MAX_COUNT = 10;
+
+    /** {@code state} in any letter case, or with letters omitted, doubled or swapped. */
+    private static final Pattern MISTYPED_STATE = Pattern.compile("(?i)t?s*[tae]+");
 
     final HaSections sections;
     private final SortedMap<String, ResourceConfig> resources = new TreeMap<>();
@@ -79,12 +83,19 @@ public final class ResourcesFile {
     private static void checkSpelling(SectionCheck check, String key, String value) {
         var meant = Spelling.nearest(key, KEYS).orElse("");
         var message = "'" + key + "' is not a key of HA; did you mean " + meant + "?";
-        if ((meant.equals(STATE) && NOT_STARTED.contains(value.toLowerCase(Locale.ROOT)))
-                || key.equalsIgnoreCase(GROUP)) {
+        var word = value.toLowerCase(Locale.ROOT);
+        boolean stops = meant.equals(STATE) && NOT_STARTED.contains(word);
+        // 'disabled' is also an ordinary value of an option such as 'stats' or 'slave'.
+        if (stops && (!word.equals("disabled") || MISTYPED_STATE.matcher(key).matches())) {
             check.error(key, message);
-        } else if (key.equalsIgnoreCase(meant) || meant.startsWith("max_")) {
+        } else if (stops || key.equalsIgnoreCase(meant) || meant.startsWith("max_")) {
             check.warn(key, message, "it is passed to the service as an option");
         }
+    }
+
+    /** Returns whether a key is a number that HA reads. */
+    static boolean isNumeric(String key) {
+        return Set.of(FAILBACK, MAX_RESTART, MAX_RELOCATE).contains(key);
     }
 
     /** {@code enabled} is the older word for {@code started}. */

@@ -85,7 +85,9 @@ public final class RulesFile {
     private boolean applies(SectionCheck check, Set<String> services) {
         boolean disabled = check.flag("disable");
         int minimum = minimum(check.section().type());
-        if (services.size() < minimum) {
+        if (!check.section().properties().containsKey(RESOURCES)) {
+            check.error(RESOURCES, "the key resources is missing");
+        } else if (services.size() < minimum) {
             check.warn(
                     RESOURCES,
                     "resources must name " + (minimum == 1 ? "one" : "two") + " or more",

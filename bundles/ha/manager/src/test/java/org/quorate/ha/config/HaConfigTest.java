@@ -50,7 +50,9 @@ class HaConfigTest {
                 "\nstate stopped",
                 "\tstate stopped # for now",
                 "\tstate started\n\tstate stopped",
-                "\tGroup licensed",
+                "\tState disabled",
+                "\tsatte disabled",
+                "\tstatus stopped",
                 "ocf: web"
             })
     void aTypoNeitherStartsItsServiceNorAffectsAnother(String line) {
@@ -58,6 +60,18 @@ class HaConfigTest {
         assertThat(service(config, "ocf:web").requested()).isEqualTo(RequestedState.IGNORED);
         assertThat(service(config, "ocf:web").error()).startsWith("ha/resources.cfg: line ");
         assertThat(service(config, "ocf:db").requested()).isEqualTo(RequestedState.STARTED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Group mysql", "stats disabled", "status disabled", "slave disabled", "State /run/x"})
+    void aParameterThatResemblesAKeyLeavesItsServiceManaged(String line) {
+        var config = config("ocf: web\n\t" + line + "\n", "", LICENSED, "");
+        var parts = line.split(" ", 2);
+        assertThat(service(config, "ocf:web"))
+                .isEqualTo(new ResourceConfig(
+                        "ocf", "web", RequestedState.STARTED, 1, 1, true, Map.of(parts[0], parts[1])));
+        assertThat(config.rules()).isEqualTo(Rules.NONE);
+        assertThat(problems(config)).singleElement().asString().contains("did you mean");
     }
 
     @Test
@@ -132,6 +146,7 @@ class HaConfigTest {
                 "nodes n1>nodes n1:high",
                 "nodes>node",
                 "resources>resource",
+                "resources>services",
                 "ocf:web>web",
                 "ocf:web>OCF:web",
                 "node-affinity:>node-afinity:",
@@ -162,6 +177,20 @@ class HaConfigTest {
     }
 
     @Test
+    void aRuleThatLostItsServicesKeepsItsLastValidVersion() {
+        var config = config(SERVICES, HOME.replace("\tresources ocf:web\n", ""), "", HOME);
+        assertThat(config.rules()).isEqualTo(RulesFile.parse(HOME));
+    }
+
+    @Test
+    void restrictionsThatLeaveNoNodeAreReported() {
+        var config = config(SERVICES, HOME + OTHER.replace("ocf:db", "ocf:web"), "", "");
+        assertThat(config.references())
+                .isNotEmpty()
+                .allMatch(problem -> problem.text().contains("no node may run ocf:web"));
+    }
+
+    @Test
     void unknownNamesAndConflictsAreReported() {
         var rules = HOME.replace("ocf:web", "ocf:web,ocf:wed").replace("n1", "n1,n9")
                 + "resource-affinity: a\n\tresources ocf:web,ocf:db\n\taffinity positive\n"
@@ -180,6 +209,7 @@ class HaConfigTest {
             strings = {
                 "group licensed>group licenced",
                 "group licensed>gruop licensed",
+                "group licensed>Group licensed",
                 "restricted>restriced",
                 "restricted>strict",
                 "group:>Group:",

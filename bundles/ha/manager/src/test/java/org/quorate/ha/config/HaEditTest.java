@@ -61,6 +61,21 @@ class HaEditTest {
     }
 
     @Test
+    void aServiceThatRelease010AcceptedIsAccepted() throws HaRefusedException {
+        var rules = "resource-affinity: apart\n\tresources ocf:a,ocf:b\n\taffinity negative\n";
+        var edit =
+                new HaEdit(HaFile.RESOURCES, "ocf: a\n".getBytes(UTF_8), new HaTexts("", rules, "", "", Set.of("n1")));
+        for (var key : Set.of("max_restarts", "Comment", "Group", "group")) {
+            assertThat(edit.update("ocf:a", Map.of(key, "3"))).asString(UTF_8).contains(key + " 3");
+        }
+        assertThat(edit.create("ocf:b", Map.of())).asString(UTF_8).contains("ocf: b");
+        assertThatThrownBy(() -> edit.update("ocf:a", Map.of("max_restart", "11")))
+                .hasMessageContaining("must be 0 to 10");
+        assertThatThrownBy(() -> edit(HaFile.RESOURCES, "").create("vm:100", Map.of("gruop", "g")))
+                .hasMessageContaining("did you mean group?");
+    }
+
+    @Test
     void purgingLeavesNoIdleRule() throws HaRefusedException {
         var rules = HOME + "resource-affinity: two\n\tresources vm:100,vm:101\n\taffinity negative\n\n"
                 + "resource-affinity: three\n\tresources vm:100,vm:101,vm:102\n\taffinity positive\n";

@@ -106,6 +106,28 @@ class ManagerTest {
     }
 
     @Test
+    void aServiceThatWasUnreadableWhenItsNodeFailedMovesOnlyAfterFencing() {
+        runsOn("n2");
+        resources.put(WEB, ResourceConfig.unreadable(WEB, Map.of(), "typo"));
+        assertIs(ServiceState.IGNORED, "n2", "", Set.of(), "typo");
+        is("n2", Presence.MISSING);
+        assertIs(ServiceState.IGNORED, "n2", "", Set.of(), "typo");
+        want(RequestedState.STARTED);
+        assertIs(ServiceState.FENCE, "n2", "", Set.of(), "");
+        claims.clear();
+        assertIs(ServiceState.REQUEST_START, "n1", "", Set.of(), "");
+    }
+
+    @Test
+    void aServiceStaysWhereItRunsWhenItsSectionIsCorrected() {
+        runsOn("n2");
+        resources.put(WEB, ResourceConfig.unreadable(WEB, Map.of(), "typo"));
+        assertIs(ServiceState.IGNORED, "n2", "", Set.of(), "typo");
+        want(RequestedState.STARTED);
+        assertIs(ServiceState.STARTED, "n2", "", Set.of(), "");
+    }
+
+    @Test
     void whoIsBackInTimeGoesOn() {
         runsOn("n2");
         is("n2", Presence.MISSING);
