@@ -29,6 +29,10 @@
       <artifactId>org.quorate.spi</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.osgi</groupId>
+      <artifactId>org.osgi.framework</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.config</artifactId>
     </dependency>

@@ -81,7 +81,7 @@ class DemoApiTest {
                 .hasSize(4)
                 .contains("proxmox-api: demo online true", "cv4pve: false")
                 .anyMatch(line -> line.contains("Error 400") && line.contains("\"vmid\""))
-                .anyMatch(line -> line.startsWith("cv4pve: true demo 400 ") && line.contains("n9"));
+                .anyMatch(line -> line.startsWith("cv4pve: true demo 404 ") && line.contains("n9"));
     }
 
     /**

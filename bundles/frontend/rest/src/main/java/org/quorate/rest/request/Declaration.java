@@ -29,7 +29,7 @@ record Declaration(
         boolean upload,
         boolean open) {
     /** A character needs at most 9 bytes in a form; the rest is room for the names. */
-    private static final int MAX_BYTES_PER_CHAR = 12;
+    private static final int MAX_BYTES_PER_CHAR = 10;
 
     static Declaration of(Method method) {
         var parameters = new TreeMap<String, Rule>();

@@ -85,7 +85,7 @@ public final class TicketResource {
                     @Nullable
                     String otp,
             @FormParam("tfa-challenge")
-                    @Field(value = "the ticket of a reply with NeedTFA", longest = 4096, optional = true)
+                    @Field(value = "the ticket of a reply with NeedTFA", longest = 1024, optional = true)
                     @Nullable
                     String challenge,
             @FormParam("new-format") @Field(value = "ignored", optional = true) @Nullable Boolean newFormat,
