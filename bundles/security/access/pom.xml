@@ -31,6 +31,7 @@
     <dependency>
       <groupId>org.osgi</groupId>
       <artifactId>org.osgi.framework</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
