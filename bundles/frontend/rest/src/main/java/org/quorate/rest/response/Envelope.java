@@ -23,6 +23,15 @@ public final class Envelope implements ContainerResponseFilter {
         if (response.getEntity() instanceof StreamingOutput) {
             return; // a stream has its own format
         }
+        if (!response.hasEntity()) {
+            UnknownRoutes.explain(request, response.getStatus()).ifPresent(unknown -> {
+                response.setStatus(unknown.status());
+                response.setEntity(
+                        new ResponseBody(null, unknown.message(), Map.of()),
+                        new Annotation[0],
+                        MediaType.APPLICATION_JSON_TYPE);
+            });
+        }
         if (!isComplete(response.getEntity())) {
             if (response.getStatus() == Response.Status.NO_CONTENT.getStatusCode()) {
                 response.setStatus(Response.Status.OK.getStatusCode());

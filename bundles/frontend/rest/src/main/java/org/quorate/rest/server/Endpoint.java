@@ -87,6 +87,11 @@ public final class Endpoint implements Invitations {
         return Stream.of(all).map(Place::of).toList();
     }
 
+    /** Returns the port in the endpoint property of an HTTPS server. */
+    static int portOf(@Nullable Object endpoints) {
+        return places(endpoints).getFirst().port();
+    }
+
     /** Of all addresses that it listens on. */
     @Descriptor("Shows the port of the REST API")
     public int port() {

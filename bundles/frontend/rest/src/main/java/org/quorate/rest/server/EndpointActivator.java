@@ -18,16 +18,17 @@ import org.osgi.service.jakartars.whiteboard.JakartarsWhiteboardConstants;
 import org.osgi.service.servlet.runtime.HttpServiceRuntime;
 
 /**
- * Enables the {@link Endpoint} once the API serves requests. The server starts listening before the resources are registered, and returns 404
- * until then.
+ * Enables the {@link Endpoint} once the API serves requests. The server starts listening before the resources are registered, and
+ * {@link StartupGate} refuses requests until then. Each start of the server creates a new instance.
  */
-@Component(immediate = true)
+@Component(service = EndpointActivator.class, immediate = true)
 public final class EndpointActivator {
     private static final String ENDPOINT = Endpoint.class.getName();
 
     private final ComponentContext context;
-    private @Nullable JakartarsServiceRuntime resources;
-    private @Nullable HttpServiceRuntime server;
+    private volatile @Nullable JakartarsServiceRuntime resources;
+    private volatile @Nullable HttpServiceRuntime server;
+    private volatile boolean ready;
 
     /** Creates the activator. */
     @Activate
@@ -59,8 +60,22 @@ public final class EndpointActivator {
         enableIfReady();
     }
 
+    /** Returns whether the routes have become ready. It takes no lock, because the runtimes may hold theirs while they call this class. */
+    boolean isReady() {
+        if (!ready && servesAll()) {
+            ready = true;
+        }
+        return ready;
+    }
+
+    private boolean servesAll() {
+        var whiteboard = resources;
+        var http = server;
+        return whiteboard != null && http != null && hasAll(whiteboard) && isReached(http);
+    }
+
     private void enableIfReady() {
-        if (resources != null && server != null && hasAll(resources) && isReached(server)) {
+        if (isReady()) {
             context.enableComponent(ENDPOINT);
         }
     }

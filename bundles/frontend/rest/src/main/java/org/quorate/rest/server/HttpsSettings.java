@@ -51,6 +51,7 @@ public final class HttpsSettings {
     private static final String LISTEN = "quorate.rest";
 
     private static final String SERVER = "org.apache.felix.http";
+    private static final String PORT = "org.osgi.service.http.port.secure";
     private static final String WHITEBOARD = "JakartarsServletWhiteboardRuntimeComponent";
     private static final String TYPE = "PKCS12";
     private static final int SECRET_BYTES = 24;
@@ -194,7 +195,7 @@ public final class HttpsSettings {
                 false,
                 "org.apache.felix.https.enable",
                 true,
-                "org.osgi.service.http.port.secure",
+                PORT,
                 text.substring(colon + 1),
                 "org.apache.felix.https.keystore",
                 store.toString(),
@@ -221,9 +222,13 @@ public final class HttpsSettings {
             server.put("org.apache.felix.http.host", text.substring(0, colon));
         }
         try (var pause = new WhiteboardPause(context)) {
+            pause.port().ifPresent(port -> server.put(PORT, port.toString())); // port 0 would select another one
             starting = true;
             update(SERVER, server);
             pause.awaitServerStop();
+            // The server replies 404 until its start returns, which would include the slow start of a running
+            // whiteboard.
+            awaitServerStart();
         }
         admin.getFactoryConfiguration(WHITEBOARD, "quorate", "?")
                 .updateIfDifferent(new Hashtable<>(Map.of(

@@ -3,6 +3,7 @@ package org.quorate.rest.server;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -42,6 +43,11 @@ final class WhiteboardPause implements AutoCloseable {
                 LOG.log(Level.WARNING, "cannot stop {0}, so it retains old REST resources: {1}", BUNDLE, e);
             }
         }
+    }
+
+    /** Returns the port of the old server; empty if none was running. */
+    Optional<Integer> port() {
+        return servers.stream().findFirst().map(server -> Endpoint.portOf(server.getProperty("osgi.http.endpoint")));
     }
 
     /** Waits until the old server has stopped, for at most 30 seconds. */

@@ -91,7 +91,9 @@ public final class CertificateCheck implements HealthCheck {
 
     private Optional<Finding> check(String path, boolean clusterWide, Duration notice, Instant now, String remedy) {
         return files.apply(path).flatMap(content -> {
-            var name = "certificate " + path;
+            var name = path.equals(ServerPairs.copyPath(node.get()))
+                    ? "the previous certificate, which is still in use,"
+                    : "certificate " + path;
             var expiry = expiry(path, content).orElse(null);
             if (expiry == null) {
                 return Optional.of(new Finding(Severity.CRITICAL, clusterWide, name + " is invalid", remedy));

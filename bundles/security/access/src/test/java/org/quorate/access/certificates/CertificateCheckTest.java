@@ -44,4 +44,20 @@ class CertificateCheckTest {
         files.put("nodes/n1/pve-ssl.pem", "garbage".getBytes(UTF_8));
         assertThat(after(0)).containsExactly("CRITICAL certificate nodes/n1/pve-ssl.pem is invalid");
     }
+
+    @Test
+    void doesNotNameTheFileOfThePreviousCertificate() throws Exception {
+        var ca = CertificateAuthority.create("test", CREATED);
+        var previous = CertificateAuthority.issue(ca, List.of("n1"), List.of("127.0.0.1"), CREATED);
+        files.put(
+                ServerPairs.copyPath("n1"),
+                (new String(previous.keyFile(), UTF_8) + new String(previous.certificateFile(), UTF_8))
+                        .getBytes(UTF_8));
+        files.put("nodes/n1/pveproxy-ssl.pem", previous.certificateFile());
+        files.put("nodes/n1/pveproxy-ssl.key", ca.keyFile());
+
+        assertThat(after(720))
+                .contains("WARNING the previous certificate, which is still in use, expires on 2028-12-31")
+                .noneMatch(finding -> finding.contains("last.key"));
+    }
 }

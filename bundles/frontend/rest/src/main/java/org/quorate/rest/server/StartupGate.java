@@ -1,0 +1,41 @@
+package org.quorate.rest.server;
+
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.servlet.whiteboard.Preprocessor;
+
+/**
+ * Replies with status 503 to API requests until the routes are ready. Status 404 would tell clients such as Terraform that an object
+ * was deleted. The reply is not JSON, which tells {@code pvesh} that the API has not seen the request and that it can be repeated.
+ */
+@Component(service = Preprocessor.class, immediate = true)
+public final class StartupGate implements Preprocessor {
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL)
+    private volatile @Nullable EndpointActivator routes;
+
+    @Override
+    public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        var current = routes;
+        if (!((HttpServletRequest) request).getRequestURI().startsWith("/api2/")
+                || (current != null && current.isReady())) {
+            chain.doFilter(request, response);
+            return;
+        }
+        var reply = (HttpServletResponse) response;
+        reply.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
+        reply.setHeader("Retry-After", "1");
+        reply.setHeader("Cache-Control", "no-store");
+        reply.setContentType("text/plain;charset=UTF-8");
+        reply.getWriter().write("the API is starting; send the request again\n");
+    }
+}
