@@ -31,6 +31,7 @@ public final class DomainsConfig {
     private final SortedMap<String, Realm> realms = new TreeMap<>();
     private final Map<String, FormatProblem> downgrades = new HashMap<>();
     private final SectionFile file;
+    private final Lines lines;
     private final List<FormatProblem> problems;
 
     private DomainsConfig(byte[] content) {
@@ -39,7 +40,8 @@ public final class DomainsConfig {
         realms.put("pam", new Realm("pam", "pam", Map.of()));
         realms.put("pve", new Realm("pve", "pve", Map.of()));
         file.sections().forEach(section -> realms.put(section.name(), realm(section)));
-        findDowngrades(new Lines(content));
+        lines = new Lines(content);
+        findDowngrades();
     }
 
     /** Parses the file. Pass an empty array if it does not exist. */
@@ -68,9 +70,11 @@ public final class DomainsConfig {
      * @param pluginTypes the realm types that plugins provide, which may have any keys
      */
     public List<FileProblem> check(Collection<String> pluginTypes) {
-        return Stream.concat(
+        return Stream.of(
                         downgrades.values().stream().map(FormatProblem::asError),
+                        IneffectiveFactors.find(file, lines, realms).stream(),
                         DomainsSchema.check(file, pluginTypes).stream())
+                .flatMap(found -> found)
                 .sorted(Comparator.comparingInt(FileProblem::line))
                 .toList();
     }
@@ -100,7 +104,7 @@ public final class DomainsConfig {
                         .orElseGet(() -> !realm.value("secure").equals(Optional.of("1")));
     }
 
-    private void findDowngrades(Lines lines) {
+    private void findDowngrades() {
         var ignoredLines = new HashSet<Integer>();
         problems.forEach(problem -> ignoredLines.add(problem.line()));
         var headers = new TreeMap<Integer, Section>();

@@ -3,11 +3,14 @@ package org.quorate.pve.formats;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.access.Realm;
+import org.quorate.health.Severity;
+import org.quorate.spi.files.FileProblem;
 
 class DomainsConfigTest {
     private static final String HEAD = "ldap: corp\n\tserver1 a\n";
@@ -76,5 +79,49 @@ class DomainsConfigTest {
                         .problems())
                 .hasSize(3)
                 .noneMatch(problem -> problem.toString().contains("hidden"));
+    }
+
+    private static List<FileProblem> critical(String text) {
+        return parse(text).check(List.of("radius")).stream()
+                .filter(problem -> problem.severity() == Severity.CRITICAL)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "pve: pve\n#\n\ttfaa type=oath\n",
+                "\uFEFFpve: pve\r\n#\r\n\tTFA type=oath",
+                "pve: pve\n#\n\t2fa oath\n",
+                "pve: pve\n#\n\tsecond-factor type=oath\n",
+                "pve: pve\n#\n\ttfa=type=oath\n",
+                "pve: pve\n#\n\ttfa\u00A0type=oath\n",
+                "pve: pve\n#\n\ttfa: type=oath\n",
+                "pve: pve\n#\ntfa: oath\n",
+                "pve: pve\n#\ntfa type=oath\n",
+                "pve: pve\n\n\ttfa type=oath\n",
+                "pve: pve\n#\n\ttfa type=oath\n\npve: pve\n",
+                "#\n#\n\ttfa type=oath\npve: pve\n",
+                "pam: pam\n\ttfa type=oath\nPve: pve\n\ttfa type=oath\n",
+            })
+    void anIneffectiveSecondFactorIsCritical(String text) {
+        assertThat(critical(text)).singleElement().satisfies(problem -> {
+            assertThat(problem.line()).isEqualTo(text.startsWith("pam") ? 4 : 3);
+            assertThat(problem.message()).contains("log in with only a password");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "pve: pve\n\ttfa type=oath\n",
+                "pve: pve\n\ttfa type=oath\n\ttfaa type=oath\n",
+                "pve: pve\n#\ttfa type=oath\n\t# tfa type=oath\n",
+                "\uFEFF# tfa type=oath\npve: pve\n",
+                "pve: pve\n\tcomment type=oath comes later\n",
+                "radius: r\n\tmfa push\n",
+            })
+    void anEffectiveOrAbsentSecondFactorIsNotCritical(String text) {
+        assertThat(critical(text)).isEmpty();
     }
 }
