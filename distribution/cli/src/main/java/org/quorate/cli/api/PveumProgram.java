@@ -4,6 +4,7 @@ import static java.util.Map.entry;
 
 import jakarta.json.Json;
 import jakarta.json.JsonValue;
+import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,7 +55,7 @@ public final class PveumProgram {
     public static int run(List<String> line) throws StartException {
         var arguments = new Arguments(NAME, line);
         if (!Help.printIfRequested(arguments, words(arguments), PveumProgram::group)) {
-            run(Session.open(NAME, arguments));
+            run(Session.open(NAME, arguments), System.err);
         }
         return 0;
     }
@@ -77,7 +78,7 @@ public final class PveumProgram {
         return words.size() >= start.size() && words.subList(0, start.size()).equals(start);
     }
 
-    static void run(Session session) throws StartException {
+    static void run(Session session, PrintStream err) throws StartException {
         var arguments = session.arguments();
         var words = words(arguments);
         var command = PveumCommand.ALL.stream()
@@ -104,9 +105,15 @@ public final class PveumProgram {
             }
             default -> {}
         }
+        List<String> warnings = switch (command.name()) {
+            case "acl modify" -> AclWarnings.ofGrant(session, values.getOrDefault("path", ""));
+            case "acl delete" -> AclWarnings.ofRevocation(session, values.getOrDefault("path", ""));
+            default -> List.of();
+        };
         var result = command.name().equals("user tfa delete")
                 ? deleteFactors(session, path)
                 : session.call(command.verb(), path, values);
+        warnings.forEach(warning -> err.println(NAME + ": warning: " + warning));
         if (command.name().endsWith(" permissions") && session.output().isText()) {
             result = privilegeRows(result);
         }

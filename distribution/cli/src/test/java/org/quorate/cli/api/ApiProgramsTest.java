@@ -29,6 +29,7 @@ class ApiProgramsTest {
             """;
 
     private final List<String> requests = new ArrayList<>();
+    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
     private String data = "{}";
 
     private JsonObject send(Verb verb, List<String> path, Map<String, String> parameters) {
@@ -52,7 +53,7 @@ class ApiProgramsTest {
         if (words.getFirst().equals("pvesh")) {
             PveshProgram.run(session);
         } else {
-            PveumProgram.run(session);
+            PveumProgram.run(session, new PrintStream(err, true, UTF_8));
         }
         return out.toString(UTF_8);
     }
@@ -63,7 +64,6 @@ class ApiProgramsTest {
             pvesh --quiet set cluster/options -a -1 --b=-x --c=d=e | PUT cluster/options {a=-1, b=-x, c=d=e}
             pveum user add a@b@pve --password --group g | POST access/users {groups=g, password=typed, userid=a@b@pve}
             pveum aclmod / -user a@pve -role R | PUT access/acl {path=/, roles=R, users=a@pve}
-            pveum acl delete /vms --roles R --groups g | PUT access/acl {delete=1, groups=g, path=/vms, roles=R}
             pveum passwd a@pve | PUT access/password {password=typed, userid=a@pve}
             pveum pool delete a/b | DELETE pools {poolid=a/b}
             pveum user token remove a@pve t | DELETE access/users/a@pve/token/t {}
@@ -154,5 +154,29 @@ class ApiProgramsTest {
     @CsvSource({"8006, 127.0.0.1", "0.0.0.0:1, 127.0.0.1", "[::]:1, [::1]", "fd00::1:1, [fd00::1]", "n1:1, n1"})
     void theClientConnectsWhereTheServerListens(String listen, String host) {
         assertThat(NodeApi.host(listen)).isEqualTo(host);
+    }
+
+    @Test
+    void aRevocationReadsTheAclFirst() throws StartException {
+        run("pveum acl delete /vms --roles R --groups g");
+        assertThat(requests)
+                .containsExactly("GET access/acl {}", "PUT access/acl {delete=1, groups=g, path=/vms, roles=R}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            modify /vm/100 --roles R --users a@pve | path /vm/100 matches nothing built in; did you mean vms?
+            modify /vms/100/ --roles R --users a@pve |
+            modify /backup --roles R --users a@pve |
+            modify /vms --roles R | nothing was changed; give --users, --groups or --tokens
+            delete /storage --roles R --groups g | group g has no ACL entry with role R on /storage, so it was not revoked; see 'pveum acl list'
+            delete /vms --roles R,S --groups g | group g has no ACL entry with role S on /vms, so it was not revoked; see 'pveum acl list'
+            delete //vms/ --role R --group g |
+            """)
+    void anAclChangeWithoutEffectSucceedsWithAWarning(String line, String warning) throws StartException {
+        data = "[{\"path\":\"/vms\",\"type\":\"group\",\"ugid\":\"g\",\"roleid\":\"R\"}]";
+        run("pveum acl " + line);
+        assertThat(requests.getLast()).startsWith("PUT access/acl");
+        assertThat(err.toString(UTF_8)).isEqualTo(warning == null ? "" : "pveum: warning: " + warning + "\n");
     }
 }

@@ -20,6 +20,7 @@ import org.quorate.access.Caller;
 import org.quorate.access.UserConfig;
 import org.quorate.access.UserConfig.Kind;
 import org.quorate.access.UserConfig.Rule;
+import org.quorate.pve.formats.Spelling;
 import org.quorate.rest.accounts.AccountReplies.AclEntry;
 import org.quorate.rest.response.ApiException;
 import org.quorate.spi.rest.Allowed;
@@ -160,7 +161,9 @@ public final class RulesResource {
             List<String> names, String parameter, @Nullable String list, String before, Set<String> known) {
         for (var name : UserConfig.words(list == null ? "" : list)) {
             if (!known.contains(name)) {
-                throw ApiException.invalid(parameter, name + " does not exist");
+                // Only roles are suggested: the caller may not be allowed to list users, groups or tokens.
+                var hint = parameter.equals("roles") ? Spelling.hint(name, known) : "";
+                throw ApiException.invalid(parameter, name + " does not exist" + hint);
             }
             names.add(before + name);
         }

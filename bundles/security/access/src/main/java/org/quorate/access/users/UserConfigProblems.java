@@ -15,6 +15,7 @@ import org.quorate.access.Pool;
 import org.quorate.access.UserConfig;
 import org.quorate.access.UserConfig.Kind;
 import org.quorate.input.Excerpt;
+import org.quorate.pve.formats.AclPaths;
 import org.quorate.pve.formats.InvisibleCharacters;
 import org.quorate.pve.formats.Spelling;
 import org.quorate.spi.files.FileProblem;
@@ -22,10 +23,9 @@ import org.quorate.spi.files.FileProblem;
 /** Checks one version of {@code user.cfg}. Messages quote only names and paths, because other fields may hold second-factor keys. */
 final class UserConfigProblems {
     private static final List<String> TYPES = List.of("user", "token", "group", "role", "pool", "acl");
-    private static final List<String> AREAS = List.of("access", "mapping", "nodes", "pool", "sdn", "storage", "vms");
     private static final Pattern USER = Pattern.compile(UserConfig.ANY_USER_ID);
     private static final Pattern TOKEN = Pattern.compile(UserConfig.ANY_USER_ID + "!" + UserConfig.NAME);
-    private static final Pattern PATH = Pattern.compile("/[^\\s\\p{Z}\\p{C}*,;]*");
+    private static final String POOL_PATH = "/pool/";
     private static final int ACL_FIELDS = 5;
     private static final int MAX_NAME_CHARS = 80;
 
@@ -216,21 +216,12 @@ final class UserConfigProblems {
                         checkExists("role", role, roles, "it grants nothing, but still replaces inherited roles"));
     }
 
-    /** A plugin may use a top-level path of its own, so only a near miss of a built-in one is reported. */
     private void checkPath(String path) {
-        if (!PATH.matcher(path).matches()) {
-            report("path " + quote(path)
-                    + " matches nothing; write an absolute path without wildcards, such as /vms/100"
-                    + InvisibleCharacters.hint(path));
-            return;
-        }
-        var parts = path.substring(1).split("/", 2);
-        if (!AREAS.contains(parts[0]) && Spelling.nearest(parts[0], AREAS).isPresent()) {
-            report("path " + quote(path) + " matches nothing built in" + Spelling.hint(parts[0], AREAS));
-        } else if (parts.length == 2 && parts[0].equals("pool")) {
-            checkExists("pool", parts[1], pools.keySet(), "the ACL entry reaches no member");
-        } else if (parts.length == 2 && parts[0].equals("vms") && !parts[1].matches("[1-9][0-9]{0,8}")) {
-            report("path " + quote(path) + " matches no guest; write /vms/ID with one numeric ID");
+        var problem = AclPaths.problem(path);
+        if (problem.isPresent()) {
+            report("path " + quote(path) + " " + problem.get());
+        } else if (path.startsWith(POOL_PATH)) {
+            checkExists("pool", path.substring(POOL_PATH.length()), pools.keySet(), "the ACL entry reaches no member");
         }
     }
 
