@@ -2,11 +2,13 @@ package org.quorate.cli.cman;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.parsers.SAXParserFactory;
@@ -26,6 +28,7 @@ final class CmanFile extends DefaultHandler2 {
     static final String TEXT = "#text";
 
     private static final int MAX_DEPTH = 100;
+    private static final Pattern PLAIN_TEXT = Pattern.compile("(\\xEF\\xBB\\xBF)?\\s*+[!-~&&[^<]]");
 
     private final String place;
     private final Element document;
@@ -52,7 +55,9 @@ final class CmanFile extends DefaultHandler2 {
             var parser = factory.newSAXParser();
             parser.setProperty("jdk.xml.maxElementDepth", Integer.toString(MAX_DEPTH));
             parser.setProperty("http://xml.org/sax/properties/lexical-handler", handler);
-            parser.parse(new ByteArrayInputStream(LimitedInput.bytes(file)), handler);
+            var content = LimitedInput.bytes(file);
+            requireXml(place, content);
+            parser.parse(new ByteArrayInputStream(content), handler);
         } catch (SAXParseException e) {
             throw StartException.usage(
                     place + "line " + e.getLineNumber() + ": " + Element.quoted(String.valueOf(e.getMessage())));
@@ -70,6 +75,15 @@ final class CmanFile extends DefaultHandler2 {
             throw StartException.usage(place + "found <" + Element.quoted(root.tag()) + ">, must begin with <cluster>");
         }
         return root;
+    }
+
+    /** Refuses a file of another format. Only ASCII is examined, so that the parser still decides about encodings. */
+    private static void requireXml(String place, byte[] content) throws StartException {
+        var text = new String(content, StandardCharsets.ISO_8859_1);
+        if (PLAIN_TEXT.matcher(text).lookingAt() && !text.contains("<cluster")) {
+            throw StartException.usage(place + "this is not a cman cluster.conf, which is XML and begins with <cluster>"
+                    + (text.contains("totem") ? "; a corosync.conf needs no conversion" : ""));
+        }
     }
 
     @Override

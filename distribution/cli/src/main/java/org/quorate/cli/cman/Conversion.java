@@ -32,7 +32,8 @@ public record Conversion(
                             .map(problem -> command + ": " + file + " cannot be converted: " + problem)
                             .toList());
         }
-        var files = new TreeMap<>(FenceMethods.convert(root, membership.nodes(), report));
+        boolean twoNode = cluster.quorum().contains("two_node: 1");
+        var files = new TreeMap<>(FenceMethods.convert(root, membership.nodes(), twoNode, report));
         if (!files.isEmpty() && cluster.quorum().contains("wait_for_all: 0")) {
             report.warn(
                     "with two_node, HA leaves a fenced node off even where cman rebooted it, to prevent a fence loop;"

@@ -25,7 +25,8 @@ final class FenceMethods {
     }
 
     /** Returns the content of the files by their path in the cluster file system. */
-    static Map<String, String> convert(Element cluster, List<Node> nodes, Report report) throws StartException {
+    static Map<String, String> convert(Element cluster, List<Node> nodes, boolean twoNode, Report report)
+            throws StartException {
         var methods = new FenceMethods(report);
         cluster.children("fence_daemon").forEach(Element::visit); // so that its attributes are reported one by one
         for (var list : cluster.children("fencedevices")) {
@@ -48,9 +49,10 @@ final class FenceMethods {
                             : "there is no fence device for ")
                     + String.join(", ", unfenced)
                     + ": after such a node fails, HA recovers its services only when you run 'fence:ack'"
-                    + (nodes.size() == 2
+                    + (twoNode
                             ? ". With two_node, both nodes also stay writable when the network splits. Add devices to ha/fence.cfg"
-                            : ". Add devices to ha/fence.cfg, or configure a watchdog"));
+                            : ". Add devices to ha/fence.cfg"
+                                    + (nodes.size() == 2 ? "" : ", or configure a watchdog")));
         }
         if (!methods.text.isEmpty()) {
             methods.files.put("ha/fence.cfg", methods.text.toString().stripTrailing() + "\n");

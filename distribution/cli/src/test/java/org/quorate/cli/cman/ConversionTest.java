@@ -1,6 +1,7 @@
 package org.quorate.cli.cman;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
 import java.nio.file.Files;
@@ -68,7 +69,8 @@ class ConversionTest {
         assertThat(conversion.warnings())
                 .singleElement()
                 .asString()
-                .contains("two-node cluster without fencing for a, b");
+                .contains("two-node cluster without fencing for a, b")
+                .doesNotContain("two_node");
     }
 
     @Test
@@ -234,5 +236,19 @@ class ConversionTest {
         assertThat(conversion.cluster().text())
                 .contains("consensus: 9000", "link_mode: active", "mcastport: 6809")
                 .doesNotContain("ring1");
+    }
+
+    @Test
+    void twoNodeWithoutFencingWarnsOfTwoWritableNodes() throws Exception {
+        assertThat(cluster("", "", "<cman two_node='1'/>").warnings())
+                .singleElement()
+                .asString()
+                .contains("With two_node, both nodes also stay writable");
+    }
+
+    @Test
+    void aCorosyncConfIsNotACmanFile() {
+        assertThatThrownBy(() -> convert("# comment\ntotem {\n\tversion: 2\n}\n"))
+                .hasMessageContainingAll("not a cman cluster.conf", "a corosync.conf needs no conversion");
     }
 }
