@@ -114,7 +114,8 @@ public final class HaCheck implements HealthCheck {
                         Finding.ofCluster(
                                 Severity.CRITICAL,
                                 name + " is not running" + cause,
-                                "start a node that may run it, end its maintenance, or change ha/rules.cfg");
+                                "start a node that may run it, end its maintenance, or change the service's group in ha/groups.cfg"
+                                        + " or its rules in ha/rules.cfg");
                     case IGNORED -> null;
                     case REQUEST_START, STARTED, REQUEST_STOP, STOPPED, RELOCATE, FREEZE ->
                         cause.isEmpty()
