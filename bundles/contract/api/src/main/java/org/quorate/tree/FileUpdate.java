@@ -12,7 +12,7 @@ final class FileUpdate {
 
     static <E extends Exception> boolean run(ClusterTree tree, String path, FileEdit<E> edit)
             throws E, TreeException, InterruptedException {
-        try (var lock = tree.lock(lockName(path), LOCK_TIMEOUT)) {
+        try (var lock = lock(tree, path)) {
             var current = read(tree, path);
             for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
                 var next = edit.apply(current.clone());
@@ -34,6 +34,14 @@ final class FileUpdate {
                 current = latest;
             }
             throw busy(path, "another writer keeps changing the file without its lock");
+        }
+    }
+
+    private static ClusterLock lock(ClusterTree tree, String path) throws TreeException, InterruptedException {
+        try {
+            return tree.lock(lockName(path), LOCK_TIMEOUT);
+        } catch (TreeException e) {
+            throw e.whileChanging(path);
         }
     }
 

@@ -26,6 +26,16 @@ public final class TreeException extends Exception {
         return new TreeException(error, message, true);
     }
 
+    /**
+     * Returns an exception that names the file being changed and the next step, if this is a refusal for lack of quorum. Returns this
+     * exception otherwise. Use it where the refused operation is only a means, such as taking the file's lock.
+     */
+    public TreeException whileChanging(String path) {
+        return !mayHaveBeenApplied && String.valueOf(getMessage()).endsWith("no quorum")
+                ? new TreeException(error, "cannot change " + path + ": no quorum; run 'pvecm explain' to see why")
+                : this;
+    }
+
     /** Returns the reason as an errno. */
     public TreeError error() {
         return error;

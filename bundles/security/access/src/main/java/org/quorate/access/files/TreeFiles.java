@@ -1,7 +1,9 @@
 package org.quorate.access.files;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Optional;
+import org.quorate.tree.ClusterLock;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
@@ -29,6 +31,15 @@ public final class TreeFiles {
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
                 .map(text -> text.startsWith("\uFEFF") ? text.substring(1) : text)
                 .orElse("");
+    }
+
+    /** Takes a lock in order to change a file. A refusal for lack of quorum names the file. */
+    public ClusterLock lock(String name, Duration timeout, String path) throws TreeException, InterruptedException {
+        try {
+            return tree.lock(name, timeout);
+        } catch (TreeException e) {
+            throw e.whileChanging(path);
+        }
     }
 
     /** Replaces or makes a file, and the folders above it. */

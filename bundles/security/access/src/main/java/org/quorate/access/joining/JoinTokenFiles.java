@@ -55,7 +55,6 @@ public final class JoinTokenFiles implements JoinTokens {
         }
     }
 
-    private final ClusterTree tree;
     private final TreeFiles files;
     private final InstantSource clock;
 
@@ -66,7 +65,6 @@ public final class JoinTokenFiles implements JoinTokens {
     }
 
     JoinTokenFiles(ClusterTree tree, InstantSource clock) {
-        this.tree = tree;
         this.files = new TreeFiles(tree);
         this.clock = clock;
     }
@@ -169,7 +167,7 @@ public final class JoinTokenFiles implements JoinTokens {
 
     /** Edits the file under the cluster-wide lock. */
     private void update(Edit edit) throws AccessRefusedException, InterruptedException {
-        try (var _ = tree.lock(LOCK, PATIENCE)) {
+        try (var _ = files.lock(LOCK, PATIENCE, FILE)) {
             var lines = valid();
             var before = List.copyOf(lines);
             edit.apply(lines);

@@ -31,14 +31,12 @@ public final class SshKeyFiles implements SshKeys {
     private static final Pattern KEY =
             Pattern.compile("(.*\\s)?((?:ssh|ecdsa|sk)-[a-z0-9@.-]+) (AAAA[A-Za-z0-9+/]+=*)(?:\\s.*)?");
 
-    private final ClusterTree tree;
     private final TreeFiles files;
     private final KnownNodes nodes;
 
     /** In the tree of this node. */
     @Activate
     public SshKeyFiles(@Reference ClusterTree tree, @Reference KnownNodes nodes) {
-        this.tree = tree;
         this.files = new TreeFiles(tree);
         this.nodes = nodes;
     }
@@ -51,7 +49,7 @@ public final class SshKeyFiles implements SshKeys {
             known.append("%s %s %s\n".formatted(node, key.group(2), key.group(3)));
         }
         var allowed = keys(users, "user");
-        try (var _ = tree.lock(LOCK, PATIENCE)) {
+        try (var _ = files.lock(LOCK, PATIENCE, AUTHORIZED)) {
             var lines = new ArrayList<>(files.text(AUTHORIZED).lines().toList());
             int added = merge(allowed, "root@" + node, lines);
             if (added > 0) {
@@ -70,7 +68,7 @@ public final class SshKeyFiles implements SshKeys {
 
     @Override
     public int withdraw(String node) throws AccessRefusedException, InterruptedException {
-        try (var _ = tree.lock(LOCK, PATIENCE)) {
+        try (var _ = files.lock(LOCK, PATIENCE, AUTHORIZED)) {
             var lines = files.text(AUTHORIZED).lines().toList();
             var others = lines.stream()
                     .filter(line ->

@@ -66,7 +66,7 @@ public final class AccountFiles implements Accounts {
 
     @Override
     public void change(Change change) throws AccessRefusedException, InterruptedException {
-        try (var _ = tree.lock(LOCK, PATIENCE)) {
+        try (var _ = files.lock(LOCK, PATIENCE, USERS)) {
             var present = present();
             var next = change.of(present);
             if (next != present) {
@@ -114,7 +114,7 @@ public final class AccountFiles implements Accounts {
             throw new AccessRefusedException("there is no token " + token);
         }
         var secret = UUID.randomUUID().toString();
-        try (var _ = tree.lock(LOCK, PATIENCE)) {
+        try (var _ = files.lock(LOCK, PATIENCE, Secrets.FILE)) {
             secrets.set(token, secret);
             return secret;
         } catch (TreeException e) {

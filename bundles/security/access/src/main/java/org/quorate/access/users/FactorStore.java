@@ -36,7 +36,7 @@ final class FactorStore {
     }
 
     ClusterLock lock() throws TreeException, InterruptedException {
-        return tree.lock(AccountFiles.LOCK, LOCK_TIMEOUT);
+        return files.lock(AccountFiles.LOCK, LOCK_TIMEOUT, FactorFile.PATH);
     }
 
     /** Returns the current file. Only a missing file counts as empty. */

@@ -310,7 +310,7 @@ public final class UserDirectory implements AccessControl {
             throw new AccessRefusedException(
                     "a password must have " + SHORTEST_PASSWORD + " to " + LONGEST_PASSWORD + " bytes, not " + length);
         }
-        try (var _ = tree.lock(AccountFiles.LOCK, PATIENCE)) {
+        try (var _ = new TreeFiles(tree).lock(AccountFiles.LOCK, PATIENCE, Passwords.FILE)) {
             passwords.set(user, password);
         } catch (TreeException e) {
             throw new AccessRefusedException(String.valueOf(e.getMessage()));

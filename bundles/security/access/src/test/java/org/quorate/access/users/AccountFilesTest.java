@@ -4,11 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.access.AccessRefusedException;
 import org.quorate.access.UserConfig.Kind;
 import org.quorate.access.files.MemoryTree;
+import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TreeError;
+import org.quorate.tree.TreeException;
 
 class AccountFilesTest {
     private static final String USER = "ann@pve";
@@ -55,5 +60,20 @@ class AccountFilesTest {
                 }))
                 .hasMessage("no");
         assertThat(memory.files()).doesNotContainKeys("user.cfg", "priv/lock/file-user_cfg");
+    }
+
+    @Test
+    void withoutQuorumTheRefusalNamesTheFile() {
+        var tree = (ClusterTree) Proxy.newProxyInstance(
+                ClusterTree.class.getClassLoader(), new Class<?>[] {ClusterTree.class}, (self, method, arguments) -> {
+                    if (method.getName().equals("update")) {
+                        return InvocationHandler.invokeDefault(self, method, arguments);
+                    }
+                    throw new TreeException(TreeError.EACCES, "mkdir priv/lock/file-user_cfg: no quorum");
+                });
+        assertThatThrownBy(() -> new AccountFiles(tree).change(present -> present))
+                .hasMessage("cannot change user.cfg: no quorum; run 'pvecm explain' to see why");
+        assertThatThrownBy(() -> tree.update("storage.cfg", content -> content))
+                .hasMessage("cannot change storage.cfg: no quorum; run 'pvecm explain' to see why");
     }
 }
