@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 /** Builds the picocli models from which help, man pages and completion are generated. */
 final class Help {
     static final String COMMON =
-            "Acts as root@pam for whoever may use the node's shell socket; the node must run with --rest."
+            "Acts as root@pam for anyone who may use the node's shell socket; the node must run with --rest."
                     + " Options are the API's parameters. Give --password without a value: it is prompted for, or read from standard input."
                     + " The exit code is 0 on success, 1 on failure, and 2 for invalid arguments.";
 

@@ -31,8 +31,8 @@ import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
 /**
- * Who may use the shell, which does whatever it is told: users of the cluster who may give themselves every right, with their password and second factor, and
- * {@code root@pam}, also {@code root}, with one of the keys in {@code priv/authorized_keys}. Who comes in, and who does not, is in the cluster log.
+ * Authenticates SSH users: cluster users who can grant themselves every privilege, by password and second factor, and {@code root@pam}
+ * (also {@code root}) by a key in {@code priv/authorized_keys}. Successful and failed logins go to the cluster log.
  */
 @Component(service = Users.class)
 public final class Users implements PasswordAuthenticator, PublickeyAuthenticator, SessionListener {
