@@ -50,7 +50,7 @@ record LibraryNoise(BooleanSupplier stopping) implements Filter {
         if (WHITEBOARD.stream().anyMatch(name::startsWith)) {
             return routine || stopping.getAsBoolean();
         }
-        if (name.equals("stderr")) {
+        if (name.equals("stderr") || name.equals("org.apache.felix.configadmin")) {
             return routine && stopping.getAsBoolean();
         }
         return name.equals(MAC_ADDRESS) || routine && OTHERS.stream().anyMatch(name::startsWith);

@@ -28,7 +28,7 @@ class LocalModeTest {
     static void start() throws Exception {
         node = LocalNode.start(folder, "hp1.example.org");
         sh("mkdir -p nodes/hp1/qemu-server nodes/hp1/lxc nodes/hp1/openvz nodes/hp2/qemu-server nodes/hp2/lxc priv/lock"
-                + " full/sub empty && echo a > file && echo one > nodes/hp1/qemu-server/100.conf"
+                + " full/sub empty && echo a > file && echo name: one > nodes/hp1/qemu-server/100.conf"
                 + " && mkdir priv/lock/held");
     }
 
@@ -102,7 +102,7 @@ class LocalModeTest {
         var ran = node.run(script);
         assertThat(ran.status()).as(script).isNotZero();
         assertThat(ran.output()).as(script).contains(message);
-        assertThat(sh("cat file nodes/hp1/qemu-server/100.conf")).isEqualTo("a\none");
+        assertThat(sh("cat file nodes/hp1/qemu-server/100.conf")).isEqualTo("a\nname: one");
     }
 
     @Test
@@ -113,7 +113,7 @@ class LocalModeTest {
 
     @Test
     void aGuestMigratesByRename() throws Exception {
-        sh("echo x > nodes/hp1/qemu-server/200.conf");
+        sh("echo cores: 1 > nodes/hp1/qemu-server/200.conf");
         assertThat(sh("cat .vmlist")).contains("\"200\": { \"node\": \"hp1\", \"type\": \"qemu\"");
         sh("mv nodes/hp1/qemu-server/200.conf nodes/hp2/lxc/200.conf");
         assertThat(sh("cat .vmlist")).contains("\"200\": { \"node\": \"hp2\", \"type\": \"lxc\"");
