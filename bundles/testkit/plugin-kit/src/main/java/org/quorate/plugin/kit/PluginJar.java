@@ -95,11 +95,14 @@ final class PluginJar {
         Files.move(partial, deploy.resolve(name + ".jar"), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Returns whether the output of {@code bundle:list} shows this version as active. */
+    /** Returns whether the output of {@code bundle:list} shows this version as active, and no longer the one that it replaces. */
     boolean isActiveIn(String bundleList) {
-        return bundleList
+        var rows = bundleList
                 .lines()
-                .anyMatch(line -> List.of(line.split("\\s+")).containsAll(List.of(name, version, "ACTIVE")));
+                .map(line -> List.of(line.split("\\s+")))
+                .filter(row -> row.contains(name))
+                .toList();
+        return !rows.isEmpty() && rows.stream().allMatch(row -> row.containsAll(List.of(version, "ACTIVE")));
     }
 
     @Override
