@@ -3,12 +3,13 @@ package org.quorate.threads;
 import java.time.Duration;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.quorate.node.FatalErrors;
 
 /**
  * Keeps background work from dying silently. Each method logs any exception or error of the work, with its stack trace,
- * and then either continues or stops the node.
+ * and then either continues or stops the node. A wrapped task or loop can be run once.
  */
 public final class Supervised {
     private static final Duration RESTART_DELAY = Duration.ofSeconds(1);
@@ -34,13 +35,13 @@ public final class Supervised {
     /** Wraps a task so that its failure is logged and the calling thread continues. */
     public static Runnable logged(Runnable task) {
         var failures = new FailureLog("the node continues");
-        return () -> {
+        return once(() -> {
             try {
                 task.run();
             } catch (Throwable failure) {
                 failures.report(failure);
             }
-        };
+        });
     }
 
     /**
@@ -53,7 +54,7 @@ public final class Supervised {
 
     static Runnable restarting(Runnable loop, Duration delay) {
         var failures = new FailureLog("the thread restarts");
-        return () -> {
+        return once(() -> {
             while (true) {
                 try {
                     loop.run();
@@ -68,12 +69,12 @@ public final class Supervised {
                     return;
                 }
             }
-        };
+        });
     }
 
     /** Wraps the main loop of a thread whose state cannot be trusted after a failure: the node stops with exit code 1. */
     public static Runnable vital(Runnable loop) {
-        return () -> {
+        return once(() -> {
             try {
                 loop.run();
             } catch (Throwable failure) {
@@ -86,6 +87,21 @@ public final class Supervised {
                             1);
                 }
             }
+        });
+    }
+
+    /**
+     * Drops the work when it starts. A terminated thread keeps its task, and Felix keeps a thread that has lost a race to load a
+     * class; together they would keep the thread's bundle in memory after an update.
+     */
+    private static Runnable once(Runnable work) {
+        var pending = new AtomicReference<@Nullable Runnable>(work);
+        return () -> {
+            var taken = pending.getAndSet(null);
+            if (taken == null) {
+                throw new IllegalStateException("a supervised task can be run only once; wrap it again");
+            }
+            taken.run();
         };
     }
 }

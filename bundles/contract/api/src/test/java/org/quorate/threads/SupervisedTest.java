@@ -3,6 +3,8 @@ package org.quorate.threads;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +13,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -92,6 +95,21 @@ class SupervisedTest {
     void aLoggedTaskReturnsToItsCaller() {
         Supervised.logged(SupervisedTest::fail).run();
         assertThat(log).singleElement().asString().contains("the node continues");
+    }
+
+    @Test
+    void aTerminatedThreadDoesNotKeepItsWorkAlive() throws InterruptedException {
+        for (var wrap :
+                List.<UnaryOperator<Runnable>>of(Supervised::logged, Supervised::restarting, Supervised::vital)) {
+            var done = new CountDownLatch(1);
+            var reference = new WeakReference<>(done);
+            var thread = Thread.ofPlatform().start(wrap.apply(done::countDown));
+            thread.join();
+            done = null;
+            System.gc();
+            assertThat(reference.refersTo(null)).isTrue();
+            Reference.reachabilityFence(thread);
+        }
     }
 
     @Test
