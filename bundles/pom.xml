@@ -50,6 +50,17 @@
     <module>fence/manager</module>
     <module>ha/manager</module>
     <module>ha/ocf</module>
+    <module>fence/redfish</module>
+    <module>quorum/disk</module>
+    <module>storage/drbd</module>
+    <module>security/firewall</module>
+    <module>node/peers</module>
+    <module>storage/volumes</module>
+    <module>storage/replication</module>
+    <module>guest/manager</module>
+    <module>guest/migration</module>
+    <module>guest/qemu</module>
+    <module>guest/lxc</module>
     <module>security/access</module>
     <module>security/ldap</module>
     <module>monitoring/link-matrix</module>

@@ -55,7 +55,15 @@ move "$compat" usr/share/man/man1 "$program"/share/man/man1/pve*
 move "$compat" usr/share/bash-completion/completions "$program"/share/bash-completion/completions/pve* \
     "$program"/share/bash-completion/completions/corosync-*
 mkdir -p "$compat/usr/bin"
-for tool in pvecm pvesh pveum; do
+# These names belong to Proxmox VE, so only quorate-compat, which conflicts with its packages, may install them.
+for tool in qm pct ha-manager; do
+    move "$compat" usr/share/man/man1 "$program/share/man/man1/$tool"*
+    move "$compat" usr/share/bash-completion/completions "$program/share/bash-completion/completions/$tool"
+done
+for tool in qm pct pvesm ha-manager; do
+    ln -s "../lib/quorate/bin/$tool" "$compat/usr/sbin/$tool"
+done
+for tool in pvecm pvenode pvesh pvesr pveum; do
     ln -s "../lib/quorate/bin/$tool" "$compat/usr/bin/$tool"
 done
 for tool in "$program"/bin/corosync-*; do

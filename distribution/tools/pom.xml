@@ -10,7 +10,7 @@
   </parent>
   <artifactId>org.quorate.tools</artifactId>
   <name>Quorate :: tools</name>
-  <description>quorate demo, bench and simulate. A plain jar on the class path, not a bundle.</description>
+  <description>quorate demo, bench, simulate and ha-sim. A plain jar on the class path, not a bundle.</description>
 
   <dependencies>
     <dependency>
@@ -20,6 +20,14 @@
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.simulator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.ha</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.pve.formats</artifactId>
     </dependency>
     <dependency>
       <groupId>org.eclipse.parsson</groupId>

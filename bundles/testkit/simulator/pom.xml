@@ -45,5 +45,10 @@
       <artifactId>org.quorate.conditions</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.quorum.disk</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -6,7 +6,7 @@ import { time, UNKNOWN } from '../text.mjs';
 import { answers } from '../verdict.mjs';
 
 function device(entry) {
-  const state = { true: () => mark(entry.power === 'on' ? 'good' : 'warn', `node is ${entry.power}`), false: () => mark('bad', entry.problem) }[answers(entry)];
+  const state = { true: () => entry.power === 'unknown' ? 'no status query' : mark(entry.power === 'on' ? 'good' : 'warn', `node is ${entry.power}`), false: () => mark('bad', entry.problem) }[answers(entry)];
   return [entry.node, String(entry.level), entry.device, entry.agent, state ? state() : 'not probed yet', time(entry.time)];
 }
 

@@ -12,6 +12,7 @@ import org.quorate.cli.backup.RestoreCommand;
 import org.quorate.cli.client.CorosyncTool;
 import org.quorate.cli.client.CorosyncToolHelp;
 import org.quorate.cli.client.DoctorCommand;
+import org.quorate.cli.client.FirewallProgram;
 import org.quorate.cli.client.PvecmProgram;
 import org.quorate.cli.client.ShellProgram;
 import org.quorate.cli.client.TimelineCommand;
@@ -20,6 +21,7 @@ import org.quorate.cli.migrate.MigrateCommand;
 import org.quorate.cli.netcheck.NetcheckCommand;
 import org.quorate.cli.options.CommandGroup;
 import org.quorate.cli.plugin.PluginProgram;
+import org.quorate.cli.pve.PveProgram;
 import org.quorate.cli.report.ReportCommand;
 import org.quorate.cli.transfer.TransferProgram;
 import org.quorate.launcher.StartException;
@@ -47,9 +49,11 @@ public final class CommandCatalog {
         }
         commands.put("wait-quorate", command("wait-quorate"));
         commands.put("plugin", PluginProgram.group());
+        commands.put("firewall", FirewallProgram.group());
         commands.put("pvecm", PvecmProgram.group());
         commands.put("pvesh", PveshProgram.group());
         commands.put("pveum", PveumProgram.group());
+        PveProgram.NAMES.forEach(name -> commands.put(name, PveProgram.group(name)));
         CorosyncTool.NAMES.forEach(name -> commands.put(name, CorosyncToolHelp.completionSpec(name)));
         for (var name : tools().map(Tools::names).orElse(List.of())) {
             commands.put(name, command(name));

@@ -6,9 +6,11 @@ import java.util.List;
 import org.quorate.cli.api.PveshProgram;
 import org.quorate.cli.api.PveumProgram;
 import org.quorate.cli.client.CorosyncTool;
+import org.quorate.cli.client.FirewallProgram;
 import org.quorate.cli.client.PvecmProgram;
 import org.quorate.cli.options.Commands;
 import org.quorate.cli.plugin.PluginProgram;
+import org.quorate.cli.pve.PveProgram;
 import org.quorate.launcher.StartException;
 
 /** The program {@code quorate}: the first argument is the command. */
@@ -56,8 +58,13 @@ public final class Main {
         String command = arguments.isEmpty() ? "help" : arguments.getFirst();
         List<String> rest = arguments.isEmpty() ? arguments : arguments.subList(1, arguments.size());
         if (rest.equals(List.of("--version"))
-                && (List.of("pvecm", "pvesh", "pveum").contains(command) || CorosyncTool.NAMES.contains(command))) {
+                && (List.of("pvecm", "pvesh", "pveum").contains(command)
+                        || CorosyncTool.NAMES.contains(command)
+                        || PveProgram.NAMES.contains(command))) {
             return new VersionCommand().call();
+        }
+        if (PveProgram.NAMES.contains(command)) {
+            return PveProgram.run(command, rest);
         }
         return switch (command) {
             case "pvecm" -> PvecmProgram.run(rest);
@@ -65,6 +72,7 @@ public final class Main {
             case "pveum" -> PveumProgram.run(rest);
             case "node" -> NodeCommand.run(rest, System.getProperty("quorate.options.file"));
             case "plugin" -> PluginProgram.run(rest);
+            case "firewall" -> FirewallProgram.run(rest);
             case "corosync-cfgtool", "corosync-quorumtool", "corosync-cmapctl" -> CorosyncTool.run(command, rest);
             default -> Commands.run("quorate " + command, CommandCatalog.command(command), rest);
         };

@@ -7,7 +7,7 @@ import org.osgi.framework.Bundle;
 import org.osgi.framework.InvalidSyntaxException;
 
 /**
- * Reads the state of a node from services of {@code org.quorate.node.runtime}. They have JDK types, because the launcher does not share
+ * Reads the state of a node from services of its bundles. They have JDK types, because the launcher does not share
  * classes with bundles.
  *
  * @param mounts whether the node was started with {@code --mount}
@@ -38,6 +38,13 @@ record FrameworkProbe(Bundle framework, boolean mounts) implements NodeProbe {
         return service(Supplier.class, "status")
                 .map(status -> String.valueOf(status.get()))
                 .orElse("running");
+    }
+
+    @Override
+    public String stopWarning() {
+        return service(Supplier.class, "stop-warning")
+                .map(warning -> String.valueOf(warning.get()))
+                .orElse("");
     }
 
     /** Returns empty while the bundle is being replaced. */

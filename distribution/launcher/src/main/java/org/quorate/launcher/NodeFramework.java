@@ -225,14 +225,21 @@ final class NodeFramework {
     boolean stop(Duration bound) {
         try {
             felix.stop();
+            return awaitStop(bound);
+        } catch (BundleException e) {
+            LOG.log(Level.SEVERE, "the OSGi framework failed to stop", e);
+            return false;
+        }
+    }
+
+    /** Returns whether the framework has stopped within the bound. */
+    boolean awaitStop(Duration bound) {
+        try {
             return Thread.ofPlatform()
                     .name("quorate-await-stop")
                     .daemon()
                     .start(Supervised.logged(this::awaitStop))
                     .join(bound);
-        } catch (BundleException e) {
-            LOG.log(Level.SEVERE, "the OSGi framework failed to stop", e);
-            return false;
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;

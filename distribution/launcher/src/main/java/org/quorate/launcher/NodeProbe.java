@@ -13,4 +13,9 @@ interface NodeProbe {
 
     /** Returns one line about quorum and members. */
     String status();
+
+    /** Returns one line if stopping this node ends the quorum of the others; otherwise an empty text. */
+    default String stopWarning() {
+        return "";
+    }
 }

@@ -55,9 +55,21 @@ final class ServiceState {
         sinceNanos = nanos.getAsLong();
     }
 
+    /** Extends the timeout that {@link #stopping} has reported. */
+    synchronized void extend(Duration timeout) {
+        systemd.accept(extension(timeout.plus(EXTENSION)));
+    }
+
     /** Reports that the process will exit within the timeout. Nothing is reported afterwards. */
-    synchronized void stopping(Duration timeout) {
-        send("stopping", List.of("STOPPING=1", extension(timeout.plus(EXTENSION))));
+    void stopping(Duration timeout) {
+        stopping(timeout, "");
+    }
+
+    /** Also appends a warning to the status, unless the warning is empty. */
+    synchronized void stopping(Duration timeout, String warning) {
+        send(
+                warning.isEmpty() ? "stopping" : "stopping. " + warning,
+                List.of("STOPPING=1", extension(timeout.plus(EXTENSION))));
         ending = true;
     }
 

@@ -2,13 +2,23 @@ package org.quorate.launcher;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.quorate.threads.Supervised;
 
 /** SIGTERM and SIGINT stop the node in order, and the process ends with 0 instead of the number of the signal. */
 final class StopSignal {
     /** A node that takes longer is left to its neighbours, who notice that it is gone. Its services may have to be stopped first. */
     private static final Duration BOUND = Duration.ofSeconds(100);
+
+    /** A bundle that is still migrating or stopping guests sets this property to be granted the bound once more. */
+    private static final String POSTPONED = "quorate.stop.postponed";
+
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
     private static final Logger LOG = Logger.getLogger(StopSignal.class.getName());
 
@@ -41,10 +51,32 @@ final class StopSignal {
         }
     }
 
+    /** Probes on another thread, because a node that hangs must still stop. */
+    private static String warning(NodeProbe probe) {
+        var task = new FutureTask<>(probe::stopWarning);
+        Thread.ofPlatform().name("quorate-stop-warning").daemon().start(Supervised.logged(task));
+        try {
+            return task.get(PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.log(Level.FINE, "cannot tell whether this stop ends the quorum", e);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return "";
+    }
+
     private static void stop(NodeFramework framework, HomeLock lock, MountProtection mount, ServiceState service) {
         LOG.info("shutdown requested");
-        service.stopping(BOUND);
+        var warning = warning(framework.probe());
+        if (!warning.isEmpty()) {
+            LOG.warning(warning);
+        }
+        service.stopping(BOUND, warning);
         boolean inOrder = framework.stop(BOUND);
+        while (!inOrder && System.clearProperty(POSTPONED) != null) {
+            service.extend(BOUND);
+            inOrder = framework.awaitStop(BOUND);
+        }
         if (!inOrder) {
             LOG.log(Level.WARNING, "shutdown did not finish within {0} s; terminating the process", BOUND.toSeconds());
         }

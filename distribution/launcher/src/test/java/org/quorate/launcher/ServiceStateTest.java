@@ -105,6 +105,12 @@ class ServiceStateTest {
     }
 
     @Test
+    void aStopThatEndsTheQuorumSaysSoInTheStatus() {
+        state.stopping(Duration.ofSeconds(100), "Stopping n1 ends the quorum.");
+        assertThat(sent).contains("STATUS=stopping. Stopping n1 ends the quorum.");
+    }
+
+    @Test
     void aStatusIsOneLine() {
         node.status = "a\nb";
         state.started(node);

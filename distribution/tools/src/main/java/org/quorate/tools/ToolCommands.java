@@ -6,13 +6,14 @@ import java.util.concurrent.Callable;
 import org.quorate.cli.Tools;
 import org.quorate.tools.bench.BenchCommand;
 import org.quorate.tools.demo.DemoCommand;
+import org.quorate.tools.hasim.HaSimCommand;
 import org.quorate.tools.simulate.SimulateCommand;
 
-/** Adds {@code demo}, {@code bench} and {@code simulate} to {@code quorate}. */
+/** Adds {@code demo}, {@code bench}, {@code simulate} and {@code ha-sim} to {@code quorate}. */
 public final class ToolCommands implements Tools {
     @Override
     public List<String> names() {
-        return List.of("demo", "bench", "simulate");
+        return List.of("demo", "bench", "simulate", "ha-sim");
     }
 
     @Override
@@ -21,6 +22,7 @@ public final class ToolCommands implements Tools {
             case "demo" -> new DemoCommand(distribution);
             case "bench" -> new BenchCommand(distribution);
             case "simulate" -> new SimulateCommand();
+            case "ha-sim" -> new HaSimCommand();
             default -> throw new IllegalArgumentException(name);
         };
     }

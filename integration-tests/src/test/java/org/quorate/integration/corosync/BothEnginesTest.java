@@ -3,8 +3,9 @@ package org.quorate.integration.corosync;
 import org.junit.jupiter.api.Tag;
 import org.quorate.integration.corosync.EngineCluster.Engine;
 
-/** One node has a ring of its own, in which the daemons of the two others are, too. */
+/** One node has a ring of its own, in which the daemons of the two others are, too. {@link DaemonEngineTest} is the short case. */
 @Tag("system")
+@Tag("extended")
 class BothEnginesTest extends EngineContractTest {
     BothEnginesTest() {
         super(Engine.TOTEM, Engine.COROSYNC, Engine.COROSYNC);

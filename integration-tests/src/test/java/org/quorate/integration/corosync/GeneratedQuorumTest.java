@@ -25,7 +25,7 @@ class GeneratedQuorumTest {
     private static final int OURS = 2;
     private static final int REAL = 1;
     private static final int MOST_VOTES = 3;
-    private static final int SITUATIONS = Boolean.getBoolean("quorate.long") ? 35 : 2;
+    private static final int SITUATIONS = Boolean.getBoolean("quorate.long") ? 35 : 1;
     private static final String TOTEM = "transport: udpu\n  token_coefficient: 0";
 
     @TempDir

@@ -32,6 +32,7 @@ class HostNamesTest {
 
     @ParameterizedTest
     @CsvSource({"ipv4, 10.", "ipv6, fd77:", "ipv4-6, 10.", "ipv6-4, fd77:"})
+    @Tag("extended")
     void ofTheAddressesOfANameTheOneThatIsPreferredIsUsed(String version, String prefix) throws Exception {
         try (var cluster = new EngineCluster(folder, Collections.nCopies(COUNT, EngineCluster.Engine.TOTEM))) {
             var network = cluster.network();

@@ -55,6 +55,7 @@ class KnetConformanceTest extends KnetCheckpoints {
     }
 
     @Test
+    @Tag("extended")
     void checkpoint06DataBeginsWithOneWrapsOverZeroAndItsNumberIsAnnounced() throws IOException {
         try (var cluster = cluster(ONE_BY_ONE, 1)) {
             cluster.whole();
@@ -109,6 +110,7 @@ class KnetConformanceTest extends KnetCheckpoints {
     }
 
     @Test
+    @Tag("extended")
     void checkpoint09AProcessThatIsRestartedIsTakenInAgainThoughItsLinksSeemedUpAllTheTime() throws IOException {
         try (var cluster = cluster(KNET + patient(), 1)) {
             cluster.whole();
@@ -136,6 +138,7 @@ class KnetConformanceTest extends KnetCheckpoints {
 
     @ParameterizedTest
     @ValueSource(strings = {"active", "rr"})
+    @Tag("extended")
     void checkpoint10WithTwoLinksInUseAtOnceNothingComesTwice(String mode) throws IOException {
         try (var cluster = cluster(ONE_BY_ONE + "\n  link_mode: " + mode, 2)) {
             cluster.whole();

@@ -164,6 +164,7 @@ class KnetEncryptionTest extends KnetCheckpoints {
 
     /** It has the key and the addresses of the members, and does not know what they answer. */
     @Test
+    @Tag("extended")
     void aCorosyncNodeThatWasRemovedWhileItWasOffIsNamedAndNotHarmed() throws Exception {
         try (var cluster = cluster(ENCRYPTED, 1)) {
             cluster.whole();

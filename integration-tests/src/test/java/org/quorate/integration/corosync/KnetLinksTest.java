@@ -61,6 +61,7 @@ class KnetLinksTest extends KnetCheckpoints {
     }
 
     @Test
+    @Tag("extended")
     void checkpoint13CorosyncHearsFromTheSystemThatOurProcessIsGone() throws IOException {
         try (var cluster = cluster(KNET + patient(), 1)) {
             cluster.whole();
@@ -73,6 +74,7 @@ class KnetLinksTest extends KnetCheckpoints {
     }
 
     @Test
+    @Tag("extended")
     void checkpoint13WeHearFromTheSystemThatItsProcessIsGoneAndOfNobodyElse() throws Exception {
         try (var cluster = cluster(ENCRYPTED + patient(), 1)) {
             cluster.whole();
@@ -157,6 +159,7 @@ class KnetLinksTest extends KnetCheckpoints {
     }
 
     @Test
+    @Tag("extended")
     void checkpoint17OfEightLinksEachCarriesWhenThoseBeforeItAreCut() throws IOException {
         assumeTrue(Network.hasIpv6(), "needs IPv6");
         var totem = new StringBuilder(KNET);

@@ -50,6 +50,7 @@ class MixedQuorumTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
+    @Tag("extended")
     void checkpoint19OfAnEvenSplitTheLowestNodeStaysQuorateWithATieBreaker(int position) throws Exception {
         try (var cluster = cluster(position, "auto_tie_breaker: 1")) {
             for (var victim : List.of(cluster.real(0), cluster.ours())) {

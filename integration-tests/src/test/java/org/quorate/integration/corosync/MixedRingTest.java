@@ -102,6 +102,7 @@ abstract class MixedRingTest {
     }
 
     @Test
+    @Tag("extended")
     void checkpoint04AnIdleRingRotatesOnceInEachHoldTimeAndNobodyGathers() throws Exception {
         var real = cluster.real(0);
         awaitRest();
@@ -124,6 +125,7 @@ abstract class MixedRingTest {
     }
 
     @Test
+    @Tag("extended")
     void checkpoint05ANodeThatIsRestartedAgainAndAgainIsNeverLeftOut() throws Exception {
         long before = sequence();
         for (int i = 0; i < (LONG ? 20 : 3); i++) {

@@ -21,14 +21,20 @@ class CommandAuditTest {
     /** Commands that change nothing, and {@code status:write}, whose only effect is a cluster log entry in the user's name. */
     private static final Set<String> EXEMPT = Set.of("""
             bench:await bench:latency bench:listen bench:throughput
+            drbd:status
             events:timeline
-            health:doctor
+            ha-manager:config ha-manager:groupconfig ha-manager:status health:doctor
+            pvesm:list pvesm:path pvesm:status pvesr:list pvesr:log pvesr:status
+            pct:config pct:list pct:pending pct:status qm:config qm:list qm:pending qm:status quorate:__call
             bundle:list config:plan config:status config:warnings
-            fence:agent fence:agents fence:check fence:history fence:status ha:status ha:types inventory:list node:state plugin:list
+            fence:dry-run fence:limit fence:pending
+            firewall:compile firewall:status
+            fence:agent fence:agents fence:check fence:history fence:status ha:members ha:status ha:types inventory:list node:state plugin:list
             pvecm:apiver pvecm:explain pvecm:leavecheck pvecm:mtunnel pvecm:netcheck pvecm:nodes pvecm:status
-            quorate:__bundles quorate:__commands quorate:__loggers quorate:__tree quorum:status rest:port rest:readaccess ssh:port
+            quorate:__bundles quorate:__commands quorate:__loggers quorate:__tree quorum:impact quorum:status rest:port rest:readaccess ssh:port
             bundle:diag complete:__bundle complete:__node complete:__service log:tail
             settings:__key settings:__pid settings:__value settings:list settings:show
+            sbd:list sbd:status
             ring:links ring:matrix ring:status shell:exit shell:help shell:json
             status:kv status:log status:versions status:write task:list task:log transport:list
             tree:cat tree:conflicts tree:diff tree:history tree:locks tree:ls tree:snapshots tree:stat tree:status tree:sync
@@ -54,8 +60,9 @@ class CommandAuditTest {
 
     private static boolean isAudited(JavaClass type, String name) {
         return type.isAssignableTo(BY_OPTION)
-                || type.getMethods().stream()
-                        .anyMatch(method -> method.getName().equals(name) && method.isAnnotatedWith(AUDITED));
+                || type.getAllMethods().stream()
+                        .anyMatch(method ->
+                                Set.of(name, "execute").contains(method.getName()) && method.isAnnotatedWith(AUDITED));
     }
 
     private static List<Path> classDirectories() throws IOException {

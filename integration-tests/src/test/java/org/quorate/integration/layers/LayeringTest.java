@@ -37,6 +37,7 @@ class LayeringTest {
             "org.quorate.group.corosync..",
             "org.quorate.group.local..",
             "org.quorate.quorum.votes..",
+            "org.quorate.quorum.heuristics..",
             "org.quorate.quorum.qnetd..",
             "org.quorate.status.service..",
             "org.quorate.clusterfs.service..",
@@ -45,6 +46,17 @@ class LayeringTest {
             "org.quorate.history.service..",
             "org.quorate.ha.service..",
             "org.quorate.ha.ocf..",
+            "org.quorate.fence.redfish..",
+            "org.quorate.quorum.disk..",
+            "org.quorate.storage.drbd..",
+            "org.quorate.firewall..",
+            "org.quorate.peers..",
+            "org.quorate.storage.service..",
+            "org.quorate.storage.replication..",
+            "org.quorate.guest.service..",
+            "org.quorate.guest.migration..",
+            "org.quorate.guest.qemu..",
+            "org.quorate.guest.lxc..",
             "org.quorate.fence.service..",
             "org.quorate.fence.exec..",
             "org.quorate.fence.ipmi..",
@@ -114,6 +126,7 @@ class LayeringTest {
                 "org.quorate.netcheck.probe..",
                 "org.quorate.quorum.votes..",
                 "org.quorate.quorum.wire..",
+                "org.quorate.quorum.disk.lease..",
                 "org.quorate.clusterfs.tree..",
                 "org.quorate.clusterfs.wire..",
                 "org.quorate.clusterfs.replica..",
@@ -125,9 +138,12 @@ class LayeringTest {
                 "org.quorate.pve.formats..",
                 "org.quorate.conditions.election..",
                 "org.quorate.plugins.rollout..",
+                "org.quorate.guest.migration.core..",
+                "org.quorate.storage.drbd.core..",
                 "org.quorate.events.causes..",
                 "org.quorate.events.observe..",
                 "org.quorate.config.replicated.trial..",
+                "org.quorate.guest.order..",
                 "org.quorate.ha.config..",
                 "org.quorate.ha.manager..",
                 "org.quorate.ha.control..",
@@ -154,12 +170,12 @@ class LayeringTest {
             case "pve" -> // for the records Realm and FileProblem
                 List.of(core, "org.quorate.access..", "org.quorate.spi.files..", "org.quorate.health..");
             case "fence" -> List.of("org.quorate.fence..", "org.quorate.spi.fence..");
-            case "quorum" -> List.of("org.quorate.quorum.votes..", "org.quorate.quorum.wire..");
+            case "quorum" -> List.of(core, "org.quorate.quorum.votes..", "org.quorate.quorum.wire..");
             default -> List.of(core);
         };
         var allowed = new ArrayList<>(itself);
         allowed.addAll(List.of("java.lang..", "java.util..", "java.nio..", "java.time..", "java.security.."));
-        allowed.addAll(List.of("java.io..", "org.jspecify..", "org.osgi.annotation.."));
+        allowed.addAll(List.of("java.io..", "java.math..", "org.jspecify..", "org.osgi.annotation.."));
         if (core.equals("org.quorate.link..") || core.equals("org.quorate.netcheck.probe..")) {
             allowed.addAll(List.of("java.net..", "javax.crypto.."));
         }
@@ -324,7 +340,25 @@ class LayeringTest {
 
     @Test
     void theToolsUseTheCliAndTheSimulator() {
-        checkProgram("tools", "cli..", "launcher", "config", "simulator..");
+        checkProgram(
+                "tools",
+                "cli..",
+                "launcher",
+                "config",
+                "simulator..",
+                "ha..",
+                "spi.ha",
+                "pve.formats",
+                "tree",
+                "input");
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("org.quorate.tools.hasim")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("org.quorate.ha..", "org.quorate.spi.ha")
+                .because("only ha-sim runs the HA controllers")
+                .check(new ClassFileImporter().importPath(Path.of("../distribution/tools/target/classes")));
     }
 
     @Test

@@ -132,6 +132,7 @@ class ApiLoadTest {
     }
 
     @Test
+    @Tag("extended")
     void eachGetsAnAnswerAndTheRingGoesOn() throws Exception {
         Requires.programs("curl");
         var words = new ArrayList<String>();

@@ -21,6 +21,9 @@ final class ApiQuestions {
     /** Would change the resolver of the machine that runs the test. */
     private static final String DNS = "/nodes/{node}/dns";
 
+    /** Would create and start guests on the machine that runs the test. */
+    private static final String GUESTS = "/nodes/\\{node}/(qemu|lxc|startall|stopall).*";
+
     private static final String FORM = "application/x-www-form-urlencoded";
 
     private static final List<String> VALUES = List.of(
@@ -90,6 +93,9 @@ final class ApiQuestions {
                 }
             });
         }
+        operations.removeIf(operation ->
+                !operation.method().equals("get") && operation.path().matches(GUESTS));
+        operations.removeIf(operation -> operation.path().endsWith("/disarm-ha")); // it would affect other requests
     }
 
     private static Operation operation(String method, String path, JsonObject operation) {

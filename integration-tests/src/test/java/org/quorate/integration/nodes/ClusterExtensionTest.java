@@ -78,6 +78,7 @@ class ClusterExtensionTest {
         final ClusterExtension cluster = ClusterExtension.ofNodes(3).withPlugin(directory.resolve("pinger.jar"));
 
         @Test
+        @Tag("extended")
         void aKilledNodeLeavesAndReturnsWithItsPlugin() throws Exception {
             cluster.node(3).kill();
             cluster.awaitQuorum();

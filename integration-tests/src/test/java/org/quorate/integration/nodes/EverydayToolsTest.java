@@ -113,6 +113,7 @@ class EverydayToolsTest {
     }
 
     @Test
+    @Tag("extended")
     void aRepositoryOfGitWorksAsLongAsItsPacksAreSmall() throws Exception {
         Requires.programs("git");
         node.sh("mkdir git && cd git && git init -q && git config user.name n && git config user.email n@example.org"

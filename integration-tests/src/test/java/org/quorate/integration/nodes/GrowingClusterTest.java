@@ -170,6 +170,7 @@ class GrowingClusterTest {
 
     /** The cluster answers, and then its only node hangs, so that nobody is there to admit the new one. */
     @Test
+    @Tag("extended")
     void aJoinThatReachesNobodyLeavesBothSidesAsTheyWere() throws Exception {
         try (var machines = new BareMachines(folder, NETWORK)) {
             machines.done(1, "create", "deaf", "--name", "n1", "--link0", machines.address(0, 1));

@@ -85,6 +85,7 @@ class LeakTest {
     }
 
     @Test
+    @Tag("extended")
     void aPluginWithBlockedCallbacksLosesItsLockAndWatchWhenItStops() throws Exception {
         var before = measure();
         var jar = TestPlugin.of("com.example.forgetful", "1.0.0", Forgetful.class)
@@ -103,6 +104,7 @@ class LeakTest {
 
     /** Uses a node of its own, because the whiteboard delays the release of other bundles. */
     @Test
+    @Tag("extended")
     void updatesOfTheRestApiAndOfARestPluginLeaveNoClassLoader(@TempDir Path directory) throws Exception {
         var deploy = Files.createDirectories(directory.resolve("home/deploy"));
         TestPlugin.of("com.example.leaks", "1.0.0", LeakProbe.class).write(deploy.resolve("probe.jar"));

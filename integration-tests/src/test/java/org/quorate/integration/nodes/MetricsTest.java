@@ -34,7 +34,7 @@ class MetricsTest {
     private static final Program PROMTOOL = new Program(Path.of("promtool"));
     private static final Pattern NAME = Pattern.compile("\\b((?:quorate|ha_cluster|jvm|process)_[a-z_]*[a-z])\\b");
 
-    /** These need a QDevice, a fence device, a watchdog, a lock, a change of quorum or an hour of uptime. */
+    /** Series that need a device, a watchdog, DRBD, a lock, a replication job, a change of quorum or an hour of uptime. */
     private static final Set<String> CONDITIONAL = Set.of(
             "quorate_peer_authentication_failures_total",
             "quorate_peer_key_mismatch",
@@ -43,7 +43,13 @@ class MetricsTest {
             "quorate_fence_test_success",
             "quorate_fence_test_age_seconds",
             "quorate_watchdog_margin_seconds",
+            "quorate_drbd_connected",
+            "quorate_drbd_split_brain",
             "quorate_lock_held",
+            "quorate_replication_duration_seconds",
+            "quorate_replication_failures",
+            "quorate_replication_last_sync_timestamp_seconds",
+            "quorate_replication_sent_bytes",
             "quorate_store_replica_hash_match",
             "quorate_quorum_seconds_since_change");
 

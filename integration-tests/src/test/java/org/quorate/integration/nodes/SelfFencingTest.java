@@ -166,7 +166,7 @@ class SelfFencingTest {
         for (var service : new String[] {"a", "b", "c"}) {
             Await.until(
                     service + " is removed",
-                    () -> cluster.shell(1, "ha:remove ocf:" + service).output().isBlank());
+                    () -> cluster.shell(1, "ha:remove ocf:" + service).exitCode() == 0);
         }
         for (int node = 1; node <= 3; node++) {
             int index = node;

@@ -33,6 +33,14 @@ final class TestCluster implements AutoCloseable {
         return cluster;
     }
 
+    /** Starts two nodes without mounts. */
+    static TestCluster startTwo(Path folder) throws IOException, InterruptedException {
+        var cluster = new TestCluster(folder);
+        var result = cluster.program.run("demo", "--dir", folder.toString(), "--nodes", "2", "--no-mount", "--detach");
+        assertThat(result.exitCode()).as(result.toString()).isZero();
+        return cluster;
+    }
+
     /** With knet. Each node serves metrics on port 9664 of its address. */
     static TestCluster startWithMetrics(Path folder) throws IOException, InterruptedException {
         var cluster = new TestCluster(folder);

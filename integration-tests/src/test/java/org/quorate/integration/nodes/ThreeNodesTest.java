@@ -220,6 +220,7 @@ class ThreeNodesTest {
     }
 
     @Test
+    @Tag("extended")
     void aNodeWithADamagedDatabaseTakesTheTreeOfTheOthersAndKeepsTheDamagedOne() throws Exception {
         Files.writeString(cluster.file(3, "hello"), "from n3\n");
         cluster.awaitContent(1, "hello", "from n3\n");

@@ -142,7 +142,7 @@ class TwoNodeHaTest {
         awaitStatus(2, suspended);
         assertThat(services.runsOn("a")).isEmpty();
 
-        order(2, "ha:remove ocf:b");
+        Await.match("ocf:b was removed from HA and is stopped", () -> machines.shell(2, "ha:remove ocf:b"));
         order(2, "ha:adopt");
         awaitStatus(2, "ocf:a +started +n2 ");
         assertThat(services.runsOn("a")).containsExactly(2);

@@ -48,7 +48,7 @@ final class Containers implements AutoCloseable {
     private static Path root() {
         var cache = Objects.requireNonNullElse(
                 System.getenv("XDG_CACHE_HOME"), System.getProperty("user.home") + "/.cache");
-        return Path.of(System.getProperty("quorate.rootfs", cache + "/quorate/container-root-1"));
+        return Path.of(System.getProperty("quorate.rootfs", cache + "/quorate/container-root-2"));
     }
 
     /** Returns the directory that every machine sees as {@code /share}. */
@@ -89,6 +89,27 @@ final class Containers implements AutoCloseable {
 
     void powerOff(int machine) {
         attempt(machine, "systemctl poweroff");
+        awaitOff(machine);
+    }
+
+    /** Ends all processes of a running machine at once. */
+    void cutPower(int machine) {
+        Command.of(SCRIPT, "cut-power", directory.toString(), Integer.toString(machine))
+                .output();
+        awaitOff(machine);
+    }
+
+    /** Starts a machine that is off, without waiting for its boot. */
+    void powerOn(int machine) {
+        try {
+            server.getOutputStream().write((machine + "\n").getBytes(UTF_8));
+            server.getOutputStream().flush();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void awaitOff(int machine) {
         Await.until("n" + machine + " is off", () -> Files.notExists(directory.resolve(machine + ".pid")));
     }
 

@@ -4,17 +4,23 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Three containers on which an operator installs the packages and runs a cluster. */
+/** Containers on which an operator installs the packages and runs a cluster. */
 final class PackagedCluster implements AutoCloseable {
     static final List<Integer> ALL = List.of(1, 2, 3);
     static final String PASSWORD = "password of the test";
     static final String APT = "DEBIAN_FRONTEND=noninteractive apt-get -y -q --no-install-recommends ";
 
+    private final List<Integer> numbers;
     private final Containers machines;
 
     PackagedCluster(Path directory) throws IOException {
+        this(directory, ALL.size());
+    }
+
+    PackagedCluster(Path directory, int count) throws IOException {
+        numbers = ALL.subList(0, count);
         Packages.copyTo(directory.resolve("share/first"));
-        machines = new Containers(directory, ALL.size());
+        machines = new Containers(directory, count);
     }
 
     Containers machines() {
@@ -23,7 +29,7 @@ final class PackagedCluster implements AutoCloseable {
 
     /** Installs both packages, and adds the names {@code nN-corosync} for the addresses of the second network. */
     void install() {
-        machines.typeOnEach(ALL, """
+        machines.typeOnEach(numbers, """
                 echo 'root:%s' | chpasswd
                 for n in 1 2 3; do echo "10.10.10.$n n$n-corosync.example.org n$n-corosync"; done >>/etc/hosts
                 mkdir -p /etc/systemd/system/quorate.service.d
@@ -63,7 +69,7 @@ final class PackagedCluster implements AutoCloseable {
 
     /** Prints the journals, for the report of a failed test. */
     void printJournals() {
-        ALL.forEach(machine -> machines.attempt(machine, "journalctl --no-pager -n 150 -u 'quorate*'"));
+        numbers.forEach(machine -> machines.attempt(machine, "journalctl --no-pager -n 150 -u 'quorate*'"));
     }
 
     @Override

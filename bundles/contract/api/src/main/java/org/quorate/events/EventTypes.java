@@ -46,6 +46,9 @@ public final class EventTypes {
     /** This node lost quorum. Data: {@code votes}, {@code needed}. */
     public static final String QUORUM_LOST = "quorum.lost";
 
+    /** The vote of the quorum disk, or its reason, changed. Data: {@code device}, {@code votes}. */
+    public static final String QUORUM_DISK = "quorum.disk";
+
     /**
      * This node began to fence a node. Data: {@code target}, {@code action} (off, reboot or on), {@code member}, whether the target was
      * in the ring.

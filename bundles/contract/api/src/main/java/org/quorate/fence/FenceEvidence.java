@@ -2,7 +2,7 @@ package org.quorate.fence;
 
 /** How the state of a fenced node was established, most reliable first. */
 public enum FenceEvidence {
-    /** A power device reported the node as off, or on. */
+    /** A power device reported the node as off, or on; or an agent proved in another way that the machine has stopped. */
     POWER,
     /** A storage or network device reported the node as isolated, or reconnected. */
     FABRIC,

@@ -26,7 +26,12 @@ public record FencePath(String node, int level, String device, String agent, Opt
     /**
      * The result of a probe.
      *
-     * @param problem why the state is unknown; otherwise empty
+     * @param problem why the probe failed; otherwise empty
      */
-    public record Look(Instant time, Power power, String problem) {}
+    public record Look(Instant time, Power power, String problem) {
+        /** Returns whether the parameters are valid, but the agent has no status query. */
+        public boolean isUntestable() {
+            return power == Power.UNKNOWN && problem.isEmpty();
+        }
+    }
 }

@@ -48,6 +48,14 @@ public interface Fencing {
     /** Returns the latest fencing record of each node, newest first. */
     List<FenceProof> proofs();
 
+    /**
+     * Returns why this node must not start services yet: its access to storage or network has not been restored. Returns an empty string
+     * if it has been, or if no device requires unfencing. Does not block.
+     */
+    default String unfencing() {
+        return "";
+    }
+
     /** Returns the names of the agents on this node, sorted. */
     default List<String> agents() {
         return List.of();

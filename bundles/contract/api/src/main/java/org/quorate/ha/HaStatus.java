@@ -8,9 +8,12 @@ import java.util.List;
  * @param master name of the node that makes HA decisions; empty if no decision has been needed yet
  * @param nodes sorted by name; empty if there is no master
  * @param services sorted by id
- * @param problem why the configuration is not applied; empty if it is applied
+ * @param problem why the configuration is not applied, or the status may be wrong; otherwise empty
  */
 public record HaStatus(String master, List<HaNode> nodes, List<HaService> services, String problem) {
+    /** Begins {@link #problem} while this node has no quorum. */
+    public static final String STALE = "this node has no quorum, so the status is stale: it shows the last known state";
+
     /** Copies the lists. */
     public HaStatus {
         nodes = List.copyOf(nodes);

@@ -1,5 +1,6 @@
 package org.quorate.ha;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -10,6 +11,22 @@ import org.osgi.annotation.versioning.ProviderType;
 public interface HighAvailability {
     /** Returns the state of all services. Does not block and does not need quorum. */
     HaStatus status();
+
+    /** Returns whether the status is current, whether HA is armed, and the moves under way. Does not block. */
+    default HaActivity activity() {
+        return HaActivity.IDLE;
+    }
+
+    /**
+     * Returns whether starts, stops and migrations of a service must go through HA: it is configured, its state is not {@code ignored},
+     * and HA is not disarmed with {@link DisarmMode#IGNORE}. Does not block.
+     */
+    default boolean manages(String service) {
+        var values = configuration().get(service);
+        return values != null
+                && !"ignored".equals(values.get("state"))
+                && activity().disarmMode().orElse(null) != DisarmMode.IGNORE;
+    }
 
     /** Returns the keys and values of each service in {@code ha/resources.cfg}. */
     SortedMap<String, SortedMap<String, String>> configuration();
@@ -34,11 +51,59 @@ public interface HighAvailability {
             throws HaRefusedException, InterruptedException;
 
     /**
-     * Removes a service from {@code ha/resources.cfg}, which stops the service.
+     * Removes a service from {@code ha/resources.cfg}, which stops the service. A guest keeps running.
      *
      * @throws HaRefusedException if the service does not exist, or the file cannot be written
      */
     void remove(String service) throws HaRefusedException, InterruptedException;
+
+    /**
+     * Removes a service from {@code ha/resources.cfg} and leaves it in its current state.
+     *
+     * @throws HaRefusedException if the service does not exist, or the file cannot be written
+     */
+    default void release(String service) throws HaRefusedException, InterruptedException {
+        throw unsupported("remove a service without stopping it");
+    }
+
+    /**
+     * Sets the requested state of a service to {@code stopped}. Returns once the request is submitted to the master.
+     *
+     * @param timeout how long a guest may take to shut down before it is stopped by force; zero stops it at once
+     * @throws HaRefusedException if the service does not exist, or the partition is not quorate
+     */
+    default void stop(String service, Duration timeout) throws HaRefusedException, InterruptedException {
+        configure(service, Map.of("state", "stopped"), false);
+    }
+
+    /**
+     * Requests that a service move to another node: a running virtual machine live, any other service as by {@link #relocate}. Returns
+     * once the request is submitted to the master.
+     *
+     * @throws HaRefusedException if the service may not run on that node, or the partition is not quorate
+     */
+    default void migrate(String service, String node) throws HaRefusedException, InterruptedException {
+        relocate(service, node);
+    }
+
+    /**
+     * Suspends fencing and recovery in the whole cluster and stops the watchdogs, once the moves and recoveries under way have ended.
+     * Returns once the request is submitted to the master.
+     *
+     * @throws HaRefusedException if HA is already disarmed, a node cannot be disarmed, or the partition is not quorate
+     */
+    default void disarm(DisarmMode mode) throws HaRefusedException, InterruptedException {
+        throw unsupported("be disarmed");
+    }
+
+    /**
+     * Resumes HA after {@link #disarm}. Returns once the request is submitted to the master.
+     *
+     * @throws HaRefusedException if the partition is not quorate
+     */
+    default void arm() throws HaRefusedException, InterruptedException {
+        throw unsupported("be disarmed");
+    }
 
     /**
      * Requests that a service be stopped and then started on another node. Returns once the request is submitted to the
@@ -64,6 +129,10 @@ public interface HighAvailability {
      * @throws HaRefusedException if HA is not suspended, or there is no quorum
      */
     default void adopt() throws HaRefusedException, InterruptedException {
-        throw new HaRefusedException("this high availability provider cannot adopt services");
+        throw unsupported("adopt services");
+    }
+
+    private static HaRefusedException unsupported(String action) {
+        return new HaRefusedException("this high availability provider cannot " + action);
     }
 }

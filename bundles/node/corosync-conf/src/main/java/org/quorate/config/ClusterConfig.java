@@ -109,6 +109,8 @@ public record ClusterConfig(
             findings.problem(0, "nodelist", "", message, "add a nodelist with a node section for each machine");
         }
         var quorum = new QuorumReader(document, nodelist, findings).read();
+        QuorumDiskOptions.read(document, nodelist.nodes(), findings);
+        new HeuristicsReader(document, findings).read(quorum);
         var logging = LoggingReader.read(document, findings);
         UnknownKeys.check(document, totem.transport(), findings);
         findings.throwIfAny();

@@ -18,12 +18,14 @@ final class QuorumReader {
     private final Keys quorum;
     private final Keys device;
     private final Keys net;
+    private final boolean hasDisk;
     private final Nodelist nodelist;
 
     QuorumReader(CorosyncConf document, Nodelist nodelist, Findings findings) {
         this.quorum = new Keys("quorum", document.sections("quorum"), findings);
         this.device = new Keys("quorum.device", document.sections("quorum.device"), findings);
         this.net = new Keys("quorum.device.net", document.sections("quorum.device.net"), findings);
+        this.hasDisk = !document.sections(QuorumDiskOptions.SECTION).isEmpty();
         this.nodelist = nodelist;
     }
 
@@ -81,7 +83,9 @@ final class QuorumReader {
                 device.millis("sync_timeout", 1).orElse(30_000),
                 net());
         if (read.model().isEmpty()) {
-            device.warning("model", "is missing, so that the device is not used", "add \"model: net\"");
+            if (!hasDisk) { // the setup of a quorum disk adds the model last
+                device.warning("model", "is missing, so that the device is not used", "add \"model: net\"");
+            }
             return Optional.empty();
         }
         return Optional.of(read);

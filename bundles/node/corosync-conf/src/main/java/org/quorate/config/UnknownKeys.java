@@ -49,10 +49,10 @@ final class UnknownKeys {
             "totem", words("interface"),
             "nodelist", words("node"),
             "quorum", words("device"),
-            "quorum.device", words("net heuristics"));
+            "quorum.device", words("net disk heuristics"));
 
     private static final List<String> UNAPPLIED = words("""
-            quorum.device.heuristics.mode quorum.device.master_wins quorum.device.net.connect_timeout quorum.device.net.force_ip_version
+            quorum.device.master_wins quorum.device.net.connect_timeout quorum.device.net.force_ip_version
             """);
 
     private UnknownKeys() {}

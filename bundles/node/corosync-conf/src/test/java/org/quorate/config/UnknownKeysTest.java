@@ -30,12 +30,12 @@ class UnknownKeysTest {
     }
 
     @Test
-    void heuristicsAreReportedUnlessTheyAreOff() throws ConfigurationException {
-        var text = "quorum {\ndevice {\nheuristics {\nmode: %s\n}\n}\n}\n";
+    void anUnappliedKeyIsReportedUnlessItIsOff() throws ConfigurationException {
+        var text = "quorum {\ndevice {\nmaster_wins: %s\n}\n}\n";
         assertThat(warnings(text.formatted("on")))
                 .singleElement()
                 .asString()
-                .startsWith("f:4: quorum.device.heuristics.mode: is ignored");
+                .startsWith("f:3: quorum.device.master_wins: is ignored");
         assertThat(warnings(text.formatted("off"))).isEmpty();
     }
 

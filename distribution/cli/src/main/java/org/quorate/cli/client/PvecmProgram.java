@@ -34,6 +34,7 @@ public final class PvecmProgram {
             "sshsetup",
             "mtunnel",
             "qdevice",
+            "qdisk",
             "apiver",
             "help");
 
@@ -97,6 +98,7 @@ public final class PvecmProgram {
             case "sshkeys" -> new SshKeysProgram();
             case "sshsetup" -> new SshSetupCommand();
             case "qdevice" -> new QDeviceProgram();
+            case "qdisk" -> new QdiskCommand();
             case "mtunnel" -> new TunnelProgram();
             case "keygen" -> new KeygenCommand();
             case "apiver" -> new ApiVersionCommand();

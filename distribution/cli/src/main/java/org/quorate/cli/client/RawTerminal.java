@@ -14,10 +14,10 @@ import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 
 /**
- * The terminal of this process in raw mode; the node does the line editing. JLine restores the previous settings on close and at JVM
+ * The terminal of this process in raw mode; the peer does the line editing. JLine restores the previous settings on close and at JVM
  * shutdown.
  */
-final class RawTerminal implements AutoCloseable {
+public final class RawTerminal implements AutoCloseable {
     private final Terminal terminal;
 
     private RawTerminal(Terminal terminal) {
@@ -27,7 +27,8 @@ final class RawTerminal implements AutoCloseable {
     /** The size in characters; 0 if unknown. */
     record Window(int columns, int rows) {}
 
-    static RawTerminal enter() throws IOException {
+    /** Puts the terminal into raw mode. JLine must be on the class path. */
+    public static RawTerminal enter() throws IOException {
         try {
             // The FFM provider resets the line speed to 0, which hangs up a serial console.
             // Only the node interprets $TERM. A built-in type avoids running infocmp, and allows raw mode with
@@ -42,7 +43,8 @@ final class RawTerminal implements AutoCloseable {
             terminal.setAttributes(raw(terminal.getAttributes()));
             return new RawTerminal(terminal);
         } catch (IllegalStateException | IOError e) {
-            throw new IOException("cannot put the terminal into raw mode; use -c COMMAND instead", e);
+            throw new IOException(
+                    "cannot put the terminal into raw mode; use piped input, or -c COMMAND for the shell", e);
         }
     }
 

@@ -24,9 +24,20 @@ abstract class RemoteCommand implements Callable<Integer> {
         return common.json() ? jsonCommand() : shellCommand().toString();
     }
 
+    /** Returns whether the operator is asked at a terminal if the command endangers the quorum. */
+    boolean asksFirst() {
+        return false;
+    }
+
+    private String confirmedCommandLine() throws StartException {
+        var statement = shellCommand().toString();
+        var confirmed = QuorumQuestion.confirmed(common.home(), statement);
+        return common.json() ? CommandClient.json(confirmed) : confirmed;
+    }
+
     @Override
     public final Integer call() throws StartException {
-        var command = commandLine();
+        var command = asksFirst() ? confirmedCommandLine() : commandLine();
         return CommandClient.run(
                 common.home(),
                 command,

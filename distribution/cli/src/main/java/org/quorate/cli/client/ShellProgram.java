@@ -39,7 +39,9 @@ public final class ShellProgram implements Callable<Integer> {
     @Override
     public Integer call() throws StartException {
         var home = HomeOption.resolve("quorate shell", givenHome);
-        var command = Optional.ofNullable(commandText);
+        var command = commandText == null
+                ? Optional.<String>empty()
+                : Optional.of(QuorumQuestion.confirmed(home, commandText));
         if (json) {
             command = Optional.of(CommandClient.json(command.orElseThrow(() ->
                     StartException.usage("quorate shell: --json requires -c; inside the shell, use json (COMMAND)"))));

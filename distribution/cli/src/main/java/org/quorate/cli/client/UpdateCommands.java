@@ -13,10 +13,22 @@ import picocli.CommandLine.Parameters;
 final class UpdateCommands {
     private UpdateCommands() {}
 
+    /** A command that can endanger the quorum. */
+    abstract static class Guarded extends RemoteCommand {
+        @Option(names = "--yes", description = "Do not ask for confirmation at a terminal.")
+        private boolean yes;
+
+        @Override
+        final boolean asksFirst() {
+            return !yes;
+        }
+    }
+
     @Command(
             header = "Set the expected votes of this partition.",
-            description = "The value applies until more votes are present or the nodes restart.")
-    static final class Expected extends RemoteCommand {
+            description =
+                    "The value applies until more votes are present or the nodes restart. At a terminal, the command asks first if the quorum device votes for another partition.")
+    static final class Expected extends Guarded {
         @Parameters(index = "0", paramLabel = "VOTES", description = "The number of votes to expect.")
         private String votes = "";
 
@@ -133,7 +145,7 @@ final class UpdateCommands {
     }
 
     @Command(header = "Remove a node from the cluster permanently.")
-    static final class DeleteNode extends RemoteCommand {
+    static final class DeleteNode extends Guarded {
         @Parameters(index = "0", paramLabel = "NODE", description = "The node to remove.")
         private String node = "";
 

@@ -14,6 +14,8 @@ import org.quorate.launcher.StartException;
  * because the order of those lines is the order of the levels, and cman ordered the methods for each node.
  */
 final class FenceMethods {
+    private static final String KDUMP = "fence_kdump";
+
     private final Report report;
     private final Map<String, Element> definitions = new HashMap<>();
     private final Names names = new Names();
@@ -60,7 +62,7 @@ final class FenceMethods {
         return methods.files;
     }
 
-    /** Returns whether the node has a level. */
+    /** Returns whether the node has a level that works without a crash kernel. */
     private boolean addNode(Node node) throws StartException {
         var levels = new ArrayList<List<FenceDevice>>();
         for (var fence : node.element().children("fence")) {
@@ -87,7 +89,9 @@ final class FenceMethods {
         }
         var unfenced = unfence(node, levels);
         levels.forEach(level -> addLevel(node, level, unfenced));
-        return !levels.isEmpty();
+        return levels.stream()
+                .anyMatch(level ->
+                        level.stream().noneMatch(device -> device.agent().equals(KDUMP)));
     }
 
     /** A method is converted completely or not at all: the rest of it could leave a power supply on. */
@@ -104,9 +108,6 @@ final class FenceMethods {
             }
             if (definition.peek("agent").matches("fence_(ack_)?manual")) {
                 return Optional.of("manual fencing needs no device, only 'fence:ack'");
-            }
-            if (definition.peek("agent").equals("fence_kdump")) {
-                return Optional.of("fence_kdump cannot report that a node is off, so a crash dump may be cut short");
             }
         }
         return Optional.empty();
@@ -138,10 +139,6 @@ final class FenceMethods {
                                     + " uses this device, so nothing unfences the node on it");
                 } else {
                     unfenced.add(device);
-                    report.warn(
-                            unfence,
-                            "unfencing is not automatic; run 'fence:on " + node.name()
-                                    + "' before the node first uses its storage, and after each fencing");
                 }
             }
         }
@@ -163,9 +160,16 @@ final class FenceMethods {
             if (device.agent().equals("fence_scsi") && !parameters.containsKey("key")) {
                 parameters.putIfAbsent("plug", node.address()); // cman passed the name of the node to every agent
             }
+            if (device.agent().equals(KDUMP)) {
+                parameters.putIfAbsent("nodename", node.address());
+            }
             boolean onAgain = devices.stream().anyMatch(other -> other.switchesOn() && other.isSameOutlet(device));
-            if (!onAgain && (device.switchesOff() || unfenced.stream().anyMatch(device::isSameOutlet))) {
+            boolean unfences = unfenced.stream().anyMatch(device::isSameOutlet);
+            if (!onAgain && (device.switchesOff() || unfences)) {
                 parameters.put("action", "off");
+            }
+            if (unfences) {
+                parameters.put("unfence", "1");
             }
             text.append("device ").append(name).append(' ').append(device.agent());
             parameters.forEach(

@@ -113,10 +113,21 @@ final class Membership {
     private List<String> quorum() throws StartException {
         int votes = nodes.stream().mapToInt(Node::votes).sum();
         var disks = cluster.children("quorumd");
-        var lines = List.<String>of();
+        var lines = disks.isEmpty() ? List.<String>of() : QuorumDisk.convert(disks.getFirst(), nodes, report);
+        disks.stream().skip(1).forEach(disk -> report.omit(disk, "a cluster has only one quorum disk"));
+        boolean hasDisk = !lines.isEmpty();
         for (var cman : cluster.children("cman")) {
             int expected = cman.number("expected_votes", 0, 1, MAX_NUMBER);
             boolean twoNode = cman.flag("two_node", false);
+            if (hasDisk) {
+                if (twoNode) {
+                    report.omit(cman, "two_node", "the quorum disk decides between the nodes");
+                }
+                if (expected > 0 && expected != votes + 1) {
+                    report.omit(cman, "expected_votes", "the nodes and the disk have " + (votes + 1) + " votes");
+                }
+                continue;
+            }
             if (twoNode && nodes.size() == 2) {
                 // One of two was enough for cman from the start, without having seen the other.
                 lines = List.of("two_node: 1", "wait_for_all: 0");
@@ -139,15 +150,6 @@ final class Membership {
                                     + " votes; remove it from corosync.conf unless that is intended");
                 }
             }
-        }
-        for (var disk : disks) {
-            report.omit(
-                    disk,
-                    "quorum disks and their heuristics are not supported, so only the nodes vote"
-                            + (nodes.size() == 2 && lines.isEmpty()
-                                    ? ", and the failure of one node can cost quorum"
-                                    : "")
-                            + "; add a QDevice with 'pvecm qdevice setup' to replace the disk");
         }
         return lines;
     }

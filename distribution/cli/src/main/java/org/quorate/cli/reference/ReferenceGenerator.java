@@ -3,6 +3,7 @@ package org.quorate.cli.reference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.quorate.cli.CommandCatalog;
 import org.quorate.cli.api.PveshProgram;
@@ -10,7 +11,9 @@ import org.quorate.cli.api.PveumProgram;
 import org.quorate.cli.client.CorosyncTool;
 import org.quorate.cli.client.CorosyncToolHelp;
 import org.quorate.cli.client.PvecmProgram;
+import org.quorate.cli.options.CommandGroup;
 import org.quorate.cli.options.Commands;
+import org.quorate.cli.pve.PveProgram;
 import org.quorate.launcher.StartException;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -28,16 +31,17 @@ public final class ReferenceGenerator {
     public static void generate(Path share) throws IOException, StartException {
         var pages = Files.createDirectories(share.resolve("man/man1"));
         var completions = Files.createDirectories(share.resolve("bash-completion/completions"));
-        for (var program : List.of(
-                CommandCatalog.group().model(),
-                PvecmProgram.group().model(),
-                PveshProgram.group().model(),
-                PveumProgram.group().model())) {
+        var groups = new ArrayList<>(List.of(PvecmProgram.group(), PveshProgram.group(), PveumProgram.group()));
+        PveProgram.NAMES.forEach(name -> groups.add(PveProgram.group(name)));
+        var programs = groups.stream().map(CommandGroup::name).toList();
+        groups.add(CommandCatalog.group());
+        for (var group : groups) {
+            var program = group.model();
             writeCompletion(completions, program);
             writePage(pages, program);
             for (var command : program.getSubcommands().values()) {
-                // pvecm, pvesh and pveum have pages under their own names, and the corosync tools keep corosync's help.
-                if (!List.of("pvecm", "pvesh", "pveum").contains(command.getCommandName())
+                // Proxmox VE's programs have pages under their own names, and the corosync tools keep corosync's help.
+                if (!programs.contains(command.getCommandName())
                         && !CorosyncTool.NAMES.contains(command.getCommandName())) {
                     writePages(pages, command);
                 }

@@ -92,7 +92,7 @@ final class Configuration {
             }
         } else if (path.equals("corosync.conf")) {
             files.put("cluster/" + path, filter.corosync(text));
-        } else if (path.equals("ha/fence.cfg")) {
+        } else if (path.equals("ha/fence.cfg") || path.equals("ha/fence.cfg.new")) {
             files.put("cluster/" + path, filter.fence(text));
         } else if (SECTIONS.matcher(path).matches()) {
             files.put("cluster/" + path, filter.sections(text));

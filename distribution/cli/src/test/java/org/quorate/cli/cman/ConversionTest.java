@@ -10,6 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.HeuristicsOptions;
+import org.quorate.config.QuorumDiskOptions;
 
 class ConversionTest {
     private static final String QUORUM_DISK = """
@@ -58,19 +61,64 @@ class ConversionTest {
                 .containsOnly(entry(
                         "ha/resources.cfg",
                         "ocf: frontip\n\tagent heartbeat:IPaddr2\n\tip 192.0.2.10\n\tstate started\n"));
-        assertThat(conversion.omissions())
+        assertThat(conversion.omissions()).isEmpty();
+        assertThat(conversion.warnings())
                 .satisfiesExactly(
                         text -> assertThat(text)
-                                .isEqualTo(
-                                        "line 3: expected_votes of <cman>: the cluster expects the 2 votes of its nodes"),
-                        text -> assertThat(text)
                                 .startsWith("line 4: <quorumd>: ")
-                                .contains("can cost quorum", "QDevice"));
-        assertThat(conversion.warnings())
-                .singleElement()
-                .asString()
-                .contains("two-node cluster without fencing for a, b")
+                                .contains("pvecm qdisk setup"),
+                        text -> assertThat(text)
+                                .contains("two-node cluster without fencing for a, b")
+                                .doesNotContain("two_node"));
+        var disk = QuorumDiskOptions.of(parsed(conversion)).orElseThrow();
+        assertThat(disk.votes()).isTrue();
+        assertThat(disk.label()).contains("shopdisk");
+        assertThat(disk.timeoutMillis()).isEqualTo(10_000);
+    }
+
+    private static ClusterConfig parsed(Conversion conversion) throws Exception {
+        return ClusterConfig.parse(conversion.cluster().text(), "corosync.conf");
+    }
+
+    @Test
+    void aHeuristicRunsInAShellAndTheDiskReplacesTwoNode() throws Exception {
+        var conversion = cluster("", "", """
+                <cman two_node="1"/><quorumd device="/dev/sdq" votes="3" interval="2" tko="4">
+                <heuristic program='ping -c1 "$GW" | grep \\\\. # x' interval="5"/></quorumd>""");
+        assertThat(conversion.cluster().text())
+                .contains("device: /dev/sdq", "timeout: 8000", "interval: 5000")
                 .doesNotContain("two_node");
+        assertThat(HeuristicsOptions.of(parsed(conversion))
+                        .commands()
+                        .getFirst()
+                        .arguments())
+                .containsExactly("/bin/sh", "-c", "ping -c1 \"$GW\" | grep \\\\. # x");
+        assertThat(conversion.omissions())
+                .satisfiesExactly(
+                        text -> assertThat(text).contains("votes of <quorumd>"),
+                        text -> assertThat(text).contains("two_node of <cman>"));
+    }
+
+    @Test
+    void heuristicsOfWhichOneSufficesAreReported() throws Exception {
+        var conversion =
+                cluster("", "", "<quorumd label='q'><heuristic program='a'/>\n<heuristic program='b'/></quorumd>");
+        assertThat(conversion.cluster().text()).contains("label: q").doesNotContain("heuristics");
+        assertThat(conversion.omissions()).hasSize(2).allMatch(text -> text.contains("scores are not supported"));
+    }
+
+    @Test
+    void aQuorumDiskIsOmittedWithAnOddNumberOfVotes() throws Exception {
+        var conversion = convert(QUORUM_DISK.replace("votes=\"1\" nodeid=\"2\"", "votes=\"2\" nodeid=\"2\""));
+        assertThat(conversion.cluster().text()).doesNotContain("device");
+        assertThat(conversion.omissions()).anyMatch(text -> text.contains("only the nodes vote"));
+    }
+
+    @Test
+    void highNodeIdsGetSlots() throws Exception {
+        var conversion = convert(QUORUM_DISK.replace("nodeid=\"1\"", "nodeid=\"100\""));
+        assertThat(QuorumDiskOptions.of(parsed(conversion)).orElseThrow().slots())
+                .containsOnly(entry(100, 1), entry(2, 2));
     }
 
     @Test
@@ -148,7 +196,19 @@ class ConversionTest {
     }
 
     @Test
-    void aDeviceThatUnfencesLeavesTheNodeCutOff() throws Exception {
+    void kdumpGetsTheAddressOfTheNodeAndIsNotEnoughAlone() throws Exception {
+        var dump = "<method><device name='dump'/></method>";
+        var conversion = cluster(
+                "<fence>" + dump + "<method><device name='box'/></method></fence>",
+                "<fence>" + dump + "</fence>",
+                "<fencedevices><fencedevice name='dump' agent='fence_kdump'/><fencedevice name='box' agent='fence_dummy'/></fencedevices>");
+        assertThat(conversion.files().get("ha/fence.cfg"))
+                .startsWith("device a-dump fence_kdump nodename=a.example.org\nconnect a-dump node=a\n");
+        assertThat(conversion.warnings()).singleElement().asString().contains("without fencing for b:");
+    }
+
+    @Test
+    void aDeviceThatUnfencesLeavesTheNodeCutOffUntilItStarts() throws Exception {
         var conversion = cluster(
                 "<fence><method name='1'><device name='san'/></method></fence><unfence><device name='san' action='on'/></unfence>",
                 "<unfence><device name='san' action='on'/></unfence>",
@@ -156,8 +216,8 @@ class ConversionTest {
         assertThat(conversion.files())
                 .containsOnly(entry(
                         "ha/fence.cfg",
-                        "device a-san fence_scsi action=off plug=a.example.org\nconnect a-san node=a\n"));
-        assertThat(conversion.warnings().getFirst()).contains("unfencing is not automatic", "'fence:on a'");
+                        "device a-san fence_scsi action=off plug=a.example.org unfence=1\nconnect a-san node=a\n"));
+        assertThat(conversion.warnings()).singleElement().asString().contains("without fencing for b:");
         assertThat(conversion.omissions()).singleElement().asString().contains("no fence method of b");
     }
 

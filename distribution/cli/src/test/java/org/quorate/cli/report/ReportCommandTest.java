@@ -48,6 +48,7 @@ class ReportCommandTest {
                         device bmc fence_ipmilan ip=10.0.0.12 password="ZQfence ZQword" p=ZQflag # ZQtrailing
                         connect bmc node=n2 passwd=ZQ1
                         """,
+                        "ha/fence.cfg.new", "device bmc fence_ipmilan password=ZQstaged\n",
                         "ha/resources.cfg",
                                 "ocf: web\n\tagent heartbeat:mysql\n\tdsn ZQoption\n\tip 10.0.0.5\nZQstray\n",
                         "nodes/n1/lrm_status", "{\"problem\":\"cannot use ZQoption\"}",
@@ -60,7 +61,7 @@ class ReportCommandTest {
         var encoded = Base64.getEncoder().encodeToString("ZQ pw&file".getBytes(UTF_8));
         var leaks =
                 "link 0 to 10.0.0.5 is down; ZQinline ZQauthkey ZQplugin ZQ\"quoted ZQ\\\"quoted ZQüni 987654321 ZQdeployed"
-                        + " ZQfence ZQword ZQflag ZQ1 xZQoptionx ZQshared ZQ pw&file ZQ+pw%26file " + encoded
+                        + " ZQfence ZQword ZQflag ZQstaged ZQ1 xZQoptionx ZQshared ZQ pw&file ZQ+pw%26file " + encoded
                         + " ZQ345678-1234-1234-1234-123456789abc ZQAAAAAAAAAAAAAAAAAAAA\n";
         for (var log : new String[] {"quorate.log", "quorate.log.1", "events/events.jsonl"}) {
             write(home.resolve("log/" + log), leaks);

@@ -43,22 +43,39 @@ record DemoCluster(Path directory, List<DemoNode> nodes, String net, boolean fre
         }
         var cluster = Files.exists(new DemoNode(directory, 1).config()) ? reuse(options) : create(options);
         for (var node : cluster.nodes()) {
-            writeSettings(node);
+            writeSettings(node, options.guests());
         }
         return cluster;
     }
 
-    /** Keeps the demo's API from changing the DNS servers of this machine. Existing settings are left alone. */
-    private static void writeSettings(DemoNode node) throws StartException {
+    /** Keeps the demo away from this machine's DNS servers and {@code /var/lib/vz}. Existing settings are left alone. */
+    private static void writeSettings(DemoNode node, boolean guests) throws StartException {
         var settings = node.config().resolveSibling("quorate.json");
         var resolver = settings.resolveSibling("resolv.conf").toAbsolutePath().toString();
         try {
             if (!Files.exists(settings)) {
                 Files.writeString(
                         settings,
-                        JsonOutput.object(json -> json.writeStartObject("org.quorate.rest.host")
-                                        .write("resolv.conf", resolver)
-                                        .writeEnd())
+                        JsonOutput.object(json -> {
+                                    json.writeStartObject("org.quorate.rest.host")
+                                            .write("resolv.conf", resolver)
+                                            .writeEnd();
+                                    json.writeStartObject("org.quorate.storage")
+                                            .write("local.path", "storage")
+                                            .writeEnd();
+                                    if (guests) {
+                                        json.writeStartObject("org.quorate.fence.exec")
+                                                .write(
+                                                        "folder",
+                                                        node.directory()
+                                                                .resolve("agents")
+                                                                .toString())
+                                                .writeEnd();
+                                        json.writeStartObject("org.quorate.ha")
+                                                .write("fence.delay.seconds", GuestTour.FENCE_DELAY_SECONDS)
+                                                .writeEnd();
+                                    }
+                                })
                                 + "\n");
             }
         } catch (IOException e) {
@@ -132,7 +149,7 @@ record DemoCluster(Path directory, List<DemoNode> nodes, String net, boolean fre
         return directory.resolve("corosync.conf");
     }
 
-    /** Stops all nodes, removes stale mounts and returns any problems. */
+    /** Stops all nodes and their guests, removes stale mounts and returns any problems. */
     List<String> stop() throws InterruptedException {
         var running = new ArrayList<ProcessHandle>();
         nodes.forEach(node -> node.process().ifPresent(running::add));
@@ -149,6 +166,7 @@ record DemoCluster(Path directory, List<DemoNode> nodes, String net, boolean fre
             });
         }
         for (DemoNode node : nodes) {
+            problems.addAll(DemoGuests.stop(node));
             if (!Mounts.unmount(node.mount())) {
                 problems.add(node.mount() + " is still mounted; try 'umount -l " + node.mount() + "'");
             }

@@ -54,10 +54,15 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(names = "--metrics", description = "Serve metrics on port " + DemoMetrics.PORT + " of each node's address.")
     private boolean metrics;
 
+    @Option(
+            names = "--guests",
+            description = "In a new demo, start a small VM, migrate it live, and kill its node. Requires QEMU.")
+    private boolean guests;
+
     @Option(names = "--detach", description = "Exit when the cluster is quorate and leave the nodes running.")
     private boolean detach;
 
-    @Option(names = "--stop", description = "Stop the nodes of the demo in DIR.")
+    @Option(names = "--stop", description = "Stop the nodes and guests of the demo in DIR.")
     private boolean stop;
 
     /** Creates the command for the distribution in the given directory. */
@@ -78,6 +83,7 @@ public final class DemoCommand implements Callable<Integer> {
                 !noMount,
                 !noRest,
                 metrics,
+                guests,
                 detach,
                 stop);
     }

@@ -38,6 +38,12 @@ final class DemoHints {
         return String.join(" ", argv);
     }
 
+    void printGuest(DemoNode host) {
+        out.println("Watch the VM count (Ctrl+O leaves), or migrate it:");
+        out.println("  " + program + " qm --home " + host.home() + " terminal 100");
+        out.println("  " + program + " qm --home " + host.home() + " migrate 100 n2 --online");
+    }
+
     void print(boolean mounted, boolean detached) {
         List<DemoNode> nodes = cluster.nodes();
         DemoNode first = nodes.getFirst();

@@ -16,6 +16,7 @@ record DemoOptions(
         boolean mount,
         boolean rest,
         boolean metrics,
+        boolean guests,
         boolean detach,
         boolean stop) {
     static final int DEFAULT_NODES = 3;

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.quorate.cli.client.CommandClient;
 import org.quorate.launcher.Mounts;
@@ -29,8 +30,8 @@ final class DemoProgram {
     private final boolean rest;
     private final DemoMetrics metrics;
     private final PrintStream out;
-    private final Map<DemoNode, Process> children = new HashMap<>();
-    private final long startNanos = System.nanoTime();
+    private final Map<DemoNode, Process> children = new ConcurrentHashMap<>();
+    private long startNanos = System.nanoTime();
     private volatile boolean stopping;
 
     private DemoProgram(
@@ -50,7 +51,13 @@ final class DemoProgram {
                 return stop(options.directory(), System.out);
             }
             boolean mounts = options.mount() && Mounts.possible();
+            if (options.guests()) {
+                GuestTour.check(options);
+            }
             var cluster = DemoCluster.prepare(options);
+            if (options.guests()) {
+                GuestTour.createFiles(cluster);
+            }
             var demo = new DemoProgram(
                     cluster,
                     distribution.resolve("bin/quorate"),
@@ -58,7 +65,7 @@ final class DemoProgram {
                     options.rest(),
                     options.metrics() ? DemoMetrics.of(cluster) : DemoMetrics.NONE,
                     System.out);
-            return demo.start(options.detach());
+            return demo.start(options.guests(), options.detach());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return StartException.ENVIRONMENT;
@@ -79,7 +86,7 @@ final class DemoProgram {
         return problems.isEmpty() ? 0 : StartException.ENVIRONMENT;
     }
 
-    private int start(boolean detach) throws StartException, InterruptedException {
+    private int start(boolean guests, boolean detach) throws StartException, InterruptedException {
         int count = cluster.nodes().size();
         out.println("Configuration: "
                 + (cluster.fresh()
@@ -93,18 +100,19 @@ final class DemoProgram {
         Thread stopper = new Thread(this::stopAll, "stop-demo");
         Runtime.getRuntime().addShutdownHook(stopper);
         for (DemoNode node : cluster.nodes()) {
-            Mounts.unmount(node.mount());
-            Process process = node.start(program, mounts, rest, metrics.arguments(node));
-            children.put(node, process);
-            out.println(node.name() + ": process " + process.pid() + ", home " + node.home());
+            launch(node);
         }
         awaitJoined(count);
+        Optional<DemoNode> host =
+                guests ? Optional.of(new GuestTour(cluster, out, this::restart).run()) : Optional.empty();
         boolean mounted = awaitMounted();
         out.println();
         out.print(CommandClient.ask(cluster.nodes().getFirst().home(), "pvecm:status")
                 .output());
         out.println();
-        new DemoHints(cluster, program, mounts, rest, metrics, out).print(mounted, detach);
+        var hints = new DemoHints(cluster, program, mounts, rest, metrics, out);
+        host.ifPresent(hints::printGuest);
+        hints.print(mounted, detach);
         metrics.print(out);
         if (rest) {
             DemoApi.open(cluster).forEach(out::println);
@@ -115,6 +123,19 @@ final class DemoProgram {
             watch();
         }
         return 0;
+    }
+
+    private void launch(DemoNode node) throws StartException, InterruptedException {
+        Mounts.unmount(node.mount());
+        Process process = node.start(program, mounts, rest, metrics.arguments(node));
+        children.put(node, process);
+        out.println(node.name() + ": process " + process.pid() + ", home " + node.home());
+    }
+
+    private void restart(DemoNode node) throws StartException, InterruptedException {
+        startNanos = System.nanoTime();
+        launch(node);
+        awaitJoined(cluster.nodes().size());
     }
 
     private void awaitJoined(int count) throws StartException, InterruptedException {

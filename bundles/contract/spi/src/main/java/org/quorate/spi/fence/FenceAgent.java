@@ -3,6 +3,7 @@ package org.quorate.spi.fence;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /** Controls one type of fence device. Implementations must be thread safe, and calls are independent of each other. */
@@ -35,6 +36,50 @@ public interface FenceAgent {
      */
     default List<ParameterRule> parameterRules() throws FenceAgentException, InterruptedException {
         return List.of();
+    }
+
+    /**
+     * Returns the actions that the agent supports; by default all. The node requests no other action. Without
+     * {@link AgentAction#ON}, a reboot ends when the node is off. Without {@link AgentAction#STATUS}, the device cannot be
+     * tested, and fences only if {@link #offIsProof} is true. May block for several seconds.
+     *
+     * @throws FenceAgentException if the agent cannot run on this machine
+     */
+    default Set<AgentAction> actions() throws FenceAgentException, InterruptedException {
+        return Set.of(AgentAction.values());
+    }
+
+    /**
+     * Returns whether {@link AgentAnswer.Done} for {@link AgentAction#OFF} proves by itself that the node has stopped, for
+     * example because its watchdog has expired. The node then sends no status query afterwards. The default is false. May
+     * block for several seconds.
+     *
+     * @throws FenceAgentException if the agent cannot run on this machine
+     */
+    default boolean offIsProof() throws FenceAgentException, InterruptedException {
+        return false;
+    }
+
+    /**
+     * Returns whether each node must run {@link AgentAction#ON} for itself before it starts services, for example to
+     * register its key with the storage. The default is false. May block for several seconds.
+     *
+     * @throws FenceAgentException if the agent cannot run on this machine
+     */
+    default boolean unfencesAtStart() throws FenceAgentException, InterruptedException {
+        return false;
+    }
+
+    /**
+     * Returns how long an action waits by design, such as the time until a watchdog expires; by default zero. The node
+     * adds it to the action's timeout, up to ten minutes. May read from the device, but must not change it.
+     *
+     * @param parameters as for {@link #run}
+     * @throws FenceAgentException if the time cannot be determined; the action then has the usual timeout
+     */
+    default Duration waitTime(AgentAction action, Map<String, String> parameters)
+            throws FenceAgentException, InterruptedException {
+        return Duration.ZERO;
     }
 
     /**

@@ -30,6 +30,17 @@ public interface DeviceVotes {
      */
     boolean say(Opinion opinion, RingId ring) throws InterruptedException;
 
+    /**
+     * Votes for a ring until a deadline. The provider then treats the device as {@link Opinion#SILENT}, even if the
+     * caller hangs. A later call replaces the deadline.
+     *
+     * @param deadlineNanos a value of {@link System#nanoTime}
+     * @return whether the call was processed; a provider that cannot expire votes returns false
+     */
+    default boolean lease(RingId ring, long deadlineNanos) throws InterruptedException {
+        return false;
+    }
+
     /** Unregisters the QDevice of this node. */
     void leave();
 }

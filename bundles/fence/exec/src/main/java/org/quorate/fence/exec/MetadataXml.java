@@ -26,13 +26,19 @@ final class MetadataXml {
     private static final Pattern SECRET =
             Pattern.compile("(?i).*(passw(or)?d|passphrase|secret|token|community|(api|access|secret)_?key|_kg)");
 
-    /** What a program declares. */
-    record Declared(AgentMetadata metadata, List<ParameterRule> rules) {}
+    /**
+     * What a program declares.
+     *
+     * @param name the agent's own name, also if the program is a link with another one
+     * @param unfences whether nodes must run {@code on} when they start
+     */
+    record Declared(String name, AgentMetadata metadata, List<ParameterRule> rules, boolean unfences) {}
 
     private final XMLStreamReader in;
     private final List<Parameter> parameters = new ArrayList<>();
     private final List<ParameterRule> rules = new ArrayList<>();
     private final Set<String> names = new HashSet<>();
+    private String agent = "";
     private String description = "";
     private boolean reboots;
     private boolean lettingIn;
@@ -57,7 +63,10 @@ final class MetadataXml {
         while (in.hasNext()) {
             if (in.next() == XMLStreamConstants.START_ELEMENT) {
                 switch (in.getLocalName()) {
-                    case "resource-agent" -> description = attribute("shortdesc");
+                    case "resource-agent" -> {
+                        agent = attribute("name");
+                        description = attribute("shortdesc");
+                    }
                     case "parameter" -> parameter();
                     case ACTION -> action();
                     default -> {} // of interest to people, or to others
@@ -65,7 +74,11 @@ final class MetadataXml {
             }
         }
         // What only cuts off cannot reboot, or says that nodes must be let in when they start.
-        return new Declared(new AgentMetadata(description, lettingIn || !reboots, parameters), List.copyOf(rules));
+        return new Declared(
+                agent,
+                new AgentMetadata(description, lettingIn || !reboots, parameters),
+                List.copyOf(rules),
+                lettingIn);
     }
 
     private void action() {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.spi.fence.AgentAction;
 import org.quorate.spi.fence.AgentAnswer;
@@ -42,6 +43,34 @@ final class ProgramAgent implements FenceAgent {
         return declared().rules();
     }
 
+    /** Does not rely on the listed actions, which are incomplete in many home-made programs. */
+    @Override
+    public Set<AgentAction> actions() throws FenceAgentException, InterruptedException {
+        return offIsProof() ? Set.of(AgentAction.OFF) : FenceAgent.super.actions();
+    }
+
+    @Override
+    public boolean offIsProof() throws FenceAgentException, InterruptedException {
+        return Kdump.is(declared());
+    }
+
+    @Override
+    public boolean unfencesAtStart() throws FenceAgentException, InterruptedException {
+        return declared().unfences();
+    }
+
+    @Override
+    public Duration waitTime(AgentAction action, Map<String, String> parameters)
+            throws FenceAgentException, InterruptedException {
+        if (action != AgentAction.OFF) {
+            return Duration.ZERO;
+        }
+        var seconds = Kdump.is(declared())
+                ? parameters.getOrDefault("timeout", Kdump.DEFAULT_TIMEOUT)
+                : parameters.getOrDefault("delay", "0");
+        return Duration.ofSeconds(seconds.matches("[0-9]{1,9}") ? Long.parseLong(seconds) : 0);
+    }
+
     private MetadataXml.Declared declared() throws FenceAgentException, InterruptedException {
         var changed = changed();
         var before = known;
@@ -66,7 +95,8 @@ final class ProgramAgent implements FenceAgent {
         if (run.silent() || run.status() != DONE) {
             throw new FenceAgentException(program + " returned no valid metadata: " + run.reason());
         }
-        return MetadataXml.parse(run.output(), program.toString());
+        var declared = MetadataXml.parse(run.output(), program.toString());
+        return Kdump.is(declared) ? Kdump.corrected(declared) : declared;
     }
 
     @Override

@@ -31,7 +31,8 @@ import org.quorate.spi.command.SessionVariables;
         scope = "fence",
         function = {"status", "check", "off", "reboot", "on", "ack", "history", "agents", "agent"})
 public final class FenceCommands {
-    private static final String FORCE = "fence the node even if it is a healthy cluster member";
+    private static final String FORCE =
+            "fence the node even if it is a healthy cluster member, or the limit on fence actions is reached";
 
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,

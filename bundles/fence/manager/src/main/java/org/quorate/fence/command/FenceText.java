@@ -1,5 +1,6 @@
 package org.quorate.fence.command;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -28,7 +29,8 @@ final class FenceText {
                     path.device(),
                     path.agent(),
                     look.map(last -> time(last.time())).orElse("-"),
-                    look.map(last -> word(last.power())).orElse("-"),
+                    look.map(last -> last.isUntestable() ? "not testable" : word(last.power()))
+                            .orElse("-"),
                     look.map(last -> Table.printable(last.problem())).orElse(""));
         }
         return table.toString();
@@ -69,18 +71,22 @@ final class FenceText {
                     word(proof.evidence()),
                     proof.devices().isEmpty() ? "-" : String.join(" ", proof.devices()),
                     time(proof.time()),
-                    String.format(Locale.ROOT, "%.1f s", proof.took().toMillis() / 1000.0),
+                    seconds(proof.took()),
                     proof.by(),
                     Table.printable(proof.user()));
         }
         return table.toString();
     }
 
-    private static String word(Enum<?> value) {
+    static String word(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);
     }
 
-    private static String time(Instant time) {
+    static String seconds(Duration duration) {
+        return String.format(Locale.ROOT, "%.1f s", duration.toMillis() / 1000.0);
+    }
+
+    static String time(Instant time) {
         return TIME.format(time.atZone(ZoneId.systemDefault()));
     }
 }

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -15,9 +16,12 @@ import java.util.TreeMap;
  * connect NAME[:NUMBER] node=NODE [KEY=VALUE | KEY]...
  * </pre>
  * Devices are tried in the order of the file. Those with one name and several numbers are one level: all must do it. Words
- * may be in quotes; a key without a value is a flag. {@code action=off} is not passed to the agent; see {@link Step#staysOff}.
+ * may be in quotes; a key without a value is a flag. {@code action} and {@code unfence} are not passed to the agent; see {@link Step}.
  */
 public final class FenceConfig {
+    /** The active file. */
+    public static final String PATH = "ha/fence.cfg";
+
     /** The value of a key that is written without one. */
     public static final String ON = "1";
 
@@ -25,7 +29,9 @@ public final class FenceConfig {
     private static final String CONNECT = "connect";
     private static final String NODE = "node";
     private static final String ACTION = "action";
+    private static final String UNFENCE = "unfence";
 
+    private final String file;
     private final Map<String, Device> devices = new LinkedHashMap<>();
     private final List<Connection> connections = new ArrayList<>();
     private final SortedMap<Integer, String> warnings = new TreeMap<>();
@@ -34,15 +40,22 @@ public final class FenceConfig {
 
     private record Connection(String device, String node, Map<String, String> parameters, int line) {}
 
-    private FenceConfig() {}
+    private FenceConfig(String file) {
+        this.file = file;
+    }
+
+    /** Reads the active file. */
+    public static FenceConfig parse(String text) throws FenceConfigException {
+        return parse(text, PATH);
+    }
 
     /**
      * Reads a file.
      *
      * @throws FenceConfigException with each line that is wrong
      */
-    public static FenceConfig parse(String text) throws FenceConfigException {
-        var config = new FenceConfig();
+    public static FenceConfig parse(String text, String file) throws FenceConfigException {
+        var config = new FenceConfig(file);
         var problems = new ArrayList<String>();
         int number = 0;
         for (var line : text.replaceFirst("^\\uFEFF", "").lines().toList()) {
@@ -59,7 +72,7 @@ public final class FenceConfig {
             }
         }
         if (!problems.isEmpty()) {
-            throw new FenceConfigException(String.join("; ", problems));
+            throw new FenceConfigException(problems.toArray(String[]::new));
         }
         return config;
     }
@@ -97,7 +110,7 @@ public final class FenceConfig {
     }
 
     /** Masks the value of a misplaced parameter, which may be a secret. */
-    private static String shown(String word) {
+    static String shown(String word) {
         return word.replaceFirst("=.*", "=***");
     }
 
@@ -118,6 +131,9 @@ public final class FenceConfig {
             }
             if (key.equals(ACTION) && !word.matches("(?i)action=(off|reboot)")) {
                 throw new FenceConfigException("action must be 'off' or 'reboot'");
+            }
+            if (key.equals(UNFENCE) && !word.matches("unfence(=[01])?")) {
+                throw new FenceConfigException("unfence must be 0 or 1");
             }
             if (parameters.put(key, equals < 0 ? ON : word.substring(equals + 1)) != null) {
                 throw new FenceConfigException(key + " is set twice");
@@ -147,6 +163,8 @@ public final class FenceConfig {
                     var parameters = new TreeMap<>(device.parameters());
                     parameters.putAll(connection.parameters());
                     boolean staysOff = "off".equalsIgnoreCase(parameters.remove(ACTION));
+                    var unfence =
+                            Optional.ofNullable(parameters.remove(UNFENCE)).map(ON::equals);
                     levels.computeIfAbsent(device.name().replaceFirst(":.*", ""), _ -> new ArrayList<>())
                             .add(new Step(
                                     device.name(),
@@ -154,7 +172,9 @@ public final class FenceConfig {
                                     parameters,
                                     device.line(),
                                     connection.line(),
-                                    staysOff));
+                                    staysOff,
+                                    unfence,
+                                    file));
                 }
             }
         }

@@ -2,6 +2,7 @@ package org.quorate.fence.config;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * One device, as it is asked for one node.
@@ -12,6 +13,8 @@ import java.util.Map;
  * @param deviceLine number of the {@code device} line
  * @param connectLine number of the {@code connect} line
  * @param staysOff whether {@code action=off} is set, so that a reboot does not power the node on again
+ * @param unfence the value of {@code unfence}, which overrides whether the agent requires unfencing at start
+ * @param file the file that the line numbers refer to
  */
 public record Step(
         String device,
@@ -19,17 +22,19 @@ public record Step(
         Map<String, String> parameters,
         int deviceLine,
         int connectLine,
-        boolean staysOff) {
-    /** Creates a step without {@code action=off}. */
+        boolean staysOff,
+        Optional<Boolean> unfence,
+        String file) {
+    /** Creates a step of the active file, without {@code action} and {@code unfence}. */
     public Step(String device, String agent, Map<String, String> parameters, int deviceLine, int connectLine) {
-        this(device, agent, parameters, deviceLine, connectLine, false);
+        this(device, agent, parameters, deviceLine, connectLine, false, Optional.empty(), FenceConfig.PATH);
     }
 
     /** Returns a copy with additional parameters, which replace those of the same name. */
     public Step with(Map<String, String> additional) {
         var all = new HashMap<>(parameters);
         all.putAll(additional);
-        return new Step(device, agent, all, deviceLine, connectLine, staysOff);
+        return new Step(device, agent, all, deviceLine, connectLine, staysOff, unfence, file);
     }
 
     /** Takes a copy of the parameters. */

@@ -5,7 +5,8 @@ import org.quorate.spi.fence.AgentAction;
 import org.quorate.spi.fence.AgentAnswer;
 
 /**
- * Sets the power state of one outlet. It succeeds only if the device reports the new state afterwards. Not thread safe.
+ * Sets the power state of one outlet. It succeeds only if the device reports the new state afterwards, or if the agent declares its
+ * success to be proof. Not thread safe.
  */
 public final class PowerSequence {
     private static final int TRIES = 2;
@@ -47,6 +48,16 @@ public final class PowerSequence {
         } else {
             fail(problem(answer));
         }
+    }
+
+    /**
+     * Takes the result of an OFF whose success is proof by itself. It is neither verified nor repeated, because such an agent has already
+     * waited for its full time.
+     */
+    public void concluded(AgentAnswer answer) {
+        confirmed = answer instanceof AgentAnswer.Done;
+        failures = TRIES;
+        problem = problem(answer);
     }
 
     private boolean confirms(AgentAnswer answer) {

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.quorate.fence.config.Step;
 import org.quorate.fence.service.Declaration.Binding;
 import org.quorate.spi.fence.AgentAction;
@@ -27,6 +28,11 @@ final class AgentChain implements Call.Device {
     private final Map<GuardedAgent, Binding> bindings = new HashMap<>();
     private final Map<GuardedAgent, String> refusals = new HashMap<>();
 
+    /** The agent that {@link #first} selected. */
+    private @Nullable GuardedAgent selected;
+
+    private boolean lastOffIsProof;
+
     AgentChain(Agents agents, Step step, Optional<String> password) {
         this.agents = agents;
         this.step = step;
@@ -40,7 +46,9 @@ final class AgentChain implements Call.Device {
         var candidates = candidates(deadline);
         for (var agent : candidates) {
             try {
-                return bind(agent, candidates, deadline);
+                var binding = bind(agent, candidates, deadline);
+                selected = agent;
+                return binding;
             } catch (FenceAgentException e) {
                 problems.add(String.valueOf(e.getMessage()));
             }
@@ -49,7 +57,28 @@ final class AgentChain implements Call.Device {
     }
 
     @Override
+    public String missing() {
+        var binding = bindings.get(selected);
+        return binding == null ? "" : binding.missing();
+    }
+
+    @Override
+    public Duration waitTime(AgentAction action, Duration timeout) throws InterruptedException {
+        var agent = selected;
+        var binding = bindings.get(agent);
+        return agent == null || binding == null
+                ? Duration.ZERO
+                : agent.waitTime(action, binding.parameters(), binding.secrets(), Agents.metadataTimeout(timeout));
+    }
+
+    @Override
+    public boolean lastOffIsProof() {
+        return lastOffIsProof;
+    }
+
+    @Override
     public AgentAnswer run(AgentAction action, Duration timeout) throws InterruptedException {
+        lastOffIsProof = false;
         long deadline = System.nanoTime() + timeout.toNanos();
         try {
             return run(action, candidates(deadline), deadline);
@@ -64,7 +93,11 @@ final class AgentChain implements Call.Device {
         for (var agent : candidates) {
             try {
                 var binding = bind(agent, candidates, deadline);
+                if (!binding.traits().supports(action)) {
+                    return new AgentAnswer.Failed("its agent does not support the action " + action);
+                }
                 var answer = agent.run(action, binding.parameters(), binding.secrets(), left(deadline));
+                lastOffIsProof = binding.traits().offIsProof();
                 if (answer instanceof AgentAnswer.Failed(var reason)) {
                     if (!agents.isRegistered(agent) && left(deadline).isPositive()) {
                         return run(action, left(deadline));

@@ -101,10 +101,23 @@ final class Agents {
             throws FenceRefusedException, InterruptedException {
         var chain = new AgentChain(this, step, password);
         try {
-            return new Call(step.device(), chain, chain.first(timeout).fabric(), step.staysOff());
+            return new Call(step.device(), chain, chain.first(timeout).traits(), step.staysOff());
         } catch (FenceAgentException e) {
             throw new FenceRefusedException("device " + step.device() + ": " + e.getMessage());
         }
+    }
+
+    /** Returns what the usable agents of a name declare. */
+    List<Declaration> declarations(String name, Duration timeout) throws InterruptedException {
+        var declarations = new ArrayList<Declaration>();
+        for (var agent : await(name, Duration.ZERO)) {
+            try {
+                declarations.add(agent.declaration(metadataTimeout(timeout)));
+            } catch (FenceAgentException _) {
+                // Reported when a device uses the agent.
+            }
+        }
+        return declarations;
     }
 
     /** Describes the agents of a name, highest ranking first. */

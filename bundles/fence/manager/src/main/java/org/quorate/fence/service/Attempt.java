@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.quorate.fence.FenceAction;
 import org.quorate.fence.FenceRefusedException;
@@ -14,16 +14,19 @@ import org.quorate.fence.sequence.Escalation;
 
 /** Carries out an {@link Escalation} with real agents; the devices of a level are called at the same time. */
 final class Attempt {
-    private final List<Devices> levels;
+    /** Well below the lifetime of a cluster lock. */
+    private static final long KEEP_ALIVE_SECONDS = 30;
+
+    private final List<Preparation> levels;
     private final Duration timeout;
-    private final Runnable beforeLevel;
+    private final Runnable keepAlive;
     private final Permission permission;
 
     /** The devices of the last level that could be prepared. */
     private List<Call> calls = List.of();
 
     /** The devices of a level. They are prepared when the level is reached, so that a faulty agent delays no earlier level. */
-    interface Devices {
+    interface Preparation {
         /** Returns at least one call. */
         List<Call> prepare(Duration timeout) throws FenceRefusedException, InterruptedException;
     }
@@ -44,7 +47,7 @@ final class Attempt {
 
     /** One device decides for its level: a second power supply would start the node again. */
     private static boolean staysOff(List<Call> calls) {
-        return calls.stream().anyMatch(Call::staysOff);
+        return calls.stream().anyMatch(call -> call.staysOff() || !call.canSwitchOn());
     }
 
     /** Asked before each level: while the one before failed, the node may have come back. */
@@ -61,12 +64,12 @@ final class Attempt {
      *
      * @param levels at least one
      * @param timeout for each level
-     * @param beforeLevel called before the devices of a level are
+     * @param keepAlive called before the devices of a level are, and periodically while they are busy
      */
-    Attempt(List<Devices> levels, Duration timeout, Runnable beforeLevel, Permission permission) {
+    Attempt(List<Preparation> levels, Duration timeout, Runnable keepAlive, Permission permission) {
         this.levels = levels;
         this.timeout = timeout;
-        this.beforeLevel = beforeLevel;
+        this.keepAlive = keepAlive;
         this.permission = permission;
     }
 
@@ -91,13 +94,17 @@ final class Attempt {
         var escalation =
                 new Escalation(action, levels.size(), _ -> calls.stream().anyMatch(Call::fabric));
         while (!escalation.hasEnded()) {
-            beforeLevel.run();
+            keepAlive.run();
             long began = System.nanoTime();
             if (escalation.confirmedBy().isEmpty()) {
                 try {
                     calls = levels.get(escalation.level()).prepare(timeout);
                 } catch (FenceRefusedException e) {
                     escalation.switched(List.of(String.valueOf(e.getMessage())));
+                    continue;
+                }
+                if (action == FenceAction.ON && calls.stream().noneMatch(Call::canSwitchOn)) {
+                    escalation.switched(List.of(calls.getFirst().device() + ": its agent cannot power a node on"));
                     continue;
                 }
             }
@@ -107,10 +114,15 @@ final class Attempt {
                 }
                 boolean on = escalation.switchesOn();
                 var left = timeout.minusNanos(System.nanoTime() - began);
-                escalation.switched(all(calls, call -> call.switchTo(on, left)));
+                var able =
+                        calls.stream().filter(call -> !on || call.canSwitchOn()).toList();
+                escalation.switched(all(able, call -> call.switchTo(on, left)));
                 if (!escalation.hasEnded() && escalation.confirmedBy().isPresent() && staysOff(calls)) {
-                    escalation.refused("the node stays off because of action=off in " + FenceFile.PATH
-                            + "; power it on with 'fence:on'");
+                    escalation.refused(
+                            calls.stream().allMatch(Call::canSwitchOn)
+                                    ? "the node stays off because of action=off in " + FenceFile.PATH
+                                            + "; power it on with 'fence:on'"
+                                    : "the node has stopped; this level cannot power it on");
                 }
             } catch (FenceRefusedException e) {
                 escalation.refused(String.valueOf(e.getMessage()));
@@ -120,17 +132,25 @@ final class Attempt {
                 escalation.confirmedBy().isPresent() ? calls : List.of(), escalation.text(), !calls.isEmpty());
     }
 
-    /** At the same time; answers what went wrong. */
-    private static List<String> all(List<Call> calls, Task task) throws InterruptedException {
+    /** Calls the devices concurrently, and returns their failures. */
+    private List<String> all(List<Call> level, Task task) throws InterruptedException {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var tasks = calls.stream()
-                    .<Callable<Optional<String>>>map(call -> () -> task.of(call))
-                    .toList();
-            var problems = new ArrayList<String>();
-            for (var result : threads.invokeAll(tasks)) {
-                result.get().ifPresent(problems::add);
+            try {
+                var results = level.stream()
+                        .map(call -> threads.submit(() -> task.of(call)))
+                        .toList();
+                threads.shutdown();
+                while (!threads.awaitTermination(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)) {
+                    keepAlive.run();
+                }
+                var problems = new ArrayList<String>();
+                for (var result : results) {
+                    result.get().ifPresent(problems::add);
+                }
+                return problems;
+            } finally {
+                threads.shutdownNow(); // after an interrupt
             }
-            return problems;
         } catch (ExecutionException e) {
             throw new IllegalStateException("a call to a fence device failed", e.getCause());
         }

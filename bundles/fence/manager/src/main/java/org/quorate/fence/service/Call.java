@@ -10,17 +10,37 @@ import org.quorate.spi.fence.AgentAnswer;
  * A device that is ready to switch one node. Not thread safe.
  *
  * @param device the device's name
- * @param fabric whether the device isolates the node instead of cutting its power
- * @param staysOff whether a reboot ends when the node is off
+ * @param traits of the first agent that accepts the device's parameters
+ * @param staysOff whether {@code action=off} is set
  */
-record Call(String device, Device agent, boolean fabric, boolean staysOff) {
-    Call(String device, Device agent, boolean fabric) {
-        this(device, agent, fabric, false);
-    }
-
+record Call(String device, Device agent, Traits traits, boolean staysOff) {
     /** Performs actions with the device's parameters. Returns at the timeout, and reports every fault as a failure. */
     interface Device {
         AgentAnswer run(AgentAction action, Duration timeout) throws InterruptedException;
+
+        /** Returns how long an action waits by design. */
+        default Duration waitTime(AgentAction action, Duration timeout) throws InterruptedException {
+            return Duration.ZERO;
+        }
+
+        /** Returns whether the agent that performed the last action declares its OFF to be proof. */
+        default boolean lastOffIsProof() {
+            return false;
+        }
+
+        /** Describes the required parameters that have no value; empty if there are none. */
+        default String missing() {
+            return "";
+        }
+    }
+
+    /** Returns whether the device isolates the node instead of cutting its power. */
+    boolean fabric() {
+        return traits.fabric();
+    }
+
+    boolean canSwitchOn() {
+        return traits.supports(AgentAction.ON);
     }
 
     /** Returns {@link AgentAnswer.Power}, or why the power state is unknown. */
@@ -29,13 +49,15 @@ record Call(String device, Device agent, boolean fabric, boolean staysOff) {
     }
 
     /**
-     * Switches the node, and asks whether it is so.
+     * Switches the node, and verifies the result.
      *
-     * @param timeout for the whole call
-     * @return what went wrong; empty if it is so
+     * @param timeout for the whole call, in addition to the time that the agent waits by design
+     * @return what went wrong; empty if the node is in the requested state
      */
     Optional<String> switchTo(boolean on, Duration timeout) throws InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
+        deadline +=
+                agent.waitTime(on ? AgentAction.ON : AgentAction.OFF, timeout).toNanos();
         var sequence = new PowerSequence(on);
         while (true) {
             var left = Duration.ofNanos(deadline - System.nanoTime());
@@ -43,7 +65,12 @@ record Call(String device, Device agent, boolean fabric, boolean staysOff) {
             if (action.isEmpty()) {
                 return sequence.failure().map(text -> device + ": " + text);
             }
-            sequence.answered(agent.run(action.get(), left));
+            var answer = agent.run(action.get(), left);
+            if (action.get() == AgentAction.OFF && agent.lastOffIsProof()) {
+                sequence.concluded(answer);
+            } else {
+                sequence.answered(answer);
+            }
         }
     }
 }

@@ -19,7 +19,7 @@ import org.quorate.spi.fence.ParameterRule;
  *
  * @param rules by parameter name
  */
-record Declaration(AgentMetadata metadata, Map<String, ParameterRule> rules) {
+record Declaration(AgentMetadata metadata, Map<String, ParameterRule> rules, Traits traits) {
     private static final String PASSWORD = "password";
 
     /**
@@ -28,7 +28,7 @@ record Declaration(AgentMetadata metadata, Map<String, ParameterRule> rules) {
      * @param parameters by the agent's names, with defaults
      * @param missing describes the required parameters that have no value; empty if there are none
      */
-    record Binding(boolean fabric, Map<String, String> parameters, Secrets secrets, String missing) {}
+    record Binding(Traits traits, Map<String, String> parameters, Secrets secrets, String missing) {}
 
     /**
      * Applies the declaration to a device.
@@ -37,6 +37,10 @@ record Declaration(AgentMetadata metadata, Map<String, ParameterRule> rules) {
      * @throws FenceAgentException if the agent does not have one of the parameters
      */
     Binding bind(Step step, Optional<String> password) throws FenceAgentException {
+        if (!traits.canFence()) {
+            throw new FenceAgentException("its agent cannot confirm that a node is off; use another agent on line "
+                    + step.deviceLine() + " of " + step.file());
+        }
         var values = new TreeMap<String, String>();
         for (var entry : new TreeMap<>(step.parameters()).entrySet()) {
             var parameter = metadata.parameter(entry.getKey()).orElseThrow(() -> unknown(step, entry.getKey()));
@@ -63,10 +67,7 @@ record Declaration(AgentMetadata metadata, Map<String, ParameterRule> rules) {
             }
         }
         return new Binding(
-                metadata.fabric(),
-                Collections.unmodifiableMap(values),
-                new Secrets(secrets),
-                String.join("; ", missing));
+                traits, Collections.unmodifiableMap(values), new Secrets(secrets), String.join("; ", missing));
     }
 
     /** A program lists a former name both as an alias and as a parameter of its own. */
@@ -78,6 +79,11 @@ record Declaration(AgentMetadata metadata, Map<String, ParameterRule> rules) {
     private ParameterRule rule(Parameter parameter) {
         return rules.getOrDefault(
                 parameter.name(), new ParameterRule(parameter.name(), false, false, Optional.empty()));
+    }
+
+    /** Returns whether a key's value is secret; empty if the agent has no such parameter. */
+    Optional<Boolean> isSecret(String key) {
+        return metadata.parameter(key).map(this::isSecret);
     }
 
     /** A password is secret even if the agent has no rules. */
@@ -103,14 +109,14 @@ record Declaration(AgentMetadata metadata, Map<String, ParameterRule> rules) {
                 ? "its agent does not know one of the flags; quote a secret that contains spaces, or"
                 : "its agent has no parameter '" + key + "';";
         return new FenceAgentException(problem + " correct line " + step.deviceLine() + " or " + step.connectLine()
-                + " of " + FenceFile.PATH + " ('fence:agent " + step.agent() + "' lists the parameters)");
+                + " of " + step.file() + " ('fence:agent " + step.agent() + "' lists the parameters)");
     }
 
     private String missing(Step step, Parameter parameter) {
         var remedy = passwordParameter().equals(Optional.of(parameter))
                 ? "store it in " + FenceFile.passwordPath(step.device())
                 : "add " + parameter.name() + "=VALUE to this line or to line " + step.connectLine();
-        return FenceFile.PATH + ": line " + step.deviceLine() + ": the required parameter '" + parameter.name()
+        return step.file() + ": line " + step.deviceLine() + ": the required parameter '" + parameter.name()
                 + "' is missing; " + remedy;
     }
 

@@ -17,7 +17,7 @@ import org.quorate.tree.TreeException;
 
 /** {@code ha/fence.cfg}, and the passwords of its devices, which only root can read. */
 final class FenceFile {
-    static final String PATH = "ha/fence.cfg";
+    static final String PATH = FenceConfig.PATH;
 
     /** Version of a file that is not there. */
     static final long MISSING = -1;

@@ -1,14 +1,18 @@
 package org.quorate.fence.service;
 
+import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -34,7 +38,6 @@ import org.quorate.fence.FenceProof;
 import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.FenceRequest;
 import org.quorate.fence.Fencing;
-import org.quorate.fence.config.Step;
 import org.quorate.fence.sequence.Permit;
 import org.quorate.node.NodeIdentity;
 import org.quorate.quorum.Quorum;
@@ -46,11 +49,15 @@ import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
 /** Fences by {@code ha/fence.cfg}, after it has seen that it may. */
-@Component(name = "org.quorate.fence", configurationPolicy = ConfigurationPolicy.REQUIRE)
+@Component(
+        name = "org.quorate.fence",
+        configurationPolicy = ConfigurationPolicy.REQUIRE,
+        service = {Fencing.class, FenceService.class})
 @Designate(ocd = FenceService.Config.class)
 public final class FenceService implements Fencing {
     private static final System.Logger LOG = System.getLogger(FenceService.class.getName());
     private static final String TAG = "fence";
+    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
     /** As long as another node may keep a lock without a word. */
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(130);
@@ -73,6 +80,19 @@ public final class FenceService implements Fencing {
                         "Minutes between the power status checks that each node runs on all devices. 0 disables the checks.",
                 min = "0")
         int check_minutes() default 60;
+
+        @AttributeDefinition(
+                name = "Limit",
+                description =
+                        "Maximum number of fence actions by devices in the whole cluster within the window. 0 disables the limit.",
+                min = "0")
+        int limit_count() default 0;
+
+        @AttributeDefinition(
+                name = "Limit window",
+                description = "Minutes for which a fence action counts towards the limit.",
+                min = "1")
+        int limit_minutes() default 10;
     }
 
     private final ClusterTree tree;
@@ -82,7 +102,12 @@ public final class FenceService implements Fencing {
     private final FenceFile file;
     private final ProofFiles proofs;
     private final Duration timeout;
+    private final Devices devices;
     private final Paths paths;
+    private final RateLimit limit;
+    private final UnfencingGate unfencing;
+    private final ExecutorService unfencer =
+            Supervised.executor(Thread.ofVirtual().name("quorate-unfence").factory());
     private final Agents agents = new Agents();
     private final FenceEvents events = new FenceEvents();
     private final ScheduledExecutorService timer = Supervised.executor(
@@ -96,7 +121,8 @@ public final class FenceService implements Fencing {
             @Reference ClusterTree tree,
             @Reference KnownNodes nodes,
             @Reference NodeIdentity self,
-            @Reference Quorum quorum) {
+            @Reference Quorum quorum)
+            throws IOException {
         this.tree = tree;
         this.names = new KnownNames(nodes);
         this.self = self;
@@ -104,7 +130,17 @@ public final class FenceService implements Fencing {
         this.file = new FenceFile(tree);
         this.proofs = new ProofFiles(tree);
         this.timeout = Duration.ofSeconds(config.timeout_seconds());
-        this.paths = new Paths(file, agents, names, timeout, this::tell);
+        this.devices = new Devices(file, agents, timeout, this::isMember);
+        this.paths = new Paths(devices, names, this::tell);
+        this.limit = new RateLimit(
+                tree, config.limit_count(), Duration.ofMinutes(config.limit_minutes()), InstantSource.system());
+        this.unfencing = new UnfencingGate(
+                new Unfencing(
+                        tree, devices, self.name(), Files.readString(BOOT_ID).strip(), this::tell),
+                unfencer,
+                System::nanoTime,
+                this::tell);
+        timer.scheduleWithFixedDelay(this::unfencing, 1, PAUSE_SECONDS, TimeUnit.SECONDS); // also without HA
         long interval = TimeUnit.MINUTES.toNanos(config.check_minutes());
         if (interval > 0) {
             timer.scheduleWithFixedDelay(
@@ -142,7 +178,32 @@ public final class FenceService implements Fencing {
     @Deactivate
     void close() {
         timer.shutdownNow();
+        unfencing.close();
+        unfencer.shutdownNow();
         agents.close();
+    }
+
+    Devices devices() {
+        return devices;
+    }
+
+    RateLimit limit() {
+        return limit;
+    }
+
+    @Override
+    public String unfencing() {
+        return unfencing.poll(quorum.status().quorate());
+    }
+
+    String unfencingFailure() {
+        return unfencing.failure();
+    }
+
+    /** Logs what an operator did. */
+    void notice(String user, String message) {
+        LOG.log(Level.INFO, "fence: {0} {1}", user, message);
+        log(ClusterLog.INFO, user, message);
     }
 
     @Override
@@ -193,6 +254,7 @@ public final class FenceService implements Fencing {
             long version = version();
             long began = System.nanoTime();
             var attempt = new Attempt(levels(request.node()), timeout, lock::refresh, () -> permit(request));
+            boolean counted = admit(request);
             // The only trace if this process is killed before the devices answer.
             LOG.log(
                     Level.INFO,
@@ -211,6 +273,9 @@ public final class FenceService implements Fencing {
                 failed.accept(result.text());
                 tell(Level.ERROR, request.node() + " " + word(request.action()) + " failed: " + result.text());
                 if (!result.operated()) {
+                    if (counted) {
+                        limit.cancel(request.node());
+                    }
                     throw new FenceRefusedException(request.node() + " was not fenced: " + result.text());
                 }
                 return new FenceOutcome.Unknown(result.text());
@@ -227,9 +292,24 @@ public final class FenceService implements Fencing {
                     Instant.now(),
                     Duration.ofNanos(System.nanoTime() - began));
             keep(proof, started);
+            if (request.action() != FenceAction.ON) {
+                limit.confirm(request.node());
+            }
             return new FenceOutcome.Confirmed(proof, result.text());
         } catch (TreeException e) {
             throw new FenceRefusedException(request.node() + " was not fenced: " + e.getMessage());
+        }
+    }
+
+    /** Applies the limit, and returns whether the request was counted as a new action. */
+    private boolean admit(FenceRequest request) throws FenceRefusedException, TreeException, InterruptedException {
+        try {
+            return request.action() != FenceAction.ON && limit.admit(request.node(), request.member());
+        } catch (FenceRefusedException e) {
+            var reason = String.valueOf(e.getMessage());
+            events.failed(request, "", reason, Duration.ZERO);
+            tell(Level.ERROR, request.node() + " was not fenced: " + reason);
+            throw e;
         }
     }
 
@@ -251,23 +331,10 @@ public final class FenceService implements Fencing {
                 || request.action() == FenceAction.REBOOT && proof.action() == FenceAction.OFF;
     }
 
-    private List<Attempt.Devices> levels(String node) throws FenceRefusedException {
+    private List<Attempt.Preparation> levels(String node) throws FenceRefusedException {
         return file.levels(node).stream()
-                .<Attempt.Devices>map(level -> available -> prepare(level.steps(), available))
+                .<Attempt.Preparation>map(level -> available -> devices.prepare(level.steps(), available))
                 .toList();
-    }
-
-    private List<Call> prepare(List<Step> steps, Duration available)
-            throws FenceRefusedException, InterruptedException {
-        long began = System.nanoTime();
-        var calls = new ArrayList<Call>();
-        for (var step : steps) {
-            calls.add(agents.call(
-                    file.withSecrets(step),
-                    file.password(step.device()),
-                    available.minusNanos(System.nanoTime() - began)));
-        }
-        return calls;
     }
 
     /** It is done, and known: that it cannot be written down does not undo it. */
@@ -327,6 +394,14 @@ public final class FenceService implements Fencing {
     @Override
     public List<FenceProof> proofs() {
         return proofs.read();
+    }
+
+    private boolean isMember(String node) {
+        try {
+            return isMember(quorum.status(), names.id(node));
+        } catch (FenceRefusedException _) {
+            return false;
+        }
     }
 
     private static boolean isMember(QuorumStatus status, int nodeId) {

@@ -17,6 +17,8 @@ final class GuardedAgent {
     /** Lets an agent that observes its timeout report the reason itself. */
     private static final Duration GRACE = Duration.ofSeconds(1);
 
+    private static final Duration MAX_WAIT = Duration.ofMinutes(10);
+
     private final FenceAgent agent;
     private final PluginOrigin origin;
     private final boolean checksRequired;
@@ -57,7 +59,9 @@ final class GuardedAgent {
                                 "parameterRules() lists '" + rule.name() + "' twice, or metadata() does not list it");
                     }
                 }
-                return new Declaration(metadata, byName);
+                var traits =
+                        new Traits(metadata.fabric(), agent.actions(), agent.offIsProof(), agent.unfencesAtStart());
+                return new Declaration(metadata, byName, traits);
             });
         } catch (PluginFaultException e) {
             throw new FenceAgentException(String.valueOf(e.getMessage()));
@@ -89,6 +93,26 @@ final class GuardedAgent {
                     : answer;
         } catch (PluginFaultException e) {
             return new AgentAnswer.Failed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns how long an action waits by design; zero if the agent cannot tell, because the action then reports the reason. */
+    Duration waitTime(AgentAction action, Map<String, String> parameters, Secrets secrets, Duration timeout)
+            throws InterruptedException {
+        try {
+            var wait =
+                    PluginCalls.call(origin, "FenceAgent.waitTime", limit(timeout), FenceAgentException.class, () -> {
+                        try {
+                            return agent.waitTime(action, parameters);
+                        } catch (FenceAgentException _) {
+                            return Duration.ZERO;
+                        } catch (Throwable failure) {
+                            throw secrets.redactFailure(failure);
+                        }
+                    });
+            return wait.isNegative() ? Duration.ZERO : wait.compareTo(MAX_WAIT) > 0 ? MAX_WAIT : wait;
+        } catch (FenceAgentException | PluginFaultException _) {
+            return Duration.ZERO;
         }
     }
 

@@ -1,33 +1,29 @@
 package org.quorate.fence.service;
 
 import java.lang.System.Logger.Level;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.quorate.fence.FencePath;
-import org.quorate.fence.FencePath.Power;
 import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.config.Step;
 
 /** The ways to the nodes, and whether they can be gone. To look switches nothing. */
 final class Paths {
     private final FenceFile file;
-    private final Agents agents;
+    private final Devices devices;
     private final KnownNames names;
-    private final Duration timeout;
     private final ProbeResults probes;
     private final BiConsumer<Level, String> listener;
 
     private long checkedVersion = FenceFile.MISSING;
     private long checkedNanos;
 
-    Paths(FenceFile file, Agents agents, KnownNames names, Duration timeout, BiConsumer<Level, String> listener) {
-        this.file = file;
-        this.agents = agents;
+    Paths(Devices devices, KnownNames names, BiConsumer<Level, String> listener) {
+        this.file = devices.file();
+        this.devices = devices;
         this.names = names;
-        this.timeout = timeout;
         this.probes = new ProbeResults(listener);
         this.listener = listener;
     }
@@ -67,9 +63,9 @@ final class Paths {
     private void look(String node, Step step) throws InterruptedException {
         try {
             names.id(node);
-            probes.ask(node, agents.call(file.withSecrets(step), file.password(step.device()), timeout), timeout);
+            probes.put(node, step.device(), devices.probe(node, devices.prepare(step)));
         } catch (FenceRefusedException e) {
-            probes.put(node, step.device(), Power.UNKNOWN, String.valueOf(e.getMessage()));
+            probes.put(node, step.device(), Devices.unknown(String.valueOf(e.getMessage())));
         }
     }
 

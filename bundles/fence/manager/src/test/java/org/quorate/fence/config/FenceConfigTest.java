@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,11 +59,16 @@ class FenceConfigTest {
                 .containsOnly(
                         Map.entry(
                                 "n2",
-                                List.of(new Level(
-                                        List.of(new Step("box", "fence_dummy", Map.of("plug", "1"), 1, 2, true))))),
-                        Map.entry(
-                                "n3",
-                                List.of(new Level(List.of(new Step("box", "fence_dummy", Map.of(), 1, 3, false))))));
+                                List.of(new Level(List.of(new Step(
+                                        "box",
+                                        "fence_dummy",
+                                        Map.of("plug", "1"),
+                                        1,
+                                        2,
+                                        true,
+                                        Optional.empty(),
+                                        FenceConfig.PATH))))),
+                        Map.entry("n3", List.of(new Level(List.of(new Step("box", "fence_dummy", Map.of(), 1, 3))))));
     }
 
     @Test

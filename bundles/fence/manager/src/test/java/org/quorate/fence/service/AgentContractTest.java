@@ -145,9 +145,9 @@ class AgentContractTest {
         add(new Faulty(method, fault));
         Call.Device working =
                 (action, _) -> action == AgentAction.STATUS ? new AgentAnswer.Power(false) : new AgentAnswer.Done();
-        List<Attempt.Devices> levels = List.of(
+        List<Attempt.Preparation> levels = List.of(
                 left -> List.of(call(COMPLETE, Optional.empty(), left)),
-                _ -> List.of(new Call("next", working, false)));
+                _ -> List.of(new Call("next", working, AttemptTest.traits(false), false)));
         var result = new Attempt(levels, Duration.ofSeconds(1), () -> {}, () -> {}).run(FenceAction.OFF, _ -> {});
         assertThat(result.calls()).extracting(Call::device).containsExactly("next");
         assertThat(PluginFaults.last(Faulty.class.getName()).orElseThrow().description())

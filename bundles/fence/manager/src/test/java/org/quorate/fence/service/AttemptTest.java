@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
@@ -66,11 +67,15 @@ class AttemptTest {
         var agents = new Agents();
         agents.add(plug, Map.of(FenceAgent.NAME, "plug"));
         var step = new Step(plug.name, "plug", Map.of(), 1, 2);
-        return new Call(plug.name, new AgentChain(agents, step, Optional.empty()), fabric);
+        return new Call(plug.name, new AgentChain(agents, step, Optional.empty()), traits(fabric), false);
     }
 
-    private static List<Attempt.Devices> prepared(List<List<Call>> levels) {
-        return levels.stream().<Attempt.Devices>map(calls -> _ -> calls).toList();
+    static Traits traits(boolean fabric) {
+        return new Traits(fabric, Set.of(AgentAction.values()), false, false);
+    }
+
+    private static List<Attempt.Preparation> prepared(List<List<Call>> levels) {
+        return levels.stream().<Attempt.Preparation>map(calls -> _ -> calls).toList();
     }
 
     private Attempt.Result run(FenceAction action, List<List<Call>> levels) throws InterruptedException {
@@ -82,7 +87,10 @@ class AttemptTest {
         var plug = new Plug("a");
         var agents = new Agents();
         agents.add(plug, Map.of(FenceAgent.NAME, "plug"));
-        var off = agents.call(new Step("a", "plug", Map.of(), 1, 2, true), Optional.empty(), TIMEOUT);
+        var off = agents.call(
+                new Step("a", "plug", Map.of(), 1, 2, true, Optional.empty(), FenceFile.PATH),
+                Optional.empty(),
+                TIMEOUT);
         var levels = List.of(List.of(off, call(new Plug("b"))));
 
         var result = run(FenceAction.REBOOT, levels);
@@ -183,6 +191,7 @@ class AttemptTest {
                 (_, _) -> {
                     throw new NoClassDefFoundError("Missing");
                 },
+                traits(false),
                 false);
         assertThatThrownBy(() -> run(FenceAction.OFF, List.of(List.of(broken))))
                 .isInstanceOf(IllegalStateException.class);

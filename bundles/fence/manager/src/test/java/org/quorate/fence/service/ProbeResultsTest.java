@@ -2,9 +2,11 @@ package org.quorate.fence.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.quorate.fence.FencePath.Look;
 import org.quorate.fence.FencePath.Power;
 
 class ProbeResultsTest {
@@ -13,10 +15,10 @@ class ProbeResultsTest {
 
     @Test
     void aDeviceThatStopsWorkingIsToldOnceAndSoIsThatItWorksAgain() {
-        probes.put("n1", "ipmi", Power.ON, "");
-        probes.put("n1", "ipmi", Power.UNKNOWN, "wrong password");
-        probes.put("n1", "ipmi", Power.UNKNOWN, "wrong password");
-        probes.put("n1", "ipmi", Power.ON, "");
+        probes.put("n1", "ipmi", new Look(Instant.EPOCH, Power.ON, ""));
+        probes.put("n1", "ipmi", new Look(Instant.EPOCH, Power.UNKNOWN, "wrong password"));
+        probes.put("n1", "ipmi", new Look(Instant.EPOCH, Power.UNKNOWN, "wrong password"));
+        probes.put("n1", "ipmi", new Look(Instant.EPOCH, Power.ON, ""));
         assertThat(listener)
                 .containsExactly(
                         "ERROR device ipmi is unable to fence node n1: wrong password",

@@ -29,6 +29,7 @@ public final class GuestReplies {
             Optional<String> tags,
 
             @Inline({
+                "pid",
                 "cpus",
                 "cpu",
                 "mem",

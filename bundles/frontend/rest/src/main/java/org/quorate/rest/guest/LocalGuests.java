@@ -3,9 +3,11 @@ package org.quorate.rest.guest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.quorate.access.Caller;
+import org.quorate.guest.GuestException;
 import org.quorate.inventory.Guest;
 import org.quorate.inventory.Inventory;
 import org.quorate.pve.formats.GuestConfig;
@@ -18,30 +20,41 @@ import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
 /** Reads the guests of one type that this node owns. */
-record LocalGuests(GuestType type, String node, Inventory inventory, ClusterTree tree, GuestProcesses processes) {
+record LocalGuests(
+        GuestType type,
+        String node,
+        Inventory inventory,
+        ClusterTree tree,
+        GuestServices services,
+        GuestProcesses processes) {
     private static final String RUNNING = "running";
     private static final String STOPPED = "stopped";
+    private static final String UNKNOWN = "unknown";
+    private static final String PID = "pid";
     private static final String HA_RESOURCES = "ha/resources.cfg";
     private static final List<String> USAGE =
             List.of("cpu", "mem", "disk", "uptime", "netin", "netout", "diskread", "diskwrite");
     private static final int NOT_FOUND = 404;
     private static final int NOT_IMPLEMENTED = 501;
 
-    LocalGuests(GuestType type, String node, Inventory inventory, ClusterTree tree) {
-        this(type, node, inventory, tree, new GuestProcesses(Path.of("/")));
+    LocalGuests(GuestType type, String node, Inventory inventory, ClusterTree tree, GuestServices services) {
+        this(type, node, inventory, tree, services, new GuestProcesses(Path.of("/")));
     }
 
-    List<GuestReplies.Summary> list(Caller caller) {
+    List<GuestReplies.Summary> list(Caller caller) throws InterruptedException {
         var summaries = new ArrayList<GuestReplies.Summary>();
         for (var guest : inventory.guests(caller)) {
             if (guest.node().equals(node) && guest.type().equals(type.id())) {
-                find(guest.id()).ifPresent(config -> summaries.add(summary(guest, config, state(guest))));
+                var config = find(guest.id());
+                if (config.isPresent()) {
+                    summaries.add(summary(guest, config.get(), state(guest)));
+                }
             }
         }
         return summaries;
     }
 
-    GuestReplies.Status status(long vmid) {
+    GuestReplies.Status status(long vmid) throws InterruptedException {
         var config = read(vmid);
         var guest = inventory.guest(vmid).orElseThrow(() -> missing(vmid));
         var state = state(guest);
@@ -51,7 +64,7 @@ record LocalGuests(GuestType type, String node, Inventory inventory, ClusterTree
                 .isPresent();
         return new GuestReplies.Status(
                 summary(guest, config, state),
-                type == GuestType.QEMU ? Optional.of(state) : Optional.empty(),
+                type == GuestType.QEMU ? Optional.of(state.name()) : Optional.empty(),
                 new GuestReplies.Ha(managed, guest.haState()));
     }
 
@@ -71,14 +84,14 @@ record LocalGuests(GuestType type, String node, Inventory inventory, ClusterTree
     }
 
     /** Returns whether a guest runs; fails with status 404 if it does not exist. */
-    boolean isRunning(long vmid) {
+    boolean isRunning(long vmid) throws InterruptedException {
         return !status(vmid).guest().status().equals(STOPPED);
     }
 
-    /** Refuses a query that only the program that runs the guest can answer. */
+    /** Refuses a query that Quorate does not implement. */
     static ApiException unsupported(long vmid, String query) {
         return new ApiException(
-                NOT_IMPLEMENTED, "cannot query " + query + " of guest " + vmid + ": Quorate does not run guests");
+                NOT_IMPLEMENTED, "cannot query " + query + " of guest " + vmid + ": Quorate does not support this");
     }
 
     /** Returns a guest's configuration; fails with status 404 if this node has none. */
@@ -108,24 +121,59 @@ record LocalGuests(GuestType type, String node, Inventory inventory, ClusterTree
                 NOT_FOUND, "Configuration file '" + type.path(node, vmid) + "' does not exist" + elsewhere);
     }
 
-    /** Returns the published state, such as {@code paused}. Without one, checks whether the guest has a process. */
-    private String state(Guest guest) {
-        if (!guest.status().equals("unknown")) {
-            return guest.status();
+    /** A state such as {@code paused}, with the measurements that are known. */
+    private record State(String name, Map<String, Object> metrics) {}
+
+    /** Asks the guest service, because the published status can be some seconds old. */
+    private State state(Guest guest) throws InterruptedException {
+        var service = services.guests;
+        if (service == null) {
+            return publishedState(guest);
         }
-        return processes.isRunning(type, guest.id()) ? RUNNING : STOPPED;
+        if (processes.isRunning(type, guest.id())) {
+            return foreignState(guest);
+        }
+        try {
+            var activity = service.activity(type.id(), guest.id());
+            if (activity.isEmpty()) {
+                return new State(STOPPED, Map.of());
+            }
+            var metrics = new TreeMap<>(guest.metrics());
+            metrics.putAll(activity.get().counters());
+            if (type == GuestType.QEMU) {
+                metrics.putIfAbsent("disk", 0L); // as in Proxmox VE, whose clients expect the field
+            }
+            metrics.put(PID, activity.get().pid());
+            return new State(activity.get().state(), metrics);
+        } catch (GuestException _) {
+            return publishedState(guest);
+        }
     }
 
-    private GuestReplies.Summary summary(Guest guest, GuestConfig config, String state) {
+    /** Returns the state of a guest that Proxmox VE runs; only Proxmox VE knows whether it is paused. */
+    private static State foreignState(Guest guest) {
+        return new State(
+                List.of(UNKNOWN, STOPPED).contains(guest.status()) ? RUNNING : guest.status(), guest.metrics());
+    }
+
+    private State publishedState(Guest guest) {
+        if (!guest.status().equals(UNKNOWN)) {
+            return new State(guest.status(), guest.metrics());
+        }
+        return new State(processes.isRunning(type, guest.id()) ? RUNNING : STOPPED, guest.metrics());
+    }
+
+    private GuestReplies.Summary summary(Guest guest, GuestConfig config, State state) {
         var size = GuestSize.of(config);
         var metrics = new TreeMap<String, Object>();
         metrics.put("cpus", size.cpus().orElseGet(Runtime.getRuntime()::availableProcessors));
         metrics.put("maxmem", size.memoryBytes());
         metrics.put("maxdisk", size.diskBytes().orElse(0));
+        Optional.ofNullable(state.metrics().get(PID)).ifPresent(pid -> metrics.put(PID, pid));
         for (var name : USAGE) {
-            if (guest.metrics().get(name) instanceof Number measured) {
+            if (state.metrics().get(name) instanceof Number measured) {
                 metrics.put(name, measured);
-            } else if (state.equals(STOPPED)) {
+            } else if (state.name().equals(STOPPED)) {
                 metrics.put(name, 0L);
             }
         }
@@ -133,7 +181,7 @@ record LocalGuests(GuestType type, String node, Inventory inventory, ClusterTree
                 guest.id(),
                 type.id(),
                 config.name().orElse((type == GuestType.QEMU ? "VM " : "CT") + guest.id()),
-                state.equals(STOPPED) ? STOPPED : RUNNING,
+                state.name().equals(STOPPED) ? STOPPED : RUNNING,
                 guest.template(),
                 guest.lock(),
                 guest.tags(),

@@ -36,13 +36,13 @@ import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 import org.quorate.tree.ClusterTree;
 
-/** {@code /cluster/replication}: the job definitions in {@code replication.cfg}. Quorate does not run the jobs. */
+/** {@code /cluster/replication}: the job definitions in {@code replication.cfg}. */
 @Component(service = ReplicationResource.class)
 @JakartarsResource
 @Path("cluster/replication")
 public final class ReplicationResource {
     static final String AUDIT = "VM.Audit";
-    private static final String REPLICATE = "VM.Replicate";
+    static final String REPLICATE = "VM.Replicate";
 
     private final NodeDirectory nodes;
     private final Inventory inventory;
@@ -175,7 +175,7 @@ public final class ReplicationResource {
         });
     }
 
-    /** Removes a job at once. Its snapshots and copies remain. */
+    /** Marks a job for removal. The guest's node deletes the replicas, and then the job. */
     @DELETE
     @Path("{id}")
     @Allowed(Allowed.USERS)
@@ -183,19 +183,22 @@ public final class ReplicationResource {
             @PathParam("id") @Field(value = "job ID", pattern = ReplicationConfig.ID, rule = ReplicationConfig.ID_RULE)
                     String id,
             @QueryParam("force")
-                    @Field(value = "has no effect: the job is always removed at once", optional = true)
+                    @Field(value = "remove the job at once, and leave its replicas", optional = true)
                     @Nullable
                     Boolean force,
-            @QueryParam("keep") @Field(value = "has no effect: the copies always remain", optional = true) @Nullable
+            @QueryParam("keep") @Field(value = "leave the replicas on the target", optional = true) @Nullable
                     Boolean keep,
             @BeanParam DigestParameter digest,
             @Context SecurityContext security)
             throws InterruptedException {
-        authorize(security, REPLICATE, id);
-        edit(
-                digest,
-                file -> file.without(
-                        ConfigFiles.require(file, "replication job", id).id()));
+        long vmid = authorize(security, REPLICATE, id);
+        boolean atOnce = Boolean.TRUE.equals(force) || inventory.guest(vmid).isEmpty();
+        edit(digest, file -> {
+            var section = ConfigFiles.require(file, "replication job", id).id();
+            return atOnce
+                    ? file.without(section)
+                    : file.with(section, Map.of("remove_job", Boolean.TRUE.equals(keep) ? "local" : "full"));
+        });
     }
 
     private void edit(DigestParameter digest, ConfigFiles.SectionEdit edit) throws InterruptedException {

@@ -78,6 +78,7 @@ public final class ClusterResource {
         return IndexEntry.of(
                 "backup-info",
                 "config",
+                "drbd",
                 "events",
                 "fence",
                 "ha",

@@ -1,10 +1,18 @@
 package org.quorate.rest.resource;
 
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.FormParam;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -13,6 +21,7 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
+import org.quorate.fence.FenceAdministration;
 import org.quorate.fence.FencePath;
 import org.quorate.fence.FenceProof;
 import org.quorate.fence.FenceRefusedException;
@@ -21,19 +30,37 @@ import org.quorate.rest.response.ApiException;
 import org.quorate.rest.response.IndexEntry;
 import org.quorate.rest.response.Reply;
 import org.quorate.spi.rest.Allowed;
+import org.quorate.spi.rest.Field;
 
-/** {@code /cluster/fence}: fence devices and fencing history. Proxmox VE has no such route. */
+/** {@code /cluster/fence}: fence devices, their configuration and fencing history. Proxmox VE has no such route. */
 @Component(service = FenceResource.class)
 @JakartarsResource
 @Path("cluster/fence")
 public final class FenceResource {
     private static final String AUDIT = "Sys.Audit";
+    private static final String MODIFY = "Sys.Modify";
+
+    /** The configuration decides what runs as root on the nodes, and where stored passwords are sent. */
+    private static final String ROOT_EQUIVALENT = "Permissions.Modify";
+
+    private static final String REVISION =
+            "refuse the request if the staged or the active file has changed since this revision";
 
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
             policy = ReferencePolicy.DYNAMIC,
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable Fencing fencing;
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable FenceAdministration administration;
+
+    private interface Call<T> {
+        T get() throws FenceRefusedException, InterruptedException;
+    }
 
     /** A fence device of a node. The optional fields are the result of its last probe. */
     public record Device(
@@ -56,7 +83,22 @@ public final class FenceResource {
     public FenceResource() {}
 
     private Fencing fencing() {
-        var present = fencing;
+        return running(fencing);
+    }
+
+    private FenceAdministration administration() {
+        return running(administration);
+    }
+
+    private static <T> T call(Call<T> call) throws InterruptedException {
+        try {
+            return call.get();
+        } catch (FenceRefusedException e) {
+            throw ApiException.conflict(e.getMessage());
+        }
+    }
+
+    private static <T> T running(@Nullable T present) {
         if (present == null) {
             throw ApiException.conflict("the fencing service is not running on this node");
         }
@@ -67,7 +109,7 @@ public final class FenceResource {
     @GET
     @Allowed(AUDIT)
     public List<IndexEntry> index() {
-        return IndexEntry.of("devices", "history");
+        return IndexEntry.of("config", "devices", "dry-run", "history", "limit", "pending", "test");
     }
 
     /** Lists the devices of each node in the order of use, with the last probe by this node. */
@@ -76,10 +118,149 @@ public final class FenceResource {
     @Allowed(AUDIT)
     public List<Device> devices() {
         try {
-            return fencing().paths().stream().map(FenceResource::device).toList();
+            return devices(fencing().paths());
         } catch (FenceRefusedException e) {
             throw ApiException.conflict(e.getMessage());
         }
+    }
+
+    /** Queries the power state of one node, or of all, from the active devices. */
+    @POST
+    @Path("test")
+    @Allowed(MODIFY)
+    public List<Device> test(
+            @FormParam("target") @Field(value = "node name; default: all nodes", optional = true) @Nullable
+                    String target)
+            throws InterruptedException {
+        return devices(call(() -> fencing().check(target == null ? Set.of() : Set.of(target))));
+    }
+
+    /** Returns how a node would be fenced. Queries its devices, and changes no power state. */
+    @POST
+    @Path("dry-run")
+    @Allowed(MODIFY)
+    public FenceReplies.Plan dryRun(@FormParam("target") @Field("node name") String target)
+            throws InterruptedException {
+        return FenceReplies.of(call(() -> administration().dryRun(target)));
+    }
+
+    /** Returns the active file, with secrets masked. */
+    @GET
+    @Path("config")
+    @Allowed(AUDIT)
+    public FenceReplies.Configuration configuration() throws InterruptedException {
+        return new FenceReplies.Configuration(call(administration()::configuration));
+    }
+
+    /** Returns the difference and the problems of the staged file, with secrets masked. */
+    @GET
+    @Path("pending")
+    @Allowed(AUDIT)
+    public FenceReplies.Change pending() throws InterruptedException {
+        return FenceReplies.of(call(() -> administration().pending(false)));
+    }
+
+    /** Returns the staged file, or else the active one, for editing. Secrets are not masked. */
+    @GET
+    @Path("pending/content")
+    @Allowed(ROOT_EQUIVALENT)
+    public FenceReplies.Draft draft() throws InterruptedException {
+        var draft = call(administration()::draft);
+        return new FenceReplies.Draft(draft.content(), draft.revision());
+    }
+
+    /** Replaces the staged file. */
+    @PUT
+    @Path("pending")
+    @Allowed(ROOT_EQUIVALENT)
+    public FenceReplies.Change stage(
+            @FormParam("content")
+                    @Field(value = "the whole new fence.cfg", pattern = "(?s).*", rule = "text", longest = 262144)
+                    String content,
+            @FormParam("revision")
+                    @Field(
+                            value = REVISION,
+                            pattern = "[0-9]+-[0-9]+",
+                            rule = "a revision from an earlier reply",
+                            optional = true)
+                    @Nullable
+                    String revision)
+            throws InterruptedException {
+        return FenceReplies.of(call(() -> administration().stage(content, Optional.ofNullable(revision))));
+    }
+
+    /** Removes the staged file. */
+    @DELETE
+    @Path("pending")
+    @Allowed(ROOT_EQUIVALENT)
+    public void discard(
+            @QueryParam("revision")
+                    @Field(
+                            value = REVISION,
+                            pattern = "[0-9]+-[0-9]+",
+                            rule = "a revision from an earlier reply",
+                            optional = true)
+                    @Nullable
+                    String revision)
+            throws InterruptedException {
+        try {
+            administration().discard(Optional.ofNullable(revision));
+        } catch (FenceRefusedException e) {
+            throw ApiException.conflict(e.getMessage());
+        }
+    }
+
+    /** Validates the staged file and queries the status of its devices. */
+    @POST
+    @Path("pending/test")
+    @Allowed(ROOT_EQUIVALENT)
+    public FenceReplies.Change testPending() throws InterruptedException {
+        return FenceReplies.of(call(() -> administration().pending(true)));
+    }
+
+    /** Validates, tests and activates the staged file. */
+    @POST
+    @Path("pending/commit")
+    @Allowed(ROOT_EQUIVALENT)
+    public FenceReplies.Change commit(
+            @FormParam("revision")
+                    @Field(
+                            value = REVISION,
+                            pattern = "[0-9]+-[0-9]+",
+                            rule = "a revision from an earlier reply",
+                            optional = true)
+                    @Nullable
+                    String revision,
+            @FormParam("force")
+                    @Field(value = "commit even if a device fails its status test", optional = true)
+                    @Nullable
+                    Boolean force,
+            @Context SecurityContext caller)
+            throws InterruptedException {
+        var user = caller.getUserPrincipal().getName();
+        return FenceReplies.of(
+                call(() -> administration().commit(Optional.ofNullable(revision), Boolean.TRUE.equals(force), user)));
+    }
+
+    /** Returns the limit on fence actions, and the actions that count towards it. */
+    @GET
+    @Path("limit")
+    @Allowed(AUDIT)
+    public FenceReplies.Limit limit() {
+        return FenceReplies.of(administration().limit());
+    }
+
+    /** Clears the count of recent fence actions. */
+    @POST
+    @Path("limit/resume")
+    @Allowed(ROOT_EQUIVALENT)
+    public FenceReplies.Limit resume(@Context SecurityContext caller) throws InterruptedException {
+        return FenceReplies.of(
+                call(() -> administration().resume(caller.getUserPrincipal().getName())));
+    }
+
+    static List<Device> devices(List<FencePath> paths) {
+        return paths.stream().map(FenceResource::device).toList();
     }
 
     private static Device device(FencePath path) {

@@ -28,8 +28,10 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.Caller;
+import org.quorate.ha.DisarmMode;
 import org.quorate.ha.HaFile;
 import org.quorate.ha.HaSection;
+import org.quorate.ha.HighAvailability;
 import org.quorate.inventory.Inventory;
 import org.quorate.node.NodeIdentity;
 import org.quorate.quorum.Quorum;
@@ -121,16 +123,18 @@ public final class HaResource {
     @Allowed(AUDIT)
     public List<HaStatusReply> current() {
         var status = ha.service().status();
+        var activity = ha.service().activity();
         long now = Instant.now().getEpochSecond();
         var all = new ArrayList<HaStatusReply>();
         all.add(HaStatusReply.QuorumItem.of(self.name(), quorum.status().quorate()));
         if (!status.master().isEmpty()) {
             all.add(HaStatusReply.MasterItem.of(status, now));
+            all.add(HaStatusReply.FencingItem.of(status.master(), activity));
         }
         status.nodes()
                 .forEach(node ->
                         all.add(HaStatusReply.NodeItem.of(node, HaStatusReply.timestamp(status, node.name(), now))));
-        status.services().forEach(service -> all.add(HaStatusReply.ServiceItem.of(service)));
+        status.services().forEach(service -> all.add(HaStatusReply.ServiceItem.of(service, activity)));
         return all;
     }
 
@@ -222,7 +226,7 @@ public final class HaResource {
                 .update(HaFile.RESOURCES, id, next, update.digest().expected()));
     }
 
-    /** Removes a service, which stops it. Its rules stay by default, as in release 0.1.0. */
+    /** Removes a service, which stops it unless it is a guest. Its rules stay by default, as in release 0.1.0. */
     @DELETE
     @Path("resources/{sid}")
     @Allowed(CONSOLE)
@@ -255,7 +259,7 @@ public final class HaResource {
         return new Move(id, node, List.of(), List.of());
     }
 
-    /** Relocates a service, because no type of service can move while it runs. */
+    /** Moves a running virtual machine live, and relocates any other service. */
     @POST
     @Path("resources/{sid}/migrate")
     @Allowed(CONSOLE)
@@ -264,7 +268,32 @@ public final class HaResource {
             @FormParam("node") @Field(value = "target node", pattern = NodeName.PATTERN, rule = NodeName.RULE)
                     String node)
             throws InterruptedException {
-        return relocate(sid, node);
+        var id = require(sid).id();
+        ha.change(service -> service.migrate(id, node));
+        return new Move(id, node, List.of(), List.of());
+    }
+
+    /** Suspends fencing and recovery in the whole cluster, and stops the watchdogs. */
+    @POST
+    @Path("status/disarm-ha")
+    @Allowed(CONSOLE)
+    public void disarm(
+            @FormParam("resource-mode")
+                    @Field(
+                            value = "what becomes of the services",
+                            pattern = "freeze|ignore",
+                            rule = "'freeze' or 'ignore'")
+                    String mode)
+            throws InterruptedException {
+        ha.change(service -> service.disarm(mode.equals("freeze") ? DisarmMode.FREEZE : DisarmMode.IGNORE));
+    }
+
+    /** Resumes HA after it was disarmed. */
+    @POST
+    @Path("status/arm-ha")
+    @Allowed(CONSOLE)
+    public void arm() throws InterruptedException {
+        ha.change(HighAvailability::arm);
     }
 
     /** Starts or ends the maintenance of a node. Proxmox VE has only a command for this. */

@@ -2,6 +2,7 @@ package org.quorate.rest.resource;
 
 import java.util.Locale;
 import java.util.Optional;
+import org.quorate.ha.HaActivity;
 import org.quorate.ha.HaNode;
 import org.quorate.ha.HaService;
 import org.quorate.ha.HaStatus;
@@ -24,7 +25,11 @@ public sealed interface HaStatusReply extends Reply {
             var node = status.master();
             var problem = status.problem().isEmpty() ? "" : ": " + status.problem();
             return new MasterItem(
-                    "master", "master", node, node + " (active)" + problem, HaStatusReply.timestamp(status, node, now));
+                    "master",
+                    "master",
+                    node,
+                    node + (status.problem().startsWith(HaStatus.STALE) ? " (stale)" : " (active)") + problem,
+                    HaStatusReply.timestamp(status, node, now));
         }
     }
 
@@ -45,7 +50,27 @@ public sealed interface HaStatusReply extends Reply {
         }
     }
 
-    /** A managed service. */
+    /** Whether HA is armed. */
+    record FencingItem(
+            String id,
+            String type,
+            String node,
+            String status,
+            @JsonName("armed-state") String armedState,
+            @JsonName("resource_mode") Optional<String> resourceMode)
+            implements HaStatusReply {
+        static FencingItem of(String master, HaActivity activity) {
+            return new FencingItem(
+                    "fencing",
+                    "fencing",
+                    master,
+                    activity.describeArming(),
+                    lowerCase(activity.arming()),
+                    activity.disarmMode().map(HaStatusReply::lowerCase));
+        }
+    }
+
+    /** A managed service. Without quorum its state is {@code stale}, and {@code crm_state} is the last known one. */
     record ServiceItem(
             String id,
             String sid,
@@ -57,17 +82,19 @@ public sealed interface HaStatusReply extends Reply {
             String status,
             Optional<String> problem)
             implements HaStatusReply {
-        static ServiceItem of(HaService service) {
-            var state = lowerCase(service.state());
+        static ServiceItem of(HaService service, HaActivity activity) {
+            var state = activity.stateOf(service);
+            var move = activity.moves().get(service.id());
+            var node = move == null ? service.node() : move.source();
             return new ServiceItem(
                     "service:" + service.id(),
                     service.id(),
                     "service",
-                    service.node(),
+                    node,
                     state,
-                    state,
+                    activity.stale() ? lowerCase(service.state()) : state,
                     lowerCase(service.requested()),
-                    service.id() + " (" + (service.node().isEmpty() ? "" : service.node() + ", ") + state + ")",
+                    service.id() + " (" + (node.isEmpty() ? "" : node + ", ") + state + ")",
                     Optional.of(service.problem()).filter(problem -> !problem.isEmpty()));
         }
     }

@@ -6,31 +6,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.quorate.access.Caller;
 import org.quorate.access.Pool;
-import org.quorate.access.UserConfig;
+import org.quorate.access.RootCaller;
 import org.quorate.inventory.Inventory;
 import org.quorate.inventory.Storage;
 
 /** Looks up the members of pools. It does not filter by privilege: {@code Pool.Audit} shows all members of a pool. */
 public record PoolMembers(Inventory inventory) {
-    private record Unfiltered() implements Caller {
-        @Override
-        public String getName() {
-            return UserConfig.ROOT;
-        }
-
-        @Override
-        public boolean isRoot() {
-            return true;
-        }
-
-        @Override
-        public boolean may(String privilege, String path) {
-            return true;
-        }
-    }
-
     /**
      * Lists the existing members as {@code /cluster/resources} does, but each storage only once.
      *
@@ -38,14 +20,14 @@ public record PoolMembers(Inventory inventory) {
      */
     public List<ResourceReply> of(Pool pool, @Nullable String type) {
         var members = new ArrayList<ResourceReply>();
-        for (var guest : inventory.guests(new Unfiltered())) {
+        for (var guest : inventory.guests(new RootCaller())) {
             if (pool.guests().contains(guest.id()) && (type == null || type.equals(guest.type()))) {
                 members.add(ResourceReply.GuestItem.of(guest));
             }
         }
         if (type == null || type.equals("storage")) {
             var remaining = new HashSet<>(pool.storages());
-            for (var storage : inventory.storages(new Unfiltered())) {
+            for (var storage : inventory.storages(new RootCaller())) {
                 if (remaining.remove(storage.name())) {
                     members.add(ResourceReply.StorageItem.of(storage));
                 }
@@ -56,6 +38,6 @@ public record PoolMembers(Inventory inventory) {
 
     /** Returns the names of the storages that can become members. */
     public Set<String> storageNames() {
-        return inventory.storages(new Unfiltered()).stream().map(Storage::name).collect(Collectors.toSet());
+        return inventory.storages(new RootCaller()).stream().map(Storage::name).collect(Collectors.toSet());
     }
 }

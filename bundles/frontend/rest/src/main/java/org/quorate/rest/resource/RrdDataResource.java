@@ -43,27 +43,8 @@ public final class RrdDataResource {
         return rows(series.node(node, period.timeframe(), period.consolidation()));
     }
 
-    /** Returns the recorded measurements of a virtual machine. */
-    @GET
-    @Path("qemu/{vmid}/rrddata")
-    @Allowed(value = "VM.Audit", path = "/vms/{vmid}")
-    public List<Row> qemu(
-            @PathParam("node") @Field("node name") String node,
-            @PathParam("vmid") @Field(value = "guest ID", least = 100) long vmid,
-            @BeanParam RrdPeriod period)
-            throws IOException {
-        return rows(series.guest(vmid, period.timeframe(), period.consolidation()));
-    }
-
-    /** Returns the recorded measurements of a container. */
-    @GET
-    @Path("lxc/{vmid}/rrddata")
-    @Allowed(value = "VM.Audit", path = "/vms/{vmid}")
-    public List<Row> lxc(
-            @PathParam("node") @Field("node name") String node,
-            @PathParam("vmid") @Field(value = "guest ID", least = 100) long vmid,
-            @BeanParam RrdPeriod period)
-            throws IOException {
+    /** Returns the recorded measurements of a guest, for the resources that own the paths of guests. */
+    public static List<Row> guest(TimeSeries series, long vmid, RrdPeriod period) throws IOException {
         return rows(series.guest(vmid, period.timeframe(), period.consolidation()));
     }
 

@@ -42,8 +42,7 @@ public final class UnknownRoutes implements ContainerRequestFilter {
         var route = Excerpt.of(method + " " + path, MAX_REQUEST_CHARS);
         if (CHANGING.contains(method) && GUESTS.matcher(path).matches()) {
             return new Explanation(
-                    NOT_IMPLEMENTED,
-                    route + " is not implemented: this version of Quorate does not start or change guests");
+                    NOT_IMPLEMENTED, route + " is not implemented: Quorate does not support this operation on guests");
         }
         return new Explanation(status, "no route for " + route + "; GET /api2/json/openapi lists the available routes");
     }

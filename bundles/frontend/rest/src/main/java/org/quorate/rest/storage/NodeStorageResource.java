@@ -7,14 +7,10 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
-import java.io.IOException;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -33,6 +29,10 @@ import org.quorate.rest.response.JsonName;
 import org.quorate.rest.response.Reply;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
+import org.quorate.storage.ListedVolume;
+import org.quorate.storage.StorageException;
+import org.quorate.storage.StorageUsage;
+import org.quorate.storage.Storages;
 import org.quorate.tree.ClusterTree;
 
 /** {@code /nodes/NODE/storage}: the usage and content of storage, as one node sees it. */
@@ -40,15 +40,12 @@ import org.quorate.tree.ClusterTree;
 @JakartarsResource
 @Path("nodes/{node}") // a longer path would hide rrddata, which another resource serves
 public final class NodeStorageResource {
-    private static final Duration USAGE_TIMEOUT = Duration.ofSeconds(3);
-    private static final Duration CONTENT_TIMEOUT = Duration.ofSeconds(20);
     private static final StorageUsage INACTIVE = new StorageUsage(0, 0, 0);
 
     private final String self;
     private final Inventory inventory;
     private final ClusterTree tree;
-    private final Probes<StorageDefinition, StorageUsage> usages = new Probes<>();
-    private final Probes<StorageDefinition, List<VolumeFile>> listings = new Probes<>();
+    private final Storages storages;
 
     /** A storage on this node. The sizes are 0 unless it is active. */
     public record Status(
@@ -71,10 +68,14 @@ public final class NodeStorageResource {
     /** Creates the resource. */
     @Activate
     public NodeStorageResource(
-            @Reference NodeIdentity self, @Reference Inventory inventory, @Reference ClusterTree tree) {
+            @Reference NodeIdentity self,
+            @Reference Inventory inventory,
+            @Reference ClusterTree tree,
+            @Reference Storages storages) {
         this.self = self.name();
         this.inventory = inventory;
         this.tree = tree;
+        this.storages = storages;
     }
 
     /** Lists the storages that the caller may use. One that does not respond within 3 s is inactive. */
@@ -116,7 +117,7 @@ public final class NodeStorageResource {
         return statuses(List.of(usable(id, security))).getFirst();
     }
 
-    /** Lists the volumes of a file storage. Fails with status 409 and the reason if the storage is not active. */
+    /** Lists the volumes of a storage. Fails with status 409 and the reason if the storage is not active. */
     @GET
     @Path("storage/{storage}/content")
     @Allowed(Allowed.USERS)
@@ -137,38 +138,32 @@ public final class NodeStorageResource {
                     Long vmid,
             @Context SecurityContext security)
             throws InterruptedException {
-        var storage = usable(id, security);
-        if (!storage.isOn(self)) {
-            throw ApiException.conflict(
-                    "storage '" + id + "' is not enabled on " + self + "; check its keys disable and nodes");
-        }
+        usable(id, security);
         try {
-            Probes.await(measure(storage), deadline(USAGE_TIMEOUT));
-            var files =
-                    Probes.await(listings.start(storage, () -> VolumeFile.list(storage)), deadline(CONTENT_TIMEOUT));
             var containers = new HashMap<Long, Boolean>();
-            return files.stream()
-                    .map(file -> volume(file, containers))
+            return storages.content(id).stream()
+                    .map(listed -> volume(listed, containers))
                     .filter(volume -> content == null || volume.content().equals(content))
                     .filter(volume -> vmid == null || volume.vmid().equals(Optional.of(vmid)))
                     .toList();
-        } catch (IOException e) {
-            throw ApiException.conflict("cannot list storage '" + id + "' on " + self + ": " + e.getMessage());
+        } catch (StorageException e) {
+            throw ApiException.conflict(e.getMessage());
         }
     }
 
     /** The disk of a container has the content type {@code rootdir}. */
-    private Volume volume(VolumeFile file, Map<Long, Boolean> containers) {
-        var owner = file.id().owner();
-        boolean rootdir = file.content().equals(VolumeFile.IMAGES)
+    private Volume volume(ListedVolume listed, Map<Long, Boolean> containers) {
+        var volume = listed.volume();
+        var owner = volume.owner().stream().boxed().findFirst();
+        boolean rootdir = volume.content().equals("images")
                 && owner.isPresent()
                 && containers.computeIfAbsent(owner.get(), this::isContainer);
         return new Volume(
-                file.id().toString(),
-                rootdir ? "rootdir" : file.content(),
-                file.format(),
-                file.size(),
-                file.ctime(),
+                volume.id(),
+                rootdir ? "rootdir" : volume.content(),
+                volume.format(),
+                volume.bytes(),
+                listed.time().getEpochSecond(),
                 owner);
     }
 
@@ -190,31 +185,19 @@ public final class NodeStorageResource {
         return StorageResource.require(config(), id);
     }
 
-    private CompletableFuture<StorageUsage> measure(StorageDefinition storage) {
-        return usages.start(storage, () -> StorageUsage.measure(storage));
-    }
-
-    private static long deadline(Duration timeout) {
-        return System.nanoTime() + timeout.toNanos();
-    }
-
-    /** Measures all storages at once, so that the timeouts of dead mounts do not add up. */
-    private List<Status> statuses(List<StorageDefinition> storages) throws InterruptedException {
-        var probes = storages.stream()
-                .map(storage -> storage.isOn(self) && storage.path().isPresent()
-                        ? measure(storage)
-                        : CompletableFuture.completedFuture(INACTIVE))
-                .toList();
-        long deadline = deadline(USAGE_TIMEOUT);
-        var statuses = new ArrayList<Status>();
-        for (int i = 0; i < storages.size(); i++) {
-            try {
-                statuses.add(statusOf(storages.get(i), Probes.await(probes.get(i), deadline)));
-            } catch (IOException _) { // the content route reports the reason
-                statuses.add(statusOf(storages.get(i), INACTIVE));
-            }
+    /** The content route reports why a storage is inactive. */
+    private List<Status> statuses(List<StorageDefinition> selected) throws InterruptedException {
+        var ids = selected.stream().map(StorageDefinition::id).toList();
+        var usages = new HashMap<String, StorageUsage>();
+        try {
+            storages.status(ids::contains, false)
+                    .forEach(status -> status.usage().ifPresent(usage -> usages.put(status.id(), usage)));
+        } catch (StorageException e) {
+            throw ApiException.conflict(e.getMessage());
         }
-        return statuses;
+        return selected.stream()
+                .map(storage -> statusOf(storage, usages.getOrDefault(storage.id(), INACTIVE)))
+                .toList();
     }
 
     private Status statusOf(StorageDefinition storage, StorageUsage usage) {
@@ -228,7 +211,7 @@ public final class NodeStorageResource {
                 storage.isShared(),
                 usage.total(),
                 usage.used(),
-                usage.avail(),
+                usage.available(),
                 active ? Optional.of((double) usage.used() / usage.total()) : Optional.empty());
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import jakarta.ws.rs.core.SecurityContext;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -14,9 +15,17 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.access.Caller;
+import org.quorate.guest.GuestActivity;
+import org.quorate.guest.GuestException;
+import org.quorate.guest.Guests;
 import org.quorate.inventory.Guest;
 import org.quorate.inventory.Inventory;
 import org.quorate.pve.formats.GuestType;
+import org.quorate.rest.request.OpenParameters;
+import org.quorate.rest.response.ApiException;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
@@ -26,6 +35,8 @@ class LocalGuestsTest {
             "nodes/n1/qemu-server/100.conf",
                     "cipassword: old\ncores: 2\n[PENDING]\ncipassword: new\ncores: 4\n[before]\ncipassword: older\n",
             "ha/resources.cfg", "vm: 100\n"));
+
+    private final GuestServices services = new GuestServices();
 
     @TempDir
     Path root;
@@ -53,6 +64,7 @@ class LocalGuestsTest {
                 node,
                 fake(Inventory.class, (_, _, _) -> Optional.of(guest)),
                 tree,
+                services,
                 new GuestProcesses(root));
     }
 
@@ -66,7 +78,7 @@ class LocalGuestsTest {
     }
 
     @Test
-    void anUnmeasuredGuestRunsOnlyWhileItsProcessExists() throws IOException {
+    void anUnmeasuredGuestRunsOnlyWhileItsProcessExists() throws Exception {
         var guests = guests("n1", "unknown", Map.of());
         write("run/qemu-server/100.pid", "7\n");
         write("proc/7/cmdline", String.join("\0", "kvm", "-id", "1000", ""));
@@ -80,11 +92,50 @@ class LocalGuestsTest {
     }
 
     @Test
-    void aPublishedStatusTakesPrecedence() {
+    void withoutTheGuestServiceThePublishedStatusApplies() throws Exception {
         var status = guests("n1", "paused", Map.of("mem", 5L)).status(100);
         assertThat(status.qmpstatus()).contains("paused");
         assertThat(status.guest().status()).isEqualTo("running");
         assertThat(status.guest().metrics()).containsEntry("mem", 5L);
+    }
+
+    @Test
+    void theGuestServiceOverridesAnOutdatedStatus() throws Exception {
+        services.guests =
+                fake(Guests.class, (_, _, _) -> Optional.of(new GuestActivity(7, "paused", Map.of("mem", 9L))));
+        var paused = guests("n1", "stopped", Map.of("mem", 5L, "cpu", 0.5)).status(100);
+        assertThat(paused.qmpstatus()).contains("paused");
+        assertThat(paused.guest().status()).isEqualTo("running");
+        assertThat(paused.guest().metrics()).containsAllEntriesOf(Map.of("pid", 7L, "mem", 9L, "cpu", 0.5, "disk", 0L));
+
+        services.guests = fake(Guests.class, (_, _, _) -> Optional.empty());
+        var stopped = guests("n1", "running", Map.of("mem", 5L)).status(100).guest();
+        assertThat(stopped.status()).isEqualTo("stopped");
+        assertThat(stopped.metrics()).containsEntry("mem", 0L).doesNotContainKey("pid");
+    }
+
+    @Test
+    void aGuestThatProxmoxRunsIsRunning() throws Exception {
+        services.guests = fake(Guests.class, (_, _, _) -> Optional.empty());
+        write("run/qemu-server/100.pid", "7\n");
+        write("proc/7/cmdline", String.join("\0", "kvm", "-id", "100", ""));
+        assertThat(guests("n1", "stopped", Map.of()).status(100).qmpstatus()).contains("running");
+        assertThat(guests("n1", "paused", Map.of()).status(100).qmpstatus()).contains("paused");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"INVALID,400", "DENIED,403", "NOT_FOUND,404", "CONFLICT,409", "FAILED,500", "UNSUPPORTED,501"})
+    void eachFailureHasAStatusAndKeepsItsMessage(GuestException.Kind kind, int status) {
+        var parameters = OpenParameters.of(Map.of("cores", "2", "memory", "x"));
+        var security = fake(SecurityContext.class, (_, _, _) -> fake(Caller.class, (_, _, _) -> null));
+        assertThatThrownBy(() -> GuestServices.call(security, parameters, (_, _) -> {
+                    throw new GuestException(kind, "VM 100: memory must be a number");
+                }))
+                .isInstanceOfSatisfying(ApiException.class, failure -> {
+                    assertThat(failure.getResponse().getStatus()).isEqualTo(status);
+                    assertThat(failure.getResponse().getEntity().toString())
+                            .contains((status == 400 ? "memory=" : "") + "VM 100: memory must be a number");
+                });
     }
 
     @Test

@@ -75,6 +75,10 @@ class ReplicationResourceTest {
         resource.update("100-0", UpdateParameters.of(null, "comment"), OpenParameters.of(Map.of("rate", "10")), user);
         assertThat(resource.read("100-0", user).keys()).isEqualTo(Map.of("source", "n1", "target", "n2", "rate", 10L));
         resource.delete("100-0", null, null, new DigestParameter(), user);
+        assertThat(file).contains("remove_job full");
+        resource.delete("100-0", null, true, new DigestParameter(), user);
+        assertThat(file).contains("remove_job local");
+        resource.delete("100-0", true, null, new DigestParameter(), user);
         assertThat(file).isEmpty();
     }
 

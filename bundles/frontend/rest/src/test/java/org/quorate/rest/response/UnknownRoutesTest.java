@@ -15,11 +15,12 @@ class UnknownRoutesTest {
     }
 
     @Test
-    void reportsOnlyChangesOfGuestsAsNotImplemented() {
-        var start = UnknownRoutes.explain("POST", "nodes/n1/qemu/100/status/start", 404);
-        assertThat(start.status()).isEqualTo(501);
-        assertThat(start.message()).contains("POST /nodes/n1/qemu/100/status/start", "does not start or change guests");
-        assertThat(UnknownRoutes.explain("POST", "nodes/n1/lxc", 405).status()).isEqualTo(501);
+    void reportsOnlyUnknownChangesOfGuestsAsNotImplemented() {
+        var snapshot = UnknownRoutes.explain("POST", "nodes/n1/qemu/100/snapshot", 404);
+        assertThat(snapshot.status()).isEqualTo(501);
+        assertThat(snapshot.message()).contains("POST /nodes/n1/qemu/100/snapshot", "does not support this operation");
+        assertThat(UnknownRoutes.explain("PUT", "nodes/n1/lxc/100/resize", 404).status())
+                .isEqualTo(501);
         assertThat(UnknownRoutes.explain("GET", "nodes/n1/qemu/100/firewall", 404)
                         .status())
                 .isEqualTo(404);

@@ -16,6 +16,9 @@ final class AuditPolicy {
     private static final Set<String> FELIX = Set.of(
             "install", "uninstall", "start", "stop", "update", "refresh", "resolve", "frameworklevel", "bundlelevel");
 
+    /** Options such as {@code --cipassword}, whose values are never recorded. */
+    private static final String PASSWORD_OPTION = "--?[a-z]*password";
+
     private AuditPolicy() {}
 
     /** Returns the arguments to record, or empty if the call is not audited. */
@@ -52,7 +55,10 @@ final class AuditPolicy {
 
     private static List<String> leading(List<Object> arguments, int limit) {
         var shown = new ArrayList<String>();
-        arguments.stream().limit(limit).forEach(argument -> shown.add(String.valueOf(argument)));
+        arguments.stream().limit(limit).map(String::valueOf).forEach(argument -> {
+            boolean secret = !shown.isEmpty() && shown.getLast().matches(PASSWORD_OPTION);
+            shown.add(secret ? "***" : argument.replaceFirst("(?s)^(" + PASSWORD_OPTION + "=).*", "$1***"));
+        });
         if (arguments.size() > limit) {
             shown.add("...");
         }

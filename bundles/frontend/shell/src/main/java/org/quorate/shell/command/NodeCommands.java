@@ -5,7 +5,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
+import org.apache.felix.service.command.Parameter;
 import org.apache.felix.service.command.annotations.GogoCommand;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
@@ -20,6 +22,7 @@ import org.quorate.node.NodeHome;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.NodeProcess;
 import org.quorate.quorum.Quorum;
+import org.quorate.quorum.advice.QuorumAdvisor;
 import org.quorate.ring.ClusterRing;
 import org.quorate.ring.RingStatus;
 import org.quorate.shell.result.NodeState;
@@ -39,6 +42,12 @@ public final class NodeCommands {
 
     private final BundleContext context;
     private final NodeHome home;
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable QuorumAdvisor advisor;
 
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
@@ -101,7 +110,16 @@ public final class NodeCommands {
     /** In order, as by a signal; the answer comes before the end. */
     @Descriptor("Stops this node")
     @Audited
-    public void stop() throws CommandFailedException {
+    public void stop(
+            CommandSession session,
+            @Descriptor(QuorumGuard.YES)
+                    @Parameter(
+                            names = {"-y", "--yes"},
+                            presentValue = "true",
+                            absentValue = "false")
+                    boolean yes)
+            throws CommandFailedException {
+        QuorumGuard.check(session, advisor, yes, QuorumAdvisor::ofStopping);
         try {
             context.getBundle(0).stop(); // only begins to stop
         } catch (BundleException e) {
@@ -112,7 +130,16 @@ public final class NodeCommands {
     /** In the same process, with the same options; the answer comes before. */
     @Descriptor("Restarts this node with the current files in its home directory")
     @Audited
-    public void restart() throws CommandFailedException {
+    public void restart(
+            CommandSession session,
+            @Descriptor(QuorumGuard.YES)
+                    @Parameter(
+                            names = {"-y", "--yes"},
+                            presentValue = "true",
+                            absentValue = "false")
+                    boolean yes)
+            throws CommandFailedException {
+        QuorumGuard.check(session, advisor, yes, QuorumAdvisor::ofStopping);
         Required.service(process, "launcher").startAgain();
     }
 

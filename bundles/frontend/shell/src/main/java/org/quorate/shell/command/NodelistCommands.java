@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.Parameter;
 import org.apache.felix.service.command.annotations.GogoCommand;
@@ -24,6 +25,7 @@ import org.quorate.access.NodeCertificates;
 import org.quorate.config.ClusterNodes;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.NodeEntry;
+import org.quorate.quorum.advice.QuorumAdvisor;
 import org.quorate.shell.result.AddedNode;
 import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
@@ -39,6 +41,12 @@ public final class NodelistCommands {
 
     /** Of a token: a week. */
     private static final int MOST_MINUTES = 7 * 24 * 60;
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable QuorumAdvisor advisor;
 
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
@@ -172,7 +180,17 @@ public final class NodelistCommands {
     /** Also one that runs; it is alone then, and without quorum. */
     @Descriptor("Removes a node from the cluster permanently")
     @Audited
-    public void delnode(@Descriptor("node name") String name) throws CommandFailedException, InterruptedException {
+    public void delnode(
+            CommandSession session,
+            @Descriptor(QuorumGuard.YES)
+                    @Parameter(
+                            names = {"-y", "--yes"},
+                            presentValue = "true",
+                            absentValue = "false")
+                    boolean yes,
+            @Descriptor("node name") String name)
+            throws CommandFailedException, InterruptedException {
+        QuorumGuard.check(session, advisor, yes, service -> service.ofRemoving(name));
         try {
             Required.service(nodes, "cluster file system").remove(name);
         } catch (ConfigurationException e) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.Parameter;
 import org.apache.felix.service.command.annotations.GogoCommand;
@@ -26,6 +27,7 @@ import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumExplainer;
 import org.quorate.quorum.QuorumExplanation;
 import org.quorate.quorum.QuorumRefusedException;
+import org.quorate.quorum.advice.QuorumAdvisor;
 import org.quorate.ring.AuthenticationFailures;
 import org.quorate.ring.ClusterRing;
 import org.quorate.shell.result.ClusterReport;
@@ -43,6 +45,12 @@ import org.quorate.tree.ClusterTree;
         function = {"status", "nodes", "expected", "explain", "keygen"})
 public final class PvecmCommands {
     private static final String USUAL_BYTES = "" + AuthKey.USUAL_BYTES;
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable QuorumAdvisor advisor;
 
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
@@ -85,7 +93,11 @@ public final class PvecmCommands {
     public ClusterReport status() throws CommandFailedException {
         var files = tree;
         return new ClusterReport(
-                information(), quorum().status(), ZonedDateTime.now(), files == null ? List.of() : files.problems());
+                information(),
+                quorum().status(),
+                ZonedDateTime.now(),
+                files == null ? List.of() : files.problems(),
+                Optional.ofNullable(advisor).flatMap(QuorumAdvisor::device));
     }
 
     /** Members only. */
@@ -97,10 +109,20 @@ public final class PvecmCommands {
     /** For this partition, until the next restart. */
     @Descriptor("Sets the expected votes of this partition until more votes appear or the node restarts")
     @Audited
-    public void expected(@Descriptor("votes, at least 1") int votes) throws CommandFailedException {
+    public void expected(
+            CommandSession session,
+            @Descriptor(QuorumGuard.YES)
+                    @Parameter(
+                            names = {"-y", "--yes"},
+                            presentValue = "true",
+                            absentValue = "false")
+                    boolean yes,
+            @Descriptor("votes, at least 1") int votes)
+            throws CommandFailedException {
         if (votes < 1) {
             throw new CommandFailedException("expected votes: found " + votes + ", must be at least 1");
         }
+        QuorumGuard.check(session, advisor, yes, service -> service.ofExpecting(votes));
         try {
             quorum().expectVotes(votes);
         } catch (QuorumRefusedException e) {

@@ -1,5 +1,6 @@
 package org.quorate.shell.command;
 
+import java.util.stream.Collectors;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.annotations.GogoCommand;
 import org.jspecify.annotations.Nullable;
@@ -10,13 +11,26 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumStatus;
+import org.quorate.quorum.advice.Impact;
+import org.quorate.quorum.advice.QuorumAdvisor;
 import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.ProgramResult;
 import org.quorate.spi.command.Required;
 
 /** The vote count. */
 @Component(service = QuorumCommands.class)
-@GogoCommand(scope = "quorum", function = "status")
+@GogoCommand(
+        scope = "quorum",
+        function = {"status", "impact"})
 public final class QuorumCommands {
+    private static final int DANGEROUS = 2;
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable QuorumAdvisor advisor;
+
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
             policy = ReferencePolicy.DYNAMIC,
@@ -27,5 +41,28 @@ public final class QuorumCommands {
     @Descriptor("Shows votes and members, as corosync-quorumtool does")
     public QuorumStatus status() throws CommandFailedException {
         return Required.service(quorum, "quorum").status();
+    }
+
+    /** Predicts an action. The exit code is 2 if the action is dangerous. */
+    @Descriptor("Shows what an action would do to the quorum; changes nothing")
+    public ProgramResult impact(@Descriptor("stop, expected VOTES, or delnode NODE") String[] action)
+            throws CommandFailedException {
+        var service = Required.service(advisor, "quorum");
+        var verb = action.length == 0 ? "" : action[0];
+        Impact impact;
+        if (verb.equals("stop") && action.length == 1) {
+            impact = service.ofStopping();
+        } else if (verb.equals("expected") && action.length == 2 && action[1].matches("[1-9][0-9]{0,8}")) {
+            impact = service.ofExpecting(Integer.parseInt(action[1]));
+        } else if (verb.equals("delnode") && action.length == 2) {
+            impact = service.ofRemoving(action[1]);
+        } else {
+            throw new CommandFailedException("impact: found \"" + String.join(" ", action)
+                    + "\", must be stop, expected VOTES, or delnode NODE");
+        }
+        var text = impact.lines().isEmpty()
+                ? "The quorum would not change.\n"
+                : QuorumGuard.lines(impact).stream().collect(Collectors.joining("\n", "", "\n"));
+        return ProgramResult.of(impact.dangerous() ? DANGEROUS : ProgramResult.OK, text, impact);
     }
 }

@@ -14,6 +14,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.Problem;
 import org.quorate.node.NodeHome;
+import org.quorate.quorum.advice.QuorumAdvisor;
 import org.quorate.shell.result.ExitCodes;
 import org.quorate.shell.result.LinkTable;
 import org.quorate.shell.result.LinkTableText;
@@ -84,6 +85,7 @@ public final class Cfgtool extends CorosyncProgram {
             return reopen();
         }
         if (options.has('H')) {
+            node.guard(session, QuorumAdvisor::ofStopping);
             return shutdown();
         }
         if (options.has('n')) {

@@ -2,7 +2,9 @@ package org.quorate.shell.corosync;
 
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.apache.felix.service.command.CommandSession;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -15,15 +17,24 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterMembers;
 import org.quorate.config.SharedConfiguration;
 import org.quorate.quorum.Quorum;
+import org.quorate.quorum.advice.Impact;
+import org.quorate.quorum.advice.QuorumAdvisor;
 import org.quorate.ring.ClusterRing;
 import org.quorate.ring.RingControl;
 import org.quorate.ring.RingStatus;
+import org.quorate.shell.command.QuorumGuard;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.Required;
 
 /** What the programs look at, as far as it is there. */
 @Component(service = NodeServices.class)
 public final class NodeServices {
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable QuorumAdvisor advisor;
+
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
             policy = ReferencePolicy.DYNAMIC,
@@ -70,6 +81,11 @@ public final class NodeServices {
 
     Quorum quorum() throws CommandFailedException {
         return Required.service(quorum, "quorum");
+    }
+
+    /** Warns only about a dangerous action, because corosync's programs are silent on success. */
+    void guard(CommandSession session, Function<QuorumAdvisor, Impact> action) throws CommandFailedException {
+        QuorumGuard.check(session, advisor, false, action.andThen(impact -> impact.dangerous() ? impact : Impact.NONE));
     }
 
     SharedConfiguration sharedConfiguration() throws CommandFailedException {

@@ -17,6 +17,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.quorum.QuorumRefusedException;
 import org.quorate.quorum.QuorumStatus;
+import org.quorate.quorum.advice.QuorumAdvisor;
 import org.quorate.shell.result.ExitCodes;
 import org.quorate.shell.result.QuorumText;
 import org.quorate.shell.result.QuorumText.Columns;
@@ -85,11 +86,14 @@ public final class Quorumtool extends CorosyncProgram {
             return ProgramResult.text(VERSION);
         }
         if (options.has('e')) {
-            return expect((int) number(options.values().getOrDefault('e', "")));
+            int votes = (int) number(options.values().getOrDefault('e', ""));
+            node.guard(session, advisor -> advisor.ofExpecting(votes));
+            return expect(votes);
         }
         if (options.has('v')) {
             int local = node.quorum().status().localNodeId();
             int target = options.value('n').map(id -> (int) number(id)).orElse(local);
+            node.guard(session, QuorumAdvisor::ofSettingVotes);
             return vote(target, (int) number(options.values().getOrDefault('v', "")));
         }
         if (options.has('f')) {

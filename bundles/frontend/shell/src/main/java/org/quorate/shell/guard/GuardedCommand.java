@@ -122,10 +122,23 @@ public final class GuardedCommand extends CommandProxy {
                         name() + " is not available, because its component failed; see bundle:diag "
                                 + service.origin().name());
             }
-            return command.execute(session, arguments);
+            return command.execute(session, parsesItsArguments() ? asText(arguments) : arguments);
         } finally {
             ungetTarget();
         }
+    }
+
+    private boolean parsesItsArguments() {
+        var overloads = overloads();
+        return overloads.size() == 1
+                && List.of(overloads.getFirst().getParameterTypes()).equals(List.of(String[].class));
+    }
+
+    /** Gogo would read an unquoted {@code 007} or {@code 1d} as a number, and pass on {@code 7} or {@code 1.0}. */
+    private static List<Object> asText(List<Object> arguments) {
+        var texts = new ArrayList<>(arguments);
+        texts.replaceAll(argument -> argument instanceof CharSequence text ? text.toString() : argument);
+        return texts;
     }
 
     private boolean promisesResult() {

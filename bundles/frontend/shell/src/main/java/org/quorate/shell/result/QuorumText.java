@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.quorate.quorum.QuorumStatus;
 import org.quorate.quorum.QuorumStatus.Device;
+import org.quorate.quorum.advice.DeviceState;
 import org.quorate.shell.result.ClusterReport.ClusterInformation;
 
 /** The layout of {@code pvecm} and {@code corosync-quorumtool} of corosync 3. */
@@ -21,7 +22,16 @@ public final class QuorumText {
     private static final Columns ADDRESSES = new Columns(true, false, QuorumStatus.Node::address);
     private static final Columns NAMES = new Columns(false, false, QuorumStatus.Node::name);
 
+    private static final DeviceLabels QDEVICE = new DeviceLabels("Qdevice", "Qdevice");
+
     private QuorumText() {}
+
+    /** The names of the quorum device: a word for the flag and the column, and a title for its row. */
+    private record DeviceLabels(String word, String title) {
+        static DeviceLabels of(DeviceState device) {
+            return new DeviceLabels(device.model().equals("disk") ? "Qdisk" : "Device", device.title());
+        }
+    }
 
     /**
      * How the members are shown.
@@ -35,8 +45,16 @@ public final class QuorumText {
     static String status(ClusterReport report) {
         var text = new StringBuilder();
         report.cluster().ifPresent(cluster -> cluster(text, cluster));
-        quorum(text, report.quorum(), report.at(), true);
-        membership(text, report.quorum(), ADDRESSES);
+        var labels = report.device()
+                .filter(device -> !device.isQDevice())
+                .map(DeviceLabels::of)
+                .orElse(QDEVICE);
+        quorum(text, report.quorum(), report.at(), true, labels);
+        membership(text, report.quorum(), ADDRESSES, labels);
+        // With a QDevice that votes, the output is exactly that of Proxmox VE.
+        report.device()
+                .filter(device -> !device.isQDevice() || !device.voting())
+                .ifPresent(device -> device(text, device));
         if (!report.problems().isEmpty()) {
             title(text.append('\n'), "Cluster file system problems");
             report.problems().forEach(problem -> text.append(problem.node() + ": " + problem.message() + "\n"));
@@ -55,15 +73,15 @@ public final class QuorumText {
     /** {@code corosync-quorumtool -s}. */
     public static String report(QuorumStatus status, ZonedDateTime at, Columns columns) {
         var text = new StringBuilder();
-        quorum(text, status, at, columns.hex());
-        membership(text, status, columns);
+        quorum(text, status, at, columns.hex(), QDEVICE);
+        membership(text, status, columns, QDEVICE);
         return text.toString();
     }
 
     /** {@code corosync-quorumtool -l}. */
     public static String members(QuorumStatus status, Columns columns) {
         var text = new StringBuilder();
-        membership(text, status, columns);
+        membership(text, status, columns, QDEVICE);
         return text.toString();
     }
 
@@ -76,7 +94,8 @@ public final class QuorumText {
         text.append('\n');
     }
 
-    private static void quorum(StringBuilder text, QuorumStatus status, ZonedDateTime at, boolean hex) {
+    private static void quorum(
+            StringBuilder text, QuorumStatus status, ZonedDateTime at, boolean hex, DeviceLabels labels) {
         boolean votequorum = status.provider().equals(VOTEQUORUM);
         title(text, "Quorum information");
         line(text, "Date:", CTIME.format(at));
@@ -102,17 +121,27 @@ public final class QuorumText {
         var flags = new StringBuilder();
         for (QuorumStatus.Flag flag : QuorumStatus.Flag.values()) {
             if (status.flags().contains(flag)) {
-                flags.append(flag.label()).append(' ');
+                flags.append(flag == QuorumStatus.Flag.QDEVICE ? labels.word() : flag.label())
+                        .append(' ');
             }
         }
         line(text, "Flags:", flags.toString());
     }
 
-    private static void membership(StringBuilder text, QuorumStatus status, Columns columns) {
+    private static void device(StringBuilder text, DeviceState device) {
+        title(text.append('\n'), device.title() + " information");
+        line(text, "Device:", device.name().isEmpty() ? "unknown" : device.name());
+        line(text, "Voting:", device.voting() ? "Yes" : "No");
+        line(text, "Reason:", device.reason());
+        device.remedies().forEach(remedy -> line(text, "Remedy:", remedy));
+    }
+
+    private static void membership(StringBuilder text, QuorumStatus status, Columns columns, DeviceLabels labels) {
         text.append('\n');
         title(text, "Membership information");
         boolean device = columns.device() || status.device().isPresent();
-        text.append(device ? "    Nodeid      Votes    Qdevice Name\n" : "    Nodeid      Votes Name\n");
+        text.append(
+                device ? "    Nodeid      Votes %10s Name\n".formatted(labels.word()) : "    Nodeid      Votes Name\n");
         for (QuorumStatus.Node node : status.nodes()) {
             text.append(String.format(
                     Locale.ROOT,
@@ -126,9 +155,10 @@ public final class QuorumText {
         status.device()
                 .ifPresent(qdevice -> text.append(String.format(
                         Locale.ROOT,
-                        "%10s %10d            Qdevice%s%n",
+                        "%10s %10d            %s%s%n",
                         id(0, columns.hex()),
                         qdevice.cast() ? qdevice.votes() : 0,
+                        labels.title(),
                         qdevice.cast() ? "" : " (votes " + qdevice.votes() + ")")));
     }
 

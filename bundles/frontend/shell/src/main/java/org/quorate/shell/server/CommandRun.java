@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Converter;
 import org.jspecify.annotations.Nullable;
+import org.quorate.shell.command.Operator;
 import org.quorate.shell.result.ExitCodes;
 import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.FrameChannel;
@@ -34,6 +35,7 @@ final class CommandRun {
         var input = new PipedOutputStream();
         try (var in = new PipedInputStream(input, INPUT_BUFFER_BYTES);
                 CommandSession session = sessions.open(hello, in, out, err)) {
+            session.put(Operator.VARIABLE, new ScriptOperator(err));
             Thread.ofVirtual().name("shell-input").start(() -> pump(session, input));
             int code = ExitCodes.OK;
             for (String statement : Script.statements(hello.command())) {

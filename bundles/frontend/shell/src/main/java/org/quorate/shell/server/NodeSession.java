@@ -18,7 +18,7 @@ import org.quorate.spi.command.SessionVariables;
 /** A Gogo session whose streams survive an interrupted command, and which guards the plugin code that formats and converts values. */
 final class NodeSession extends CommandSessionImpl {
     /** The search order for a command without a scope: the node's commands come before those of the shell language. */
-    private static final String SCOPES = "shell:pvecm:tree:gogo:bundle:felix:*";
+    private static final String SCOPES = "shell:pvecm:tree:gogo:bundle:felix:fence:ha:*";
 
     /** Formatting a plugin's object can include the timeouts of converters and renderers. */
     private static final Duration FORMAT_TIMEOUT = PluginCode.TIMEOUT.multipliedBy(3);

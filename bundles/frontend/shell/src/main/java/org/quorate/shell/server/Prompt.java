@@ -24,6 +24,7 @@ import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStyle;
 import org.jspecify.annotations.Nullable;
 import org.quorate.node.NodeHome;
+import org.quorate.shell.command.Operator;
 import org.quorate.shell.command.SessionCommands;
 import org.quorate.shell.wire.SecretInput;
 
@@ -71,6 +72,7 @@ final class Prompt {
         session.put("#LINES", (Function) (_, _) -> terminal.getHeight());
         session.put("#PWD", (Function) (current, _) -> current.currentDir().toString());
         session.put(SessionCommands.LEAVE, (Runnable) this::stop);
+        session.put(Operator.VARIABLE, new TerminalOperator(terminal));
         session.keyboard(this::keyboard);
         session.setJobListener(this::jobChanged);
         terminal.handle(Terminal.Signal.INT, _ -> interrupt(jobs.foregroundJob()));

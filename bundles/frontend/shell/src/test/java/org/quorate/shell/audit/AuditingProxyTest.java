@@ -101,6 +101,13 @@ class AuditingProxyTest {
     }
 
     @Test
+    void passwordOptionsAreRecordedWithoutTheirValues() {
+        List<Object> arguments = List.of("100", "--cipassword", "a", "-password=b\nc", "--name", "web");
+        assertThat(AuditPolicy.recorded("test", "change", new Commands(), arguments))
+                .contains(List.of("100", "--cipassword", "***", "-password=***", "--name", "web"));
+    }
+
+    @Test
     void onlyTheChangingOverloadIsRecorded() throws Exception {
         add("log", new LogCommands(), "level");
         session.execute("log:level; log:level audit.test; log:level audit.test INHERIT");

@@ -7,11 +7,13 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.quorate.quorum.QuorumStatus;
 import org.quorate.quorum.QuorumStatus.Flag;
+import org.quorate.quorum.advice.DeviceState;
 import org.quorate.ring.RingId;
 import org.quorate.shell.result.ClusterReport.ClusterInformation;
 import org.quorate.tree.TreeProblem;
@@ -24,9 +26,39 @@ class QuorumTextTest {
             Optional.of(new ClusterInformation("demo", 3, "udpu", false));
 
     @Test
+    void aQuorumDiskIsNotCalledAQDevice() {
+        var plain = quorate();
+        var status = new QuorumStatus(
+                plain.provider(),
+                1,
+                plain.ring(),
+                true,
+                3,
+                3,
+                2,
+                2,
+                Set.of(QuorumStatus.Flag.QDEVICE),
+                plain.nodes(),
+                Optional.of(new QuorumStatus.Device(1, false, Map.of())));
+        var disk = new DeviceState(
+                "disk", "quorum disk", "/dev/sdb", false, false, "it cannot be read", List.of("check the path"));
+        assertThat(QuorumText.status(new ClusterReport(DEMO, status, AT, List.of(), Optional.of(disk))))
+                .doesNotContainIgnoringCase("qdevice")
+                .contains("Quorum disk (votes 1)")
+                .endsWith("""
+                        Quorum disk information
+                        -----------------------
+                        Device:           /dev/sdb
+                        Voting:           No
+                        Reason:           it cannot be read
+                        Remedy:           check the path
+                        """);
+    }
+
+    @Test
     void problemsFollowTheUnchangedStatus() {
         var problems = List.of(new TreeProblem(2, "n2", TreeProblem.STORE_FAILED, "the disk is full", true));
-        assertThat(QuorumText.status(new ClusterReport(DEMO, quorate(), AT, problems)))
+        assertThat(QuorumText.status(new ClusterReport(DEMO, quorate(), AT, problems, Optional.empty())))
                 .isEqualTo(QuorumText.status(new ClusterReport(DEMO, quorate(), AT))
                         + "\nCluster file system problems\n----------------------------\nn2: the disk is full\n");
     }

@@ -3,7 +3,9 @@ package org.quorate.ha.command;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.felix.service.command.Descriptor;
+import org.apache.felix.service.command.Parameter;
 import org.apache.felix.service.command.annotations.GogoCommand;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
@@ -11,19 +13,33 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
+import org.quorate.ha.DisarmMode;
 import org.quorate.ha.HaRefusedException;
 import org.quorate.ha.HaStatus;
 import org.quorate.ha.HighAvailability;
 import org.quorate.ha.ServiceType;
 import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.ProgramResult;
 import org.quorate.spi.command.Required;
 
 /** Shows and changes the HA services. */
 @Component(service = HaCommands.class)
 @GogoCommand(
         scope = "ha",
-        function = {"status", "add", "set", "remove", "relocate", "maintenance", "adopt", "types"})
+        function = {
+            "status",
+            "add",
+            "set",
+            "remove",
+            "migrate",
+            "relocate",
+            "disarm",
+            "arm",
+            "maintenance",
+            "adopt",
+            "types"
+        })
 public final class HaCommands {
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
@@ -68,11 +84,30 @@ public final class HaCommands {
         change(availability -> availability.configure(service, given, false));
     }
 
-    /** Removes an HA service from the configuration. */
-    @Descriptor("Removes an HA service from the configuration")
+    /** Removes an HA service from the configuration and stops it, unless it is a guest. */
+    @Descriptor("Removes an HA service from the configuration and stops it, unless it is a guest")
     @Audited
-    public void remove(@Descriptor("service ID") String service) throws CommandFailedException, InterruptedException {
+    public ProgramResult remove(
+            @Descriptor("leave the service in its current state")
+                    @Parameter(names = "--keep-running", presentValue = "true", absentValue = "false")
+                    boolean keepRunning,
+            @Descriptor("service ID") String service)
+            throws CommandFailedException, InterruptedException {
+        if (keepRunning) {
+            change(availability -> availability.release(service));
+            return ProgramResult.done();
+        }
+        boolean stays = availability().activity().guests().contains(service);
         change(availability -> availability.remove(service));
+        return removed(service, stays);
+    }
+
+    /** Reports on standard error what becomes of a removed service. Standard output stays empty, as in release 0.1.0. */
+    static ProgramResult removed(String service, boolean stays) {
+        var note = stays
+                ? service + " was removed from HA and stays in its current state\n"
+                : service + " was removed from HA and is stopped if it runs; 'ha:remove --keep-running' avoids that\n";
+        return new ProgramResult(0, "", note, Optional.empty());
     }
 
     private static Map<String, String> values(String... assignments) throws CommandFailedException {
@@ -94,6 +129,34 @@ public final class HaCommands {
             @Descriptor("service ID, for example ocf:web") String service, @Descriptor("node name") String node)
             throws CommandFailedException, InterruptedException {
         change(availability -> availability.relocate(service, node));
+    }
+
+    /** Moves an HA service to another node, a running virtual machine live. */
+    @Descriptor("Moves an HA service to another node, a running virtual machine live")
+    @Audited
+    public void migrate(
+            @Descriptor("service ID, for example vm:100") String service, @Descriptor("node name") String node)
+            throws CommandFailedException, InterruptedException {
+        change(availability -> availability.migrate(service, node));
+    }
+
+    /** Suspends fencing and recovery in the whole cluster, and stops the watchdogs. */
+    @Descriptor("Suspends fencing and recovery in the whole cluster, and stops the watchdogs")
+    @Audited
+    public void disarm(
+            @Descriptor("'freeze' keeps the services as they are, 'ignore' leaves them to the operator") String mode)
+            throws CommandFailedException, InterruptedException {
+        if (!mode.equals("freeze") && !mode.equals("ignore")) {
+            throw new CommandFailedException("ha:disarm: '" + mode + "' must be 'freeze' or 'ignore'");
+        }
+        change(availability -> availability.disarm(mode.equals("freeze") ? DisarmMode.FREEZE : DisarmMode.IGNORE));
+    }
+
+    /** Resumes HA after it was disarmed. */
+    @Descriptor("Resumes HA after it was disarmed")
+    @Audited
+    public void arm() throws CommandFailedException, InterruptedException {
+        change(HighAvailability::arm);
     }
 
     /** Enables or disables maintenance mode, which moves all HA services off a node. */

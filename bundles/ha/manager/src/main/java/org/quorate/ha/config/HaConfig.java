@@ -43,7 +43,8 @@ public final class HaConfig {
             applyGroup(service, holds).ifPresent(affinities::add);
         }
         rules = new Rules(affinities, written.resources(), holds);
-        references.addAll(References.check(rulesFile, groupsFile, rules, resources.keySet(), texts.nodes()));
+        references.addAll(References.check(rulesFile, groupsFile, resources.keySet(), texts.nodes()));
+        references.addAll(Contradictions.check(rulesFile, rules, resources.keySet(), texts.nodes()));
     }
 
     /** Returns the affinity that a service has through its group, or adds a hold if the group is not known. */
@@ -125,12 +126,12 @@ public final class HaConfig {
 
     /** Returns the problems that a file has regardless of the other files. */
     public static List<HaProblem> check(HaFile file, String text) {
-        return new HaConfig(new HaTexts("", "", "", "", Set.of()).with(file, text))
-                .parsed(file)
-                .problems();
+        var config = new HaConfig(new HaTexts("", "", "", "", Set.of()).with(file, text));
+        return Stream.concat(config.parsed(file).problems().stream(), Contradictions.check(config.rulesFile).stream())
+                .toList();
     }
 
-    /** Returns the problems that {@link #check} cannot find: references to what does not exist, and conflicts. */
+    /** Returns the references to what does not exist, and the contradictions. {@link #check} finds only some of the latter. */
     public List<HaProblem> references() {
         return Collections.unmodifiableList(references);
     }

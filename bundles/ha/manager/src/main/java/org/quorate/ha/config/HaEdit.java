@@ -111,10 +111,18 @@ public final class HaEdit {
                         || (problem.error()
                                 && problem.file() == file
                                 && problem.section().equals(id)))
-                .map(problem -> problem.place() + ": " + problem.cause())
-                .collect(Collectors.joining("; "));
+                .toList();
         if (!refusals.isEmpty()) {
-            throw new HaRefusedException(refusals);
+            // A conflict is found in each of its rules. No line is cited, because this content is never written.
+            var own = refusals.stream()
+                    .filter(problem ->
+                            problem.file() == file && problem.section().equals(id))
+                    .toList();
+            throw new HaRefusedException((own.isEmpty() ? refusals : own)
+                    .stream()
+                            .map(HaProblem::cause)
+                            .distinct()
+                            .collect(Collectors.joining("; ", file.path() + " was not changed: ", "")));
         }
         return next;
     }

@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.quorate.ha.HaActivity;
 import org.quorate.ha.HaRefusedException;
 import org.quorate.ha.HaStatus;
 import org.quorate.ha.manager.Claim;
+import org.quorate.ha.manager.Order;
 import org.quorate.ha.manager.Place;
+import org.quorate.ha.manager.Plan;
 import org.quorate.ha.manager.Request;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
@@ -25,6 +28,7 @@ public final class Controller {
     private final Place self;
     private final HaStore store;
     private final Ports.Host host;
+    private final Ports.Guests guests;
     private final Duration silence;
     private final Wanted wanted;
     private final Fences fences;
@@ -37,7 +41,11 @@ public final class Controller {
 
     private volatile StartGate gate = StartGate.OPEN;
     private volatile boolean takesPart;
+    private volatile Optional<Departure> shutdown = Optional.empty();
+
+    /** Whether the services are being stopped for other nodes to start them. */
     private volatile boolean departing;
+
     private volatile boolean departed;
     private volatile boolean exitAnnounced;
 
@@ -59,6 +67,7 @@ public final class Controller {
     private boolean exiting;
 
     private boolean warnedNotExclusive;
+    private boolean disarmed;
 
     /** Seconds after which nothing runs here when this node is cut off, as published. */
     private long end;
@@ -68,12 +77,13 @@ public final class Controller {
         this.self = self;
         this.store = ports.store();
         this.host = ports.host();
+        this.guests = ports.agents().guests();
         this.silence = settings.lease().silence();
         this.wanted = new Wanted(ports);
         this.fences = new Fences(ports);
         this.ownership = new Ownership(ports);
         this.startup = new StartupFencing(self, ports, fences);
-        this.master = new Master(self.node(), ports, wanted, fences, ownership, settings.delays());
+        this.master = new Master(self.node(), ports, wanted, fences, ownership, settings);
         var services = new LocalServices(self, ports, settings.monitor());
         this.local = services;
         this.selfFence = ports.watchdog().map(device -> new SelfFence(device, settings.lease(), ports, services));
@@ -101,7 +111,7 @@ public final class Controller {
                 if (hasOutlastedLease(host.nanos())) {
                     startup.expire(partition);
                 }
-                departed = departing && !local.end(store.claims());
+                departed = stopsForShutdown(store.claims());
             } else if (!store.areUsed()) {
                 startup.idle(partition);
                 ownership.release();
@@ -148,21 +158,27 @@ public final class Controller {
         var plan = store.plan();
         var claims = store.claims();
         wanted.read(Set.copyOf(partition.names()), claims);
-        if (wanted.resources().isEmpty() && claims.isEmpty() && plan.services().isEmpty()) {
+        if (wanted.resources().isEmpty()
+                && claims.isEmpty()
+                && plan.services().isEmpty()
+                && plan.disarm().isEmpty()) {
             ownership.release();
             if (selfFence.filter(SelfFence::mayRun).isEmpty()) {
                 startup.idle(partition);
                 wanted.saveRules();
-                departed = departing;
+                departed = shutdown.isPresent();
                 return;
             }
         } else if (!ownership.check(partition)) {
-            departed = departing && !local.end(claims);
+            departed = stopsForShutdown(claims);
             return;
         }
         wanted.saveRules();
         startup.update(partition);
         boolean responsible = local.track(wanted.resources().keySet(), claims);
+        if (shutdown.equals(Optional.of(Departure.MIGRATE)) && !isEvacuating(plan, claims)) {
+            departing = true;
+        }
         if (departing) {
             boolean left = !local.leave(claims);
             publish(partition);
@@ -172,7 +188,8 @@ public final class Controller {
         }
         var exclusiveFor = Duration.ofNanos(host.nanos() - contestedNanos);
         evaluateGate(partition, exclusiveFor);
-        end = responsible ? promise(partition) : 0;
+        disarmed = plan.isDisarmed();
+        end = responsible && !disarmed ? promise(partition) : 0;
         if (!takesPart) {
             join(partition, claims);
             host.wake();
@@ -181,10 +198,15 @@ public final class Controller {
         if (host.partition().ring() != ring) {
             return; // the files may already be those of the next ring
         }
-        if (selfFence.filter(SelfFence::isOver).isEmpty()) {
-            local.follow(plan, wanted.resources(), claims, gate);
+        if (hasPublishedShorterLease()) {
+            publish(partition); // before a service starts
         }
+        if (selfFence.filter(SelfFence::isOver).isEmpty()) {
+            local.follow(plan, wanted.resources(), claims, master.sites(partition, claims), gate, !pauses());
+        }
+        boolean paused = pauses() && stopsForShutdown(claims);
         publish(partition);
+        departed = paused;
         if (end == 0) {
             selfFence.ifPresent(SelfFence::stop);
         }
@@ -193,7 +215,8 @@ public final class Controller {
 
     private void evaluateGate(Partition partition, Duration exclusiveFor) {
         var inRing = Duration.ofNanos(host.nanos() - enteredNanos);
-        var next = StartGate.of(self.node(), partition, store, startup, fences, inRing, exclusiveFor);
+        var next = StartGate.of(self.node(), partition, store, startup, fences, inRing, exclusiveFor)
+                .waitingFor(fences.unfencing());
         if (!next.hold().isEmpty() && !next.unaccounted().equals(gate.unaccounted())) {
             host.log(Level.WARNING, next.hold());
         }
@@ -222,8 +245,9 @@ public final class Controller {
     }
 
     private NodeDocument status(Partition partition, boolean active) {
-        long lease =
-                partition.hasExclusiveRules() ? selfFence.map(SelfFence::lease).orElse(0L) : 0;
+        long lease = partition.hasExclusiveRules() && !disarmed
+                ? selfFence.map(SelfFence::lease).orElse(0L)
+                : 0;
         return new NodeDocument(
                 active,
                 wanted.isKnown() && !departing,
@@ -231,7 +255,16 @@ public final class Controller {
                 active ? end : 0,
                 local.reports(),
                 local.answers(),
-                new NodeDocument.Startup(partition.ring(), lease, local.mayRun(), startup.seen(), startup.down()));
+                new NodeDocument.Startup(partition.ring(), lease, local.mayRun(), startup.seen(), startup.down()),
+                new GuestStatus(mode(), guests.types(), local.outcomes(), departing ? local.endedGuests() : Set.of()));
+    }
+
+    private GuestStatus.Mode mode() {
+        return switch (shutdown.orElse(null)) {
+            case MIGRATE -> GuestStatus.Mode.EVACUATED;
+            case FREEZE -> GuestStatus.Mode.FROZEN;
+            case null, default -> disarmed ? GuestStatus.Mode.DISARMED : GuestStatus.Mode.ACTIVE;
+        };
     }
 
     // ---- watchdog
@@ -253,6 +286,13 @@ public final class Controller {
             selfFence.get().start();
         }
         return exclusive ? selfFence.get().end() : 0;
+    }
+
+    /** Returns whether other nodes rely on a shorter timeout than the watchdog reported when it was started. */
+    private boolean hasPublishedShorterLease() {
+        long published =
+                store.node(self.node()).map(status -> status.startup().lease()).orElse(0L);
+        return published > 0 && published < end;
     }
 
     /**
@@ -290,14 +330,53 @@ public final class Controller {
 
     // ---- shutdown
 
-    /** Begins to hand this node's services to others, because the machine is shutting down. */
+    /** Begins to prepare for the shutdown of the machine. The host keeps polling until {@link #hasDeparted}. */
+    public void shutDown(Departure departure) {
+        shutdown = Optional.of(departure);
+        departing = departure == Departure.FAILOVER;
+        host.log(
+                Level.INFO,
+                "this machine is shutting down; its services " + (pauses() ? "wait for it" : "move to other nodes"));
+        host.wake();
+    }
+
+    /** Stops the services for other nodes to start them. Ends a {@link Departure#MIGRATE} that takes too long. */
     public void depart() {
-        host.log(Level.INFO, "this machine is shutting down; its services move to other nodes");
+        if (shutdown.isEmpty()) {
+            shutDown(Departure.FAILOVER);
+        }
         departing = true;
         host.wake();
     }
 
-    /** Returns whether all services have stopped after {@link #depart}. */
+    private boolean pauses() {
+        return !departing
+                && shutdown.filter(each -> each == Departure.PAUSE || each == Departure.FREEZE)
+                        .isPresent();
+    }
+
+    /** Stops what the shutdown requires, and returns whether that is done. */
+    private boolean stopsForShutdown(Map<String, List<Claim>> claims) {
+        return shutdown.isPresent() && !local.end(claims, false, !pauses());
+    }
+
+    /** Returns whether a guest of this node is moving away, or is about to. */
+    private boolean isEvacuating(Plan plan, Map<String, List<Claim>> claims) {
+        return plan.services().entrySet().stream()
+                .filter(service -> claims.containsKey(service.getKey()))
+                .map(Map.Entry::getValue)
+                .anyMatch(assignment -> assignment.order().source().equals(self.node())
+                        && (assignment.order().kind() == Order.Kind.MOVE
+                                || assignment.isRunOn(self.node())
+                                        && assignment.problem().isEmpty()));
+    }
+
+    /** Returns whether the services are being stopped, as opposed to migrated. */
+    public boolean isDeparting() {
+        return departing;
+    }
+
+    /** Returns whether the process may exit after {@link #shutDown}. */
     public boolean hasDeparted() {
         return departed;
     }
@@ -347,6 +426,11 @@ public final class Controller {
     /** Returns what {@code ha:status} shows. */
     public HaStatus status() {
         return view.status(gate);
+    }
+
+    /** Returns what supplements {@link #status}. */
+    public HaActivity activity() {
+        return view.activity();
     }
 
     /** Refuses a request that the master would not follow. */

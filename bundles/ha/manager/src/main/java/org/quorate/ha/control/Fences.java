@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.ha.control.Ports.Proof;
+import org.quorate.ha.manager.Claim;
 import org.quorate.ha.manager.Report;
 import org.quorate.tree.TreeException;
 
@@ -82,6 +83,11 @@ final class Fences {
                 && host.lostFor(node.id()).toSeconds() >= end;
     }
 
+    /** Returns why this node is not unfenced yet; empty if it is, or needs no unfencing. */
+    String unfencing() {
+        return devices.unfencing();
+    }
+
     /** Forgets the last attempt, because the node has rejoined. */
     void forget(String node) {
         attempts.computeIfPresent(node, (_, last) -> last.ended() ? null : last);
@@ -104,6 +110,19 @@ final class Fences {
     /** Returns the version up to which a node's claims are void; 0 if it was never fenced. */
     long overUpTo(String node) {
         return devices.proof(node).map(Proof::version).orElse(0L);
+    }
+
+    /**
+     * Returns whether a proof ends the claim of an absent node. A node that wrote its status after the proof, in the same boot, disproves
+     * it: the wrong machine was fenced or acknowledged.
+     */
+    boolean isVoid(Claim claim) {
+        long fenced = overUpTo(claim.node());
+        return claim.version() <= fenced
+                && (store.statusVersion(claim.node()) <= fenced
+                        || store.node(claim.node())
+                                .filter(status -> status.boot().equals(claim.boot()))
+                                .isEmpty());
     }
 
     /** Returns the services that a node last reported as running or not stopped, unless it was fenced since. */

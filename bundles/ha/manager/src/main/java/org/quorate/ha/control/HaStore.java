@@ -3,6 +3,7 @@ package org.quorate.ha.control;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.ha.config.Scheduling;
 import org.quorate.ha.manager.Claim;
 import org.quorate.ha.manager.Place;
 import org.quorate.ha.manager.Plan;
@@ -31,6 +32,11 @@ public interface HaStore {
 
     /** Returns {@code ha/groups.cfg}. */
     TextFile groups();
+
+    /** Returns the scheduler's options in {@code datacenter.cfg}. */
+    default Scheduling scheduling() {
+        return Scheduling.DEFAULT;
+    }
 
     /** Returns the saved copy of the last valid rules. */
     Optional<String> validRules();

@@ -8,6 +8,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.events.EventTypes;
 import org.quorate.ha.config.ResourceConfig;
@@ -18,6 +21,8 @@ import org.quorate.ha.manager.LocalState.Condition;
 import org.quorate.ha.manager.Place;
 import org.quorate.ha.manager.Plan;
 import org.quorate.ha.manager.Report;
+import org.quorate.ha.manager.Site;
+import org.quorate.ha.manager.Sites;
 import org.quorate.spi.ha.ResourceAnswer;
 import org.quorate.tree.TreeException;
 
@@ -29,11 +34,15 @@ final class LocalServices {
     /** After running this long, a service's earlier failures are forgotten. */
     private static final long SETTLED_NANOS = Duration.ofMinutes(1).toNanos();
 
+    /** How long a guest may take to shut down, unless the operator says otherwise. */
+    private static final long STOP_SECONDS = 60;
+
     private final Place self;
     private final HaStore store;
     private final Ports.Agents agents;
     private final Ports.Host host;
     private final long intervalNanos;
+    private final LocalGuests guests;
 
     /** Guarded by this. */
     private final Map<String, Known> services = new TreeMap<>();
@@ -52,6 +61,18 @@ final class LocalServices {
         /** Whether the service has run here since it was claimed, so that no other node can have started it. */
         boolean established;
 
+        /** Whether the service is a guest. */
+        boolean guest;
+
+        /** Whether {@link #end} has begun to stop this guest, whatever its last probe said. */
+        boolean ending;
+
+        /** Whether the call under way was aborted, so that its result says nothing. */
+        boolean aborted;
+
+        /** The timeout of the guest's stop that is under way. */
+        long stopSeconds;
+
         long sinceNanos;
         long calledNanos;
         long beganNanos;
@@ -68,6 +89,7 @@ final class LocalServices {
         this.agents = ports.agents();
         this.host = ports.host();
         this.intervalNanos = interval.toNanos();
+        this.guests = new LocalGuests(self, ports, this);
     }
 
     private Known known(String id) {
@@ -101,11 +123,20 @@ final class LocalServices {
     }
 
     /** Takes in the configured and the claimed services, and returns whether this node is responsible for any. */
-    synchronized boolean track(Set<String> configured, Map<String, List<Claim>> claims) {
+    boolean track(Set<String> configured, Map<String, List<Claim>> claims) {
+        var located = Stream.concat(configured.stream(), claims.keySet().stream())
+                .filter(id ->
+                        agents.guests().location(id).isPresent()) // asks a plugin, so the watchdog's lock is not held
+                .collect(Collectors.toSet());
+        return track(configured, located, claims);
+    }
+
+    private synchronized boolean track(Set<String> configured, Set<String> located, Map<String, List<Claim>> claims) {
         configured.forEach(this::known);
         claims.keySet().forEach(this::known);
         services.forEach((id, known) -> {
             var own = own(claims.getOrDefault(id, List.of()));
+            known.guest |= located.contains(id);
             if (own.isPresent()) {
                 known.claimed = own.get().options();
             } else if (!known.mayRun()) {
@@ -124,13 +155,116 @@ final class LocalServices {
         return claims.stream().filter(claim -> claim.isOf(self)).findFirst();
     }
 
-    /** Performs or begins this node's duty for each service. */
-    void follow(Plan plan, Map<String, ResourceConfig> resources, Map<String, List<Claim>> claims, StartGate gate)
+    /**
+     * Performs or begins this node's duty for each service.
+     *
+     * @param withGuests false while the guests are being shut down with the machine
+     */
+    void follow(
+            Plan plan,
+            Map<String, ResourceConfig> resources,
+            Map<String, List<Claim>> claims,
+            Sites sites,
+            StartGate gate,
+            boolean withGuests)
             throws TreeException, InterruptedException {
         var ids = new TreeSet<>(resources.keySet());
         ids.addAll(claims.keySet());
+        guests.retain(ids);
         for (var id : ids) {
-            serve(id, plan, resources.get(id), claims.getOrDefault(id, List.of()), gate);
+            var assignment = plan.services().get(id);
+            var all = claims.getOrDefault(id, List.of());
+            if (!isGuest(id) && (assignment == null || !assignment.order().isOfGuest())) {
+                serve(id, plan, resources.get(id), all, gate);
+            } else if (withGuests) {
+                resume(id);
+                guests.serve(id, assignment, resources.get(id), sites.guests().get(id), all, gate);
+            }
+        }
+    }
+
+    private synchronized boolean isGuest(String id) {
+        return known(id).guest;
+    }
+
+    private synchronized void resume(String id) {
+        known(id).ending = false;
+    }
+
+    /** Returns the last order for each guest that this node has completed. */
+    Map<String, Site.Outcome> outcomes() {
+        return guests.outcomes();
+    }
+
+    /** Returns the guests that {@link #end} has stopped. */
+    synchronized Set<String> endedGuests() {
+        var ids = new TreeSet<>(services.keySet());
+        ids.removeIf(
+                id -> !known(id).ending || known(id).call != null || known(id).mayRun());
+        return ids;
+    }
+
+    /** Forgets the state of an idle service, which then counts as possibly running until it is probed. */
+    synchronized void forget(String id) {
+        known(id).state = LocalState.UNKNOWN;
+    }
+
+    /** Releases the claim of a service that may keep running, also when this node is isolated. */
+    void disown(String id) throws TreeException, InterruptedException {
+        release(id);
+        synchronized (this) {
+            known(id).claimed = null;
+        }
+    }
+
+    /**
+     * Begins a move or a recovery, unless a call is under way. Afterwards the state of the guest is unknown.
+     *
+     * @param call receives what it has to run when it has ended
+     */
+    synchronized void occupy(String id, Consumer<Runnable> call) {
+        var known = known(id);
+        if (known.call == null && !known.ending) {
+            known.call = Duty.START; // the guest may run until the call has ended
+            known.established = false;
+            call.accept(() -> vacate(known));
+        }
+    }
+
+    private void vacate(Known known) {
+        synchronized (this) {
+            known.state = LocalState.UNKNOWN;
+            known.call = null;
+            known.aborted = false;
+        }
+        host.wake();
+    }
+
+    /** Begins to stop a guest; a negative timeout stands for the default. */
+    synchronized void stopGuest(String id, long seconds) {
+        var known = known(id);
+        if (occupies(id, Duty.STOP)) {
+            known.stopSeconds = seconds < 0 ? STOP_SECONDS : seconds;
+            agents.guests()
+                    .stop(
+                            id,
+                            Duration.ofSeconds(known.stopSeconds),
+                            answer -> ended(known, id, Duty.STOP, 0, answer, 1));
+        }
+    }
+
+    /** Aborts a guest's stop that has another timeout, so that it begins again. A negative timeout changes nothing. */
+    synchronized void changeStopTimeout(String id, long seconds) {
+        var known = known(id);
+        if (known.guest && known.call == Duty.STOP && seconds >= 0 && seconds != known.stopSeconds) {
+            abort(id);
+        }
+    }
+
+    private void abort(String id) {
+        if (!known(id).aborted) {
+            known(id).aborted = true;
+            agents.guests().abort(id);
         }
     }
 
@@ -146,6 +280,9 @@ final class LocalServices {
             assignment = null; // the master has not read the invalid section yet, or runs release 0.1.0
         }
         var duty = Duty.of(assignment, configured, claims, self, state);
+        if (duty == Duty.STOP && Duty.isRestart(assignment, configured, claims, self, state) && restartsInPlace(id)) {
+            duty = Duty.START;
+        }
         if (duty == Duty.START && !mayStart(id, gate)) {
             duty = state.condition() == Condition.UNKNOWN ? Duty.RESUME : Duty.NONE;
         }
@@ -164,25 +301,44 @@ final class LocalServices {
         }
     }
 
-    private synchronized boolean mayStart(String id, StartGate gate) {
+    private synchronized boolean restartsInPlace(String id) {
+        return known(id).established && agents.restartsInPlace(id);
+    }
+
+    synchronized boolean mayStart(String id, StartGate gate) {
         return known(id).established || gate.obstacle(id).isEmpty();
     }
 
     /** Returns null while a call is under way. */
-    private synchronized @Nullable LocalState idle(String id) {
+    synchronized @Nullable LocalState idle(String id) {
         var known = known(id);
         return known.call == null ? known.state : null;
     }
 
-    /** Stops the services that this node is responsible for, and returns whether any may still be running. */
-    synchronized boolean end(Map<String, List<Claim>> claims) {
-        claims.forEach((id, all) -> own(all).ifPresent(claim -> known(id).claimed = claim.options()));
+    /** Stops the services that this node is responsible for, guests by force, and returns whether any may still be running. */
+    boolean end(Map<String, List<Claim>> claims) {
+        return end(claims, true, true);
+    }
+
+    /**
+     * Stops services that this node is responsible for, and returns whether any may still be running.
+     *
+     * @param force whether guests are stopped at once instead of shut down
+     * @param all false to stop only guests
+     */
+    synchronized boolean end(Map<String, List<Claim>> claims, boolean force, boolean all) {
+        claims.forEach((id, each) -> own(each).ifPresent(claim -> known(id).claimed = claim.options()));
         boolean any = false;
         for (var id : List.copyOf(services.keySet())) {
             var known = known(id);
+            if (!all && !known.guest) {
+                continue;
+            }
             known.established = false;
             var options = known.claimed;
-            if (options != null && (known.call != null || known.state.mayRun())) {
+            if (options != null && known.guest) {
+                any |= endGuest(id, force);
+            } else if (options != null && (known.call != null || known.state.mayRun())) {
                 any = true;
                 begin(id, Duty.STOP, 0, options, 1);
             }
@@ -190,9 +346,28 @@ final class LocalServices {
         return any;
     }
 
+    /** A guest can be started without HA, so a probe that found it stopped is not enough. */
+    private boolean endGuest(String id, boolean force) {
+        var known = known(id);
+        if (known.call != null) {
+            if (known.call == Duty.START || known.call == Duty.STOP && known.stopSeconds > (force ? 0 : STOP_SECONDS)) {
+                abort(id);
+            }
+            return true;
+        }
+        if (!known.ending) {
+            known.ending = true;
+            known.state = known.state.mayRun() ? known.state : LocalState.UNKNOWN;
+        }
+        if (known.state.mayRun()) {
+            stopGuest(id, force ? 0 : STOP_SECONDS);
+        }
+        return known.mayRun();
+    }
+
     /** Does the same as {@link #end}, and releases the claims of stopped services. */
     boolean leave(Map<String, List<Claim>> claims) throws TreeException, InterruptedException {
-        boolean any = end(claims);
+        boolean any = end(claims, false, true);
         for (var service : claims.entrySet()) {
             var state = idle(service.getKey());
             if (state != null && Duty.ofLeaving(service.getValue(), self, state) == Duty.RELEASE) {
@@ -202,7 +377,7 @@ final class LocalServices {
         return any;
     }
 
-    private void release(String id) throws TreeException, InterruptedException {
+    void release(String id) throws TreeException, InterruptedException {
         synchronized (this) {
             known(id).established = false; // the release may take effect even if the call fails
         }
@@ -212,16 +387,26 @@ final class LocalServices {
         }
     }
 
-    private synchronized void begin(String id, Duty duty, long question, Map<String, String> options, int maxFailures) {
+    synchronized void begin(String id, Duty duty, long question, Map<String, String> options, int maxFailures) {
+        var known = known(id);
+        if (!(known.ending && duty == Duty.START) && occupies(id, duty)) {
+            // Only the monitor of a running service recurs. Any other look is a probe.
+            var call = duty == Duty.NONE && !known.state.isRunning() ? Duty.PROBE : duty;
+            agents.begin(call, id, options, answer -> ended(known, id, duty, question, answer, maxFailures));
+        }
+    }
+
+    /** Returns whether a call may begin now, and if so records that it is under way. */
+    private boolean occupies(String id, Duty duty) {
         var known = known(id);
         if (known.call != null
                 || agents.isAwaited(id)
                 || host.nanos() - known.calledNanos < pause(id, duty, known.state)) {
-            return;
+            return false;
         }
         known.call = duty;
         known.beganNanos = host.nanos();
-        agents.begin(duty, id, options, answer -> ended(known, id, duty, question, answer, maxFailures));
+        return true;
     }
 
     /** Returns the minimum time since the last call. */
@@ -234,7 +419,7 @@ final class LocalServices {
             return Long.MAX_VALUE; // nothing can probe it, so its state stays
         }
         return switch (state.condition()) {
-            case RUNNING -> intervalNanos;
+            case RUNNING -> agents.monitorInterval(id).map(Duration::toNanos).orElse(intervalNanos);
             case STOPPED -> SELDOM * intervalNanos;
             case UNKNOWN, BROKEN, GIVEN_UP -> Long.MAX_VALUE;
         };
@@ -242,6 +427,10 @@ final class LocalServices {
 
     private void ended(Known known, String id, Duty duty, long question, ResourceAnswer answer, int maxFailures) {
         synchronized (this) {
+            if (known.aborted) {
+                vacate(known);
+                return;
+            }
             var before = known.state;
             known.state = switch (duty) {
                 case START -> before.started(answer, maxFailures);

@@ -1,7 +1,9 @@
 package org.quorate.ha.control;
 
+import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.quorate.events.EventTypes;
 import org.quorate.events.Occurrence;
@@ -24,8 +27,11 @@ import org.quorate.ha.manager.NodeView;
 import org.quorate.ha.manager.NodeView.Presence;
 import org.quorate.ha.manager.Place;
 import org.quorate.ha.manager.Plan;
+import org.quorate.ha.manager.Rebalancer;
 import org.quorate.ha.manager.Relocations;
 import org.quorate.ha.manager.Request;
+import org.quorate.ha.manager.Scheduler;
+import org.quorate.ha.manager.Sites;
 import org.quorate.ha.manager.World;
 import org.quorate.tree.TreeException;
 
@@ -39,24 +45,36 @@ final class Master {
 
     private static final long MAX_SILENT_NANOS = Duration.ofSeconds(10).toNanos();
 
+    private static final Duration MEASUREMENT_INTERVAL = Duration.ofSeconds(10);
+
     private final String self;
     private final HaStore store;
     private final Ports.Host host;
     private final Wanted wanted;
     private final Fences fences;
     private final Ownership ownership;
+    private final Ports.Guests guests;
+    private final SiteSurvey survey;
     private final Absences absences;
+    private final Rebalancer rebalancer;
     private final PlanEvents events = new PlanEvents();
     private final Map<String, Long> silentSince = new ConcurrentHashMap<>();
 
-    Master(String self, Ports ports, Wanted wanted, Fences fences, Ownership ownership, Absences.Patience delays) {
+    Master(String self, Ports ports, Wanted wanted, Fences fences, Ownership ownership, Settings settings) {
         this.self = self;
         this.store = ports.store();
         this.host = ports.host();
         this.wanted = wanted;
         this.fences = fences;
         this.ownership = ownership;
-        this.absences = new Absences(delays);
+        this.guests = ports.agents().guests();
+        this.survey = new SiteSurvey(ports, fences);
+        this.absences = new Absences(settings.delays());
+        var runtimes = guests;
+        this.rebalancer = new Rebalancer(
+                Collections.max(List.of(settings.monitor(), MEASUREMENT_INTERVAL)),
+                (service, node) -> runtimes.location(service).isEmpty()
+                        || runtimes.recoveryObstacle(service, node).isEmpty());
     }
 
     void follow(Partition partition, Plan plan, Map<String, List<Claim>> claims, StartGate gate, Duration exclusiveFor)
@@ -69,29 +87,33 @@ final class Master {
                 fences.forget(name);
             }
         });
-        if (!isMaster(partition, nodes) || releaseOver(nodes, claims)) {
+        if (!isMaster(partition, nodes) || releaseOver(nodes, claims, plan)) {
             return; // a release changes the files, which triggers the next poll
         }
         ownership.record(partition);
-        var next = plan;
-        if (!wanted.areRulesPending()) {
+        boolean waits = wanted.areRulesPending();
+        if (!waits) {
             nodes.replaceAll((name, node) -> awaited(name, node, partition, now));
-            next = replan(plan, world(nodes, claims, gate));
         }
-        var victims = fenced(next);
+        var next = waits ? plan : replan(plan, world(nodes, claims, gate, sites(partition, claims)));
+        var victims = fenced(next, service -> !isUnguarded(service, next, claims));
         if (next.services().values().stream().anyMatch(Assignment::awaitsStart)) {
             victims.addAll(gate.unaccounted());
         }
         fence(partition, next, nodes, victims, exclusiveFor);
+        fenceUnguarded(partition, next, claims);
     }
 
     private Plan replan(Plan plan, World world) throws TreeException, InterruptedException {
-        var requests = store.requests();
+        var requests = new LinkedHashMap<>(store.requests());
+        if (!wanted.isCurrent()) { // the timeout of a stop applies only once the requested state is known
+            requests.values().removeIf(Request.Stop.class::isInstance);
+        }
         var before = plan;
         for (var request : requests.values()) {
-            before = request.in(before);
+            before = Relocations.apply(world, before, request);
         }
-        var next = Manager.plan(world, before);
+        var next = rebalanced(world, Manager.plan(world, before));
         boolean takesOver = !store.master().equals(self);
         if (!next.equals(plan) || takesOver) {
             long version = host.version();
@@ -107,6 +129,15 @@ final class Master {
             store.remove(path);
         }
         return next;
+    }
+
+    private Plan rebalanced(World world, Plan plan) {
+        var move = rebalancer.poll(world, plan, host.nanos()).orElse(null);
+        if (move == null) {
+            return plan;
+        }
+        host.log(Level.INFO, move.text());
+        return Manager.plan(world, Relocations.apply(world, plan, move.request()));
     }
 
     /** Returns the version of a node's proof of fencing; 0 if there is none, or the node has run since. */
@@ -135,9 +166,37 @@ final class Master {
         }
     }
 
+    /** A watchdog proves nothing about a guest without a claim, so only a device can fence its node. */
+    private void fenceUnguarded(Partition partition, Plan plan, Map<String, List<Claim>> claims) {
+        long until = host.nanos() - (yields(partition) ? LEAD_NANOS : 0);
+        for (var node : fenced(plan, service -> isUnguarded(service, plan, claims))) {
+            if (absences.isOver(node, Presence.MISSING, until)) {
+                fences.fence(node, partition.mayRebootOthers());
+            }
+        }
+    }
+
+    private static boolean yields(Partition partition) {
+        return !partition.hasMajority() && !partition.isExclusive() && !partition.hasLowestNode();
+    }
+
+    private static boolean isUnguarded(String service, Plan plan, Map<String, List<Claim>> claims) {
+        var assignment = plan.services().get(service);
+        return assignment != null
+                && assignment.order().isOfGuest()
+                && claims.getOrDefault(service, List.of()).stream()
+                        .noneMatch(claim -> claim.node().equals(assignment.node()));
+    }
+
     /** Returns the nodes that must be fenced before their services can move. */
     static Set<String> fenced(Plan plan) {
-        return plan.services().values().stream()
+        return fenced(plan, _ -> true);
+    }
+
+    private static Set<String> fenced(Plan plan, Predicate<String> counts) {
+        return plan.services().entrySet().stream()
+                .filter(service -> counts.test(service.getKey()))
+                .map(Map.Entry::getValue)
                 .filter(assignment -> assignment.state() == ServiceState.FENCE)
                 .map(Assignment::node)
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -159,9 +218,11 @@ final class Master {
                 .toList();
     }
 
-    private World world(SortedMap<String, NodeView> nodes, Map<String, List<Claim>> claims, StartGate gate) {
+    private World world(
+            SortedMap<String, NodeView> nodes, Map<String, List<Claim>> claims, StartGate gate, Sites sites) {
         var hold = gate.hold().isEmpty() ? wanted.hold() : gate.obstacle("");
-        return new World(host.stamp(), wanted.resources(), wanted.rules(), nodes, claims, hold);
+        var scheduler = new Scheduler(store.scheduling(), host::loads);
+        return new World(host.stamp(), wanted.resources(), wanted.rules(), nodes, claims, hold, sites, scheduler);
     }
 
     Absences absences() {
@@ -221,16 +282,15 @@ final class Master {
     }
 
     /** Releases the claims of fenced nodes, and of nodes that were removed with their directories. Returns whether there were any. */
-    private boolean releaseOver(Map<String, NodeView> nodes, Map<String, List<Claim>> claims)
+    private boolean releaseOver(Map<String, NodeView> nodes, Map<String, List<Claim>> claims, Plan plan)
             throws TreeException, InterruptedException {
         boolean any = false;
-        var fenced = new HashMap<String, Long>();
         for (var service : claims.entrySet()) {
             for (var claim : service.getValue()) {
                 var node = nodes.get(claim.node());
                 boolean over = node == null
                         ? !store.nodeDirectories().contains(claim.node())
-                        : !node.isOnline() && isOver(claim, fenced.computeIfAbsent(claim.node(), fences::overUpTo));
+                        : !node.isOnline() && fences.isVoid(claim) && !isEvidence(service.getKey(), claim, plan);
                 if (over) {
                     store.release(service.getKey(), new Place(claim.node(), claim.boot()));
                     any = true;
@@ -240,36 +300,25 @@ final class Master {
         return any;
     }
 
-    /** A node that wrote its status after the proof, in the same boot, disproves it: the wrong machine was fenced or acknowledged. */
-    private boolean isOver(Claim claim, long fenced) {
-        return claim.version() <= fenced
-                && (store.statusVersion(claim.node()) <= fenced
-                        || store.node(claim.node())
-                                .filter(status -> status.boot().equals(claim.boot()))
-                                .isEmpty());
+    /** The void claim of a guest's node shows that the fence covered the guest, so it stays until the guest is recovered. */
+    private boolean isEvidence(String service, Claim claim, Plan plan) {
+        var assignment = plan.services().get(service);
+        var location = guests.location(service)
+                .orElse(assignment == null ? "" : assignment.order().source());
+        return wanted.resources().containsKey(service) && location.equals(claim.node());
+    }
+
+    /** Returns the sites of the configured and the claimed guests. */
+    Sites sites(Partition partition, Map<String, List<Claim>> claims) {
+        var services = new TreeSet<>(wanted.resources().keySet());
+        services.addAll(claims.keySet());
+        return survey.of(partition, services, claims);
     }
 
     /** Refuses a request that the next plan would not follow. Any thread. */
     void check(Request request, StartGate gate) throws HaRefusedException {
-        var nodes = nodes(host.partition());
-        var node = switch (request) {
-            case Request.Relocate relocate -> relocate.node();
-            case Request.Maintenance maintenance -> maintenance.node();
-        };
-        if (!nodes.containsKey(node)) {
-            throw new HaRefusedException(
-                    "there is no node " + node + "; the nodes are " + String.join(", ", nodes.keySet()));
-        }
-        if (request instanceof Request.Relocate relocate) {
-            var plan = store.plan();
-            var service = relocate.service();
-            if (!plan.services().containsKey(service)) {
-                throw new HaRefusedException("there is no service " + service + "; 'ha:status' lists them");
-            }
-            var refusal = Relocations.refusal(world(nodes, store.claims(), gate), plan, relocate);
-            if (refusal.isPresent()) {
-                throw new HaRefusedException(service + " cannot go to " + node + ": " + refusal.get());
-            }
-        }
+        var partition = host.partition();
+        var claims = store.claims();
+        new RequestCheck(store, world(nodes(partition), claims, gate, sites(partition, claims))).check(request);
     }
 }

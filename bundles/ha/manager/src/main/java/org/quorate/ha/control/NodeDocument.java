@@ -20,7 +20,20 @@ public record NodeDocument(
         long end,
         Map<String, Report> reports,
         Map<String, Long> answers,
-        Startup startup) {
+        Startup startup,
+        GuestStatus guests) {
+
+    /** Creates the status of a node that does not know guests. */
+    public NodeDocument(
+            boolean active,
+            boolean ready,
+            String boot,
+            long end,
+            Map<String, Report> reports,
+            Map<String, Long> answers,
+            Startup startup) {
+        this(active, ready, boot, end, reports, answers, startup, GuestStatus.NONE);
+    }
 
     /**
      * What other nodes need to know before they start a service.

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.quorate.events.Occurrence;
 import org.quorate.ha.manager.Duty;
+import org.quorate.ha.manager.Loads;
 import org.quorate.spi.ha.ResourceAnswer;
 
 /**
@@ -44,6 +45,11 @@ public record Ports(Host host, HaStore store, Agents agents, Devices devices, Op
 
         /** Returns for how long a node has certainly been outside this node's quorate ring. */
         Duration lostFor(int nodeId);
+
+        /** Returns the capacity and usage of the nodes and guests; does not block. */
+        default Loads loads() {
+            return Loads.UNKNOWN;
+        }
     }
 
     /** The runtimes that start, stop and monitor services. */
@@ -51,11 +57,53 @@ public record Ports(Host host, HaStore store, Agents agents, Devices devices, Op
         /** Returns whether this node has no runtime for the service. */
         boolean isMissing(String service);
 
+        /** Returns whether a start repairs a failed service without a stop. */
+        default boolean restartsInPlace(String service) {
+            return false;
+        }
+
         /** Returns whether the runtime is missing but may appear soon. */
         boolean isAwaited(String service);
 
         /** Begins a call and returns at once; {@code done} receives the result later, on any thread. */
         void begin(Duty duty, String service, Map<String, String> options, Consumer<ResourceAnswer> done);
+
+        /** Returns the interval of the recurring monitor; empty for the node's setting. Does not block. */
+        default Optional<Duration> monitorInterval(String service) {
+            return Optional.empty();
+        }
+
+        /** Returns the additional operations on guests. */
+        default Guests guests() {
+            return NoGuests.INSTANCE;
+        }
+    }
+
+    /**
+     * The runtimes of services that have a location of their own. Only the first poll after a change of the files may wait for a plugin. Each {@code done} is called once, later, on any
+     * thread; a string is the reason of a failure, or empty.
+     */
+    public interface Guests {
+        /** Returns the types for which this node has such a runtime. */
+        Set<String> types();
+
+        /** Returns the node that has a guest's configuration, or the empty string if none has; empty for other services. */
+        Optional<String> location(String service);
+
+        /** Returns why a node could not run a guest without the help of the guest's present node. */
+        Optional<String> recoveryObstacle(String service, String node);
+
+        /** Moves a guest of this node. Unless it moves live, it is stopped first and not started again. */
+        void move(String service, String target, boolean live, Consumer<String> done);
+
+        /** Moves a guest's configuration from the source to this node, unless it is here, and clears stale locks. */
+        void recover(String service, String source, Consumer<String> done);
+
+        /** Shuts a guest down, and stops it by force after the timeout. */
+        void stop(String service, Duration timeout, Consumer<ResourceAnswer> done);
+
+        /** Makes the call that is under way for a guest end soon. */
+        void abort(String service);
     }
 
     /** Fencing. */
@@ -70,6 +118,11 @@ public record Ports(Host host, HaStore store, Agents agents, Devices devices, Op
 
         /** Returns the nodes that have a fence device. */
         Set<String> nodes();
+
+        /** Returns why this node has no access to its storage yet; empty if it needs no unfencing. Does not block. */
+        default String unfencing() {
+            return "";
+        }
 
         /** Returns whether {@link #proof} is reliable. Once true, it stays true. */
         default boolean hasProofs() {
@@ -88,8 +141,14 @@ public record Ports(Host host, HaStore store, Agents agents, Devices devices, Op
      *
      * @param by the node that fenced, or on which the operator acknowledged
      * @param version of the cluster file system up to which the fenced node's claims are void
+     * @param byWatchdog whether only the node's claimed services are known to have stopped; the machine may still be on
      */
-    public record Proof(String by, long version) {}
+    public record Proof(String by, long version, boolean byWatchdog) {
+        /** Creates a proof that the machine was switched off. */
+        public Proof(String by, long version) {
+            this(by, version, false);
+        }
+    }
 
     /** A device that resets the machine unless it is fed. */
     public interface WatchdogDevice {
@@ -102,6 +161,11 @@ public record Ports(Host host, HaStore store, Agents agents, Devices devices, Op
 
         /** Starts the device. */
         void start() throws IOException;
+
+        /** Returns the timeout of the started device, which replaces {@link #timeout}; empty if that was already exact. */
+        default Optional<Duration> runningTimeout() throws IOException {
+            return Optional.empty();
+        }
 
         /** Restarts the timeout. */
         void feed() throws IOException;

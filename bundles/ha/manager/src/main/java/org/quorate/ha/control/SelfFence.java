@@ -75,6 +75,7 @@ final class SelfFence {
             lease = new Lease(lease.silence(), lease.stopping(), device.timeout());
             inherited = true; // a start that fails may still have armed the device
             device.start();
+            device.runningTimeout().ifPresent(this::correctTimeout);
             inherited = false;
             started = true;
             failedFeeds = 0;
@@ -93,6 +94,17 @@ final class SelfFence {
             }
         }
         usable = started;
+    }
+
+    private void correctTimeout(Duration actual) {
+        if (!actual.equals(lease.watchdog())) {
+            host.log(
+                    Level.WARNING,
+                    "the watchdog's timeout is " + actual.toSeconds() + " s, not "
+                            + lease.watchdog().toSeconds()
+                            + " s; the device's value is used. Correct 'watchdog.seconds' of org.quorate.ha");
+            lease = new Lease(lease.silence(), lease.stopping(), actual);
+        }
     }
 
     /** Returns the seconds after which nothing runs here when this node is cut off; 0 if the watchdog is not running or is faulty. */

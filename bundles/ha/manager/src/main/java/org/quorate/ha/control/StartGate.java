@@ -78,6 +78,11 @@ record StartGate(List<String> unaccounted, String hold, String waiting, Map<Stri
                 + details;
     }
 
+    /** Returns a gate that also keeps this node from starting services for a reason, unless that is empty. */
+    StartGate waitingFor(String reason) {
+        return reason.isEmpty() ? this : new StartGate(unaccounted, hold, reason, elsewhere);
+    }
+
     /** Returns why this node must not start a service now; empty if it may. */
     String obstacle(String service) {
         if (!hold.isEmpty()) {

@@ -1,14 +1,20 @@
 package org.quorate.ha.control;
 
 import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.ha.HaActivity;
+import org.quorate.ha.HaActivity.Arming;
 import org.quorate.ha.HaNode;
 import org.quorate.ha.HaService;
 import org.quorate.ha.HaStatus;
 import org.quorate.ha.RequestedState;
 import org.quorate.ha.ServiceState;
 import org.quorate.ha.manager.Assignment;
+import org.quorate.ha.manager.Disarm;
+import org.quorate.ha.manager.Order;
 import org.quorate.ha.manager.Plan;
 
 /** Builds what {@code ha:status} shows. Thread safe. */
@@ -33,7 +39,45 @@ record StatusView(String self, Ports ports, Wanted wanted, Master master, Fences
         var services = plan.services().entrySet().stream()
                 .map(entry -> service(entry.getKey(), entry.getValue(), gate))
                 .toList();
-        return new HaStatus(name, nodes(plan), services, problem(gate.hold()));
+        return new HaStatus(name, nodes(plan), services, problem(obstacle(plan, gate)));
+    }
+
+    private String obstacle(Plan plan, StartGate gate) {
+        if (!ports.host().partition().quorate()) {
+            return HaStatus.STALE;
+        }
+        return plan.disarm().isEmpty()
+                ? gate.hold()
+                : "HA is " + activity().describeArming() + "; run 'ha:arm' to resume it";
+    }
+
+    HaActivity activity() {
+        var plan = ports.store().plan();
+        var partition = ports.host().partition();
+        var guests = new TreeSet<String>();
+        var moves = new TreeMap<String, HaActivity.Move>();
+        plan.services().forEach((id, assignment) -> {
+            var order = assignment.order();
+            if (order.isOfGuest()) {
+                guests.add(id);
+            }
+            if (order.kind() == Order.Kind.MOVE) {
+                moves.put(id, new HaActivity.Move(order.source(), order.target(), !order.restart()));
+            }
+        });
+        return new HaActivity(
+                !partition.quorate(), arming(plan, partition), plan.disarm().map(Disarm::mode), guests, moves);
+    }
+
+    private Arming arming(Plan plan, Partition partition) {
+        if (plan.disarm().isEmpty()) {
+            return plan.services().isEmpty() ? Arming.STANDBY : Arming.ARMED;
+        }
+        boolean waits = partition.nodes().stream()
+                .filter(Partition.Node::online)
+                .flatMap(node -> ports.store().node(node.name()).stream())
+                .anyMatch(status -> status.active() && status.guests().mode() != GuestStatus.Mode.DISARMED);
+        return plan.isDisarmed() && !waits ? Arming.DISARMED : Arming.DISARMING;
     }
 
     private String problem(String first) {

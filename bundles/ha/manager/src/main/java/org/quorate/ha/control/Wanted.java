@@ -113,8 +113,9 @@ final class Wanted {
             return; // a new group or rule may resolve a reference
         }
         var references = config.references();
+        var logged = HaConfig.check(HaFile.RULES, texts.rules());
         references.stream()
-                .filter(found -> !reported.references().contains(found))
+                .filter(found -> !reported.references().contains(found) && !logged.contains(found))
                 .forEach(found -> host.log(Level.WARNING, found.toString()));
         problem = config.problems().stream()
                 .filter(found -> found.error() || references.contains(found))
@@ -157,6 +158,11 @@ final class Wanted {
     /** Returns whether the services have been read. */
     boolean isKnown() {
         return resourcesText != null;
+    }
+
+    /** Returns whether the services in force are those that the file has now. */
+    boolean isCurrent() {
+        return store.resources().text().equals(resourcesText);
     }
 
     /** Returns the services by id. */

@@ -13,15 +13,25 @@ import org.quorate.ha.ServiceState;
  * @param tried nodes on which it could not be started since it ran well
  * @param question number of the question whether it runs somewhere, which all nodes answer before it is started; 0 while one has it
  * @param problem why it is not as somebody wants it; empty if it is, or soon will be
+ * @param order what else applies to a guest
  */
 public record Assignment(
-        ServiceState state, String node, String home, Set<String> tried, long question, String problem) {
+        ServiceState state, String node, String home, Set<String> tried, long question, String problem, Order order) {
     /** Of a service that was not there yet. */
     static final Assignment NEW = new Assignment(ServiceState.STOPPED, "", "", Set.of(), 0, "");
 
     /** Takes a sorted copy of what was tried. */
     public Assignment {
         tried = Collections.unmodifiableSet(new TreeSet<>(tried));
+    }
+
+    /** Creates the assignment of a service that is no guest. */
+    public Assignment(ServiceState state, String node, String home, Set<String> tried, long question, String problem) {
+        this(state, node, home, tried, question, problem, Order.NONE);
+    }
+
+    Assignment ordered(Order next) {
+        return new Assignment(state, node, home, tried, question, problem, next);
     }
 
     /** Nowhere. */
@@ -31,24 +41,24 @@ public record Assignment(
 
     /** The same in another state, at that node. */
     Assignment to(ServiceState next, String at) {
-        return new Assignment(next, at, home, tried, question, problem);
+        return new Assignment(next, at, home, tried, question, problem, order);
     }
 
     Assignment asked(long number) {
-        return new Assignment(state, node, home, tried, number, problem);
+        return new Assignment(state, node, home, tried, number, problem, order);
     }
 
     Assignment withHome(String next) {
-        return new Assignment(state, node, next, tried, question, problem);
+        return new Assignment(state, node, next, tried, question, problem, order);
     }
 
     /** The same after attempts on these nodes. */
     Assignment afterTrying(Set<String> nodes, String why) {
-        return new Assignment(state, node, home, nodes, question, why);
+        return new Assignment(state, node, home, nodes, question, why, order);
     }
 
     Assignment because(String why) {
-        return new Assignment(state, node, home, tried, question, why);
+        return new Assignment(state, node, home, tried, question, why, order);
     }
 
     /** Whether a node is to run it now, or as soon as no other does. */

@@ -62,6 +62,22 @@ public enum Duty {
         return state.isAlive() || permitted && unknown ? STOP : own.isPresent() ? RELEASE : NONE;
     }
 
+    /** Returns whether a service has failed while running, and is to start again here with the same options. */
+    public static boolean isRestart(
+            @Nullable Assignment assignment,
+            @Nullable Map<String, String> options,
+            List<Claim> claims,
+            Place self,
+            LocalState state) {
+        return state.condition() == Condition.BROKEN
+                && state.report().orElse(null) instanceof Report.Running
+                && assignment != null
+                && assignment.isRunOn(self.node())
+                && !claims.isEmpty()
+                && claims.getFirst().isOf(self)
+                && claims.getFirst().options().equals(options);
+    }
+
     /** That of a node whose machine is switched off. */
     public static Duty ofLeaving(List<Claim> claims, Place self, LocalState state) {
         boolean own = claims.stream().anyMatch(claim -> claim.isOf(self));

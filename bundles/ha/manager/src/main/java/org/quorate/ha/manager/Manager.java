@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.quorate.ha.RequestedState;
 import org.quorate.ha.ServiceState;
 import org.quorate.ha.config.ResourceConfig;
@@ -15,30 +16,62 @@ import org.quorate.spi.ha.ResourceAnswer.Remedy;
 public final class Manager {
     private final World world;
     private final Plan before;
+    private final Set<String> maintenance;
     private final Placement placement;
 
     private Manager(World world, Plan before) {
         this.world = world;
         this.before = before;
-        var usable = new TreeSet<>(world.ready());
-        usable.removeAll(before.maintenance());
-        this.placement = new Placement(world.rules(), usable, before);
+        this.maintenance = world.maintenance(before);
+        this.placement = Placement.of(world, before);
     }
 
     /** The same plan if nothing is to be changed. */
     public static Plan plan(World world, Plan before) {
+        if (before.isDisarmed()) {
+            return before.disarm().orElseThrow().suspend(world, before);
+        }
         var manager = new Manager(world, before);
         var services = new TreeMap<String, Assignment>();
         for (var service : world.services()) {
             var next = manager.assign(service);
             services.put(service, next);
-            manager.placement.put(service, next.node());
+            if (next.state() != ServiceState.STOPPED) { // a stop frees the node from the next plan on
+                manager.placement.put(service, Position.of(world, service, next));
+            }
         }
-        return new Plan(services, before.maintenance());
+        var next = before.with(services);
+        return before.disarm()
+                .filter(_ -> !Disarm.isBusy(next))
+                .map(disarm -> disarm.suspend(world, next))
+                .orElse(next);
+    }
+
+    /**
+     * Plans for a guest.
+     *
+     * @param site null if this node has no runtime for the guest
+     */
+    private Assignment guest(String service, @Nullable ResourceConfig resource, @Nullable Site site) {
+        var last = before.of(service);
+        if (resource == null) { // it keeps running, and its node releases the claim
+            return Assignment.NEW
+                    .to(ServiceState.IGNORED, holder(service))
+                    .ordered(last.order().at(Order.Kind.STAY, holder(service)));
+        }
+        if (site == null) {
+            return last.to(last.state() == ServiceState.FENCE ? ServiceState.FREEZE : last.state(), last.node())
+                    .because("the master has no plugin for services of type '" + resource.type() + "'");
+        }
+        return new GuestManager(world, placement, maintenance, resource, site).assign(last, failedStop(service));
     }
 
     private Assignment assign(String service) {
         var resource = Optional.ofNullable(world.resources().get(service));
+        var site = world.sites().guests().get(service);
+        if (site != null || before.of(service).order().isOfGuest()) {
+            return guest(service, resource.orElse(null), site);
+        }
         var requested = resource.map(ResourceConfig::requested).orElse(RequestedState.DISABLED);
         return switch (requested) {
             case IGNORED ->
@@ -61,12 +94,12 @@ public final class Manager {
         }
         var holder = holder(service);
         if (holder.isEmpty()) {
-            return Assignment.of(ServiceState.STOPPED, Set.of(), "");
+            return Assignment.NEW.to(ServiceState.STOPPED, before.of(service).node());
         }
         var problem = world.node(holder).isOnline()
                 ? notStopped(service, holder)
                 : holder + " owns it and is unreachable; it will be stopped when that node returns";
-        return Assignment.of(ServiceState.REQUEST_STOP, Set.of(), problem);
+        return Assignment.NEW.to(ServiceState.REQUEST_STOP, holder).because(problem);
     }
 
     private String notStopped(String service, String holder) {
@@ -120,6 +153,9 @@ public final class Manager {
             return elsewhere(service, resource, last, last.node() + " cannot start it: " + why, remedy);
         }
         if (holder.isEmpty()) {
+            if (Position.isStarting(last) && world.scheduler().scheduling().rebalanceOnStart()) {
+                last = last.to(last.state(), "");
+            }
             var asked = last.question() == 0 ? last.asked(world.stamp()) : last;
             var unsure = unsure(service, asked.question());
             if (!unsure.isEmpty()) {
@@ -127,10 +163,10 @@ public final class Manager {
             }
             var runs = world.running(service);
             return runs.isEmpty()
-                    ? place(service, resource, asked)
+                    ? place(service, asked)
                     : asked.to(ServiceState.REQUEST_START, runs); // who has it without a claim makes one first
         }
-        return place(service, resource, last.asked(0));
+        return place(service, last.asked(0));
     }
 
     /** Returns an absent node on which the service may be running, with a claim or without; empty if there is none. */
@@ -174,11 +210,11 @@ public final class Manager {
         tried.add(last.node());
         return remedy == Remedy.NOWHERE || tried.size() > resource.maxRelocate()
                 ? Assignment.of(ServiceState.ERROR, tried, why)
-                : place(service, resource, last.afterTrying(tried, why));
+                : place(service, last.afterTrying(tried, why));
     }
 
     /** Finds the node for a service that is, or was, where {@code last} says. */
-    private Assignment place(String service, ResourceConfig resource, Assignment last) {
+    private Assignment place(String service, Assignment last) {
         var runs = world.running(service);
         boolean settled = world.report(runs, service).orElse(null) instanceof Report.Running(var well) && well;
         var next = settled || last.tried().isEmpty() ? last.afterTrying(Set.of(), "") : last;
@@ -186,9 +222,9 @@ public final class Manager {
                 .filter(world.ready()::contains)
                 .findFirst()
                 .orElse("");
-        var home = before.maintenance().contains(current) && next.home().isEmpty() ? current : next.home();
+        var home = maintenance.contains(current) && next.home().isEmpty() ? current : next.home();
         boolean returns = placement.isUsable(home);
-        var chosen = placement.choose(service, returns ? home : current, resource.failback(), next.tried());
+        var chosen = placement.choose(service, home, current, next.tried());
         return chosen.map(node -> on(service, node, next.withHome(returns ? "" : home)))
                 .orElseGet(() -> nowhere(service, next.withHome(home)));
     }

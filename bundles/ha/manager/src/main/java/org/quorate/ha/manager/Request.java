@@ -1,9 +1,11 @@
 package org.quorate.ha.manager;
 
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.quorate.ha.DisarmMode;
 
 /** What somebody wants of the master, in the words of Proxmox VE's {@code ha-manager}. */
 public sealed interface Request {
@@ -13,20 +15,81 @@ public sealed interface Request {
     /** As it is written, and read by {@link #of}. */
     String text();
 
-    /** A service is to go to another node. */
-    record Relocate(String service, String node) implements Request {
+    /**
+     * A service is to go to another node.
+     *
+     * @param live whether a guest may keep running meanwhile
+     */
+    record Relocate(String service, String node, boolean live) implements Request {
+        /** Creates a request to stop the service and to start it on that node. */
+        public Relocate(String service, String node) {
+            this(service, node, false);
+        }
+
+        @Override
+        public Plan in(Plan plan) {
+            var services = new TreeMap<>(plan.services());
+            services.computeIfPresent(service, (_, last) -> moved(last));
+            return plan.with(services);
+        }
+
+        /** Returns an assignment with this request's node. A guest still returns to a node that is in maintenance. */
+        Assignment moved(Assignment last) {
+            var next = last.to(last.state(), node);
+            if (!last.order().isOfGuest()) {
+                return next.withHome("").afterTrying(Set.of(), last.problem());
+            }
+            return switch (last.state()) {
+                case REQUEST_START, STARTED, STOPPED ->
+                    next.ordered(last.order().withRestart(!live));
+                case RELOCATE -> next;
+                case REQUEST_STOP, FENCE, RECOVERY, FREEZE, ERROR, IGNORED -> last;
+            };
+        }
+
+        @Override
+        public String text() {
+            return (live ? MIGRATE : RELOCATE) + " " + service + " " + node;
+        }
+    }
+
+    /** A guest whose requested state has just become {@code stopped} has so many seconds to shut down. */
+    record Stop(String service, long seconds) implements Request {
+        /** The longest timeout. */
+        public static final long MAX_SECONDS = 86_400;
+
         @Override
         public Plan in(Plan plan) {
             var services = new TreeMap<>(plan.services());
             services.computeIfPresent(
                     service,
-                    (_, last) -> last.to(last.state(), node).withHome("").afterTrying(Set.of(), last.problem()));
-            return new Plan(services, plan.maintenance());
+                    (_, last) ->
+                            last.order().isOfGuest() ? last.ordered(last.order().withStopSeconds(seconds)) : last);
+            return plan.with(services);
         }
 
         @Override
         public String text() {
-            return RELOCATE + " " + service + " " + node;
+            return STOP + " " + service + " " + seconds;
+        }
+    }
+
+    /**
+     * HA is to be disarmed or armed.
+     *
+     * @param disarm empty to arm it
+     */
+    record Arming(Optional<DisarmMode> disarm) implements Request {
+        @Override
+        public Plan in(Plan plan) {
+            return new Plan(
+                    plan.services(), plan.maintenance(), disarm.map(mode -> new Disarm(mode, plan.isDisarmed())));
+        }
+
+        @Override
+        public String text() {
+            return disarm.map(mode -> DISARM + " " + mode.name().toLowerCase(Locale.ROOT))
+                    .orElse(ARM);
         }
     }
 
@@ -40,7 +103,7 @@ public sealed interface Request {
             } else {
                 nodes.remove(node);
             }
-            return new Plan(plan.services(), nodes);
+            return new Plan(plan.services(), nodes, plan.disarm());
         }
 
         @Override
@@ -52,6 +115,18 @@ public sealed interface Request {
     /** First word of a {@link Relocate}. */
     String RELOCATE = "relocate";
 
+    /** First word of a live {@link Relocate}. */
+    String MIGRATE = "migrate";
+
+    /** First word of a {@link Stop}. */
+    String STOP = "stop";
+
+    /** First word of an {@link Arming} that disarms. */
+    String DISARM = "disarm-ha";
+
+    /** An {@link Arming} that arms. */
+    String ARM = "arm-ha";
+
     /** First word of a {@link Maintenance} that begins. */
     String BEGIN = "enable-node-maintenance";
 
@@ -61,11 +136,21 @@ public sealed interface Request {
     /** What was written; empty if it is nothing of that kind. */
     static Optional<Request> of(String text) {
         var words = text.strip().split(" ", -1);
-        if (words.length == 3 && words[0].equals(RELOCATE)) {
-            return Optional.of(new Relocate(words[1], words[2]));
-        }
-        return words.length == 2 && (words[0].equals(BEGIN) || words[0].equals(END))
-                ? Optional.of(new Maintenance(words[1], words[0].equals(BEGIN)))
-                : Optional.empty();
+        return Optional.ofNullable(
+                switch (words[0]) {
+                    case RELOCATE, MIGRATE ->
+                        words.length == 3 ? new Relocate(words[1], words[2], words[0].equals(MIGRATE)) : null;
+                    case STOP ->
+                        words.length == 3 && words[2].matches("[0-9]{1,9}")
+                                ? new Stop(words[1], Long.parseLong(words[2]))
+                                : null;
+                    case BEGIN, END -> words.length == 2 ? new Maintenance(words[1], words[0].equals(BEGIN)) : null;
+                    case DISARM ->
+                        words.length == 2 && words[1].matches("freeze|ignore")
+                                ? new Arming(Optional.of(DisarmMode.valueOf(words[1].toUpperCase(Locale.ROOT))))
+                                : null;
+                    case ARM -> words.length == 1 ? new Arming(Optional.empty()) : null;
+                    default -> null;
+                });
     }
 }

@@ -20,6 +20,8 @@ import org.quorate.ha.manager.NodeView.Presence;
  * @param nodes by name
  * @param claims by service, the oldest first; none has an empty list
  * @param hold why no service may be started or moved; empty if they may
+ * @param sites where the guests are
+ * @param scheduler chooses between nodes by their load
  */
 public record World(
         long stamp,
@@ -27,7 +29,32 @@ public record World(
         Rules rules,
         SortedMap<String, NodeView> nodes,
         Map<String, List<Claim>> claims,
-        String hold) {
+        String hold,
+        Sites sites,
+        Scheduler scheduler) {
+
+    /** Creates a world whose loads are not known. */
+    public World(
+            long stamp,
+            Map<String, ResourceConfig> resources,
+            Rules rules,
+            SortedMap<String, NodeView> nodes,
+            Map<String, List<Claim>> claims,
+            String hold,
+            Sites sites) {
+        this(stamp, resources, rules, nodes, claims, hold, sites, Scheduler.basic());
+    }
+
+    /** Creates a world without guests. */
+    public World(
+            long stamp,
+            Map<String, ResourceConfig> resources,
+            Rules rules,
+            SortedMap<String, NodeView> nodes,
+            Map<String, List<Claim>> claims,
+            String hold) {
+        this(stamp, resources, rules, nodes, claims, hold, Sites.NONE);
+    }
 
     /** Creates a world in which services may be started. */
     public World(
@@ -62,6 +89,18 @@ public record World(
     /** The node that may run it. */
     Optional<Claim> holder(String service) {
         return claims.getOrDefault(service, List.of()).stream().findFirst();
+    }
+
+    boolean hasClaim(String node, String service) {
+        return claims.getOrDefault(service, List.of()).stream()
+                .anyMatch(claim -> claim.node().equals(node));
+    }
+
+    /** Returns the nodes that are to have no running services. */
+    Set<String> maintenance(Plan plan) {
+        var names = new TreeSet<>(plan.maintenance());
+        names.addAll(sites.evacuated());
+        return names;
     }
 
     NodeView node(String name) {

@@ -89,6 +89,9 @@ final class ConfigEditor implements HaEditor {
     public void update(HaFile file, String id, Map<String, String> values, Optional<String> digest)
             throws HaRefusedException, InterruptedException {
         var written = withComment(file, values, TextEncoding::encode);
+        if (file == HaFile.RESOURCES && "ignored".equals(values.get("state"))) {
+            GuestRelease.await(files, id);
+        }
         write(file, content -> {
             if (digest.isPresent() && !digest.get().equalsIgnoreCase(Digest.of(content))) {
                 throw new HaRefusedException("detected modified configuration: " + file.path()
@@ -110,6 +113,9 @@ final class ConfigEditor implements HaEditor {
 
     @Override
     public void remove(HaFile file, String id) throws HaRefusedException, InterruptedException {
+        if (file == HaFile.RESOURCES) {
+            GuestRelease.await(files, id);
+        }
         write(file, content -> new HaEdit(file, content, texts()).remove(id));
     }
 
@@ -127,6 +133,7 @@ final class ConfigEditor implements HaEditor {
     }
 
     private void write(HaFile file, FileEdit<HaRefusedException> edit) throws HaRefusedException, InterruptedException {
+        files.requireQuorum();
         try {
             tree.update(file.path(), edit);
         } catch (TreeException e) {

@@ -17,12 +17,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.quorate.ha.DisarmMode;
 import org.quorate.ha.ServiceState;
+import org.quorate.ha.control.GuestStatus;
 import org.quorate.ha.control.NodeDocument;
 import org.quorate.ha.control.Owner;
 import org.quorate.ha.manager.Assignment;
+import org.quorate.ha.manager.Disarm;
+import org.quorate.ha.manager.Order;
 import org.quorate.ha.manager.Plan;
 import org.quorate.ha.manager.Report;
+import org.quorate.ha.manager.Site;
 import org.quorate.spi.ha.ResourceAnswer.Remedy;
 
 /**
@@ -39,6 +44,9 @@ final class Documents {
     private static final String REQUESTS = "node_request";
     private static final String MAINTENANCE = "maintenance";
     private static final String END = "watchdog";
+    private static final String GUEST = "guest";
+    private static final String DISARM = "disarm";
+    private static final String MODE = "mode";
     private static final String STOP_FAILURES = "stop_failures";
 
     private Documents() {}
@@ -87,10 +95,17 @@ final class Documents {
         var requests = JSON.createObjectBuilder();
         plan.maintenance()
                 .forEach(node -> requests.add(node, JSON.createObjectBuilder().add(MAINTENANCE, 1)));
-        return bytes(JSON.createObjectBuilder()
+        var document = JSON.createObjectBuilder()
                 .add("master_node", master)
                 .add(REQUESTS, requests)
-                .add("service_status", services));
+                .add("service_status", services);
+        plan.disarm()
+                .ifPresent(disarm -> document.add(
+                        DISARM,
+                        JSON.createObjectBuilder()
+                                .add(MODE, word(disarm.mode()))
+                                .add(STATE, disarm.effective() ? "disarmed" : "disarming")));
+        return bytes(document);
     }
 
     private static JsonObjectBuilder write(Assignment assignment) {
@@ -105,7 +120,35 @@ final class Documents {
         if (assignment.question() != 0) {
             object.add(QUESTION, assignment.question());
         }
+        if (assignment.order().isOfGuest()) {
+            object.add(GUEST, write(assignment.order()));
+        }
         return assignment.problem().isEmpty() ? object : object.add(PROBLEM, assignment.problem());
+    }
+
+    private static JsonObjectBuilder write(Order order) {
+        return JSON.createObjectBuilder()
+                .add("order", word(order.kind()))
+                .add("uid", order.id())
+                .add("source", order.source())
+                .add("target", order.target())
+                .add("restart", order.restart())
+                .add("failures", order.failures())
+                .add("timeout", order.stopSeconds());
+    }
+
+    private static Order readOrder(JsonObject service) {
+        if (!(service.get(GUEST) instanceof JsonObject order)) {
+            return Order.NONE;
+        }
+        return new Order(
+                word(Order.Kind.class, order, "order").orElse(Order.Kind.STAY),
+                number(order, "uid"),
+                order.getString("source", ""),
+                order.getString("target", ""),
+                order.getBoolean("restart", false),
+                order.getInt("failures", 0),
+                order.getInt("timeout", -1));
     }
 
     static Plan readPlan(byte[] content) {
@@ -121,10 +164,16 @@ final class Documents {
                                         service.getString(HOME, ""),
                                         strings(service, "failed_nodes"),
                                         number(service, QUESTION),
-                                        service.getString(PROBLEM, "")))));
+                                        service.getString(PROBLEM, ""),
+                                        readOrder(service)))));
         var maintenance = objects(object, REQUESTS);
         maintenance.values().removeIf(request -> !request.containsKey(MAINTENANCE));
-        return new Plan(services, maintenance.keySet());
+        var disarm = object.get(DISARM) instanceof JsonObject request
+                ? word(DisarmMode.class, request, MODE)
+                        .map(mode ->
+                                new Disarm(mode, request.getString(STATE, "").equals("disarmed")))
+                : Optional.<Disarm>empty();
+        return new Plan(services, maintenance.keySet(), disarm);
     }
 
     private static Set<String> strings(JsonObject object, String key) {
@@ -153,7 +202,7 @@ final class Documents {
                 .forEach((id, report) -> results.add(
                         id, write(report).add(QUESTION, node.answers().getOrDefault(id, 0L))));
         return bytes(JSON.createObjectBuilder()
-                .add("mode", node.active() ? "active" : "restart")
+                .add(MODE, node.active() ? "active" : "restart")
                 .add("ready", node.ready())
                 .add("boot", node.boot())
                 .add(END, node.end())
@@ -162,7 +211,35 @@ final class Documents {
                 .add("may_run", array(node.startup().mayRun()))
                 .add("seen", array(node.startup().seen()))
                 .add("down", array(node.startup().down()))
+                .add("guests", write(node.guests()))
                 .add("results", results));
+    }
+
+    private static JsonObjectBuilder write(GuestStatus guests) {
+        var outcomes = JSON.createObjectBuilder();
+        new TreeMap<>(guests.outcomes())
+                .forEach((id, outcome) -> outcomes.add(
+                        id, JSON.createObjectBuilder().add("uid", outcome.id()).add(PROBLEM, outcome.problem())));
+        return JSON.createObjectBuilder()
+                .add(MODE, word(guests.mode()))
+                .add("types", array(guests.types()))
+                .add("outcomes", outcomes)
+                .add("surrendered", array(guests.surrendered()));
+    }
+
+    private static GuestStatus readGuests(JsonObject node) {
+        if (!(node.get("guests") instanceof JsonObject guests)) {
+            return GuestStatus.NONE;
+        }
+        var outcomes = new TreeMap<String, Site.Outcome>();
+        objects(guests, "outcomes")
+                .forEach((id, outcome) ->
+                        outcomes.put(id, new Site.Outcome(number(outcome, "uid"), outcome.getString(PROBLEM, ""))));
+        return new GuestStatus(
+                word(GuestStatus.Mode.class, guests, MODE).orElse(GuestStatus.Mode.ACTIVE),
+                strings(guests, "types"),
+                outcomes,
+                strings(guests, "surrendered"));
     }
 
     private static JsonArray array(Set<String> strings) {
@@ -206,7 +283,7 @@ final class Documents {
             }
         });
         return new NodeDocument(
-                object.getString("mode", "").equals("active"),
+                object.getString(MODE, "").equals("active"),
                 object.getBoolean("ready", false),
                 object.getString("boot", ""),
                 number(object, END),
@@ -217,7 +294,8 @@ final class Documents {
                         number(object, "lease"),
                         strings(object, "may_run"),
                         strings(object, "seen"),
-                        strings(object, "down")));
+                        strings(object, "down")),
+                readGuests(object));
     }
 
     // ---- ha/owner

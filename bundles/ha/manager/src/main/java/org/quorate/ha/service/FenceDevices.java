@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.fence.FenceAction;
+import org.quorate.fence.FenceEvidence;
 import org.quorate.fence.FenceOutcome;
 import org.quorate.fence.FencePath;
 import org.quorate.fence.FencePath.Power;
@@ -103,10 +104,12 @@ final class FenceDevices implements Ports.Devices {
 
     private static boolean isOff(Fencing fencing, String node) {
         try {
-            return fencing.check(Set.of(node)).stream()
+            var states = fencing.check(Set.of(node)).stream()
                     .map(FencePath::look)
-                    .allMatch(look ->
-                            look.filter(last -> last.power() == Power.OFF).isPresent());
+                    .filter(look -> look.filter(FencePath.Look::isUntestable).isEmpty())
+                    .map(look -> look.map(FencePath.Look::power).orElse(Power.UNKNOWN))
+                    .collect(Collectors.toSet());
+            return states.equals(Set.of(Power.OFF));
         } catch (FenceRefusedException | InterruptedException e) {
             return false; // the attempt to fence reports the reason
         }
@@ -125,6 +128,12 @@ final class FenceDevices implements Ports.Devices {
     }
 
     @Override
+    public String unfencing() {
+        var fencing = reader;
+        return fencing == null ? "" : fencing.unfencing();
+    }
+
+    @Override
     public Optional<Ports.Proof> proof(String node) {
         var fencing = reader;
         if (fencing == null) {
@@ -132,7 +141,7 @@ final class FenceDevices implements Ports.Devices {
         }
         return fencing.proofs().stream()
                 .filter(proof -> proof.node().equals(node) && proof.action() != FenceAction.ON)
-                .map(proof -> new Ports.Proof(proof.by(), proof.version()))
+                .map(proof -> new Ports.Proof(proof.by(), proof.version(), proof.evidence() == FenceEvidence.WATCHDOG))
                 .findFirst();
     }
 

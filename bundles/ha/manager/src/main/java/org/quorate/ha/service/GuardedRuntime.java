@@ -4,13 +4,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.quorate.containment.PluginCalls;
 import org.quorate.containment.PluginFaultException;
 import org.quorate.containment.PluginOrigin;
 import org.quorate.ha.ServiceType;
 import org.quorate.ha.manager.Duty;
+import org.quorate.spi.ha.MovableRuntime;
+import org.quorate.spi.ha.Operation;
+import org.quorate.spi.ha.OptionProblem;
 import org.quorate.spi.ha.Resource;
 import org.quorate.spi.ha.ResourceAnswer;
 import org.quorate.spi.ha.ResourceAnswer.Failed;
@@ -30,9 +36,13 @@ final class GuardedRuntime {
     /** Lets a runtime that observes its timeout report the reason itself. */
     private static final Duration GRACE = Duration.ofSeconds(2);
 
+    /** Keeps a plugin's times within the range of nanosecond arithmetic. */
+    private static final Duration MAX_TIME = Duration.ofDays(365);
+
     private final ResourceRuntime runtime;
     private final PluginOrigin origin;
     private final boolean warnsOnly;
+    private final boolean restartsInPlace;
     private final ProcessMemory memory;
     private final String id = UUID.randomUUID().toString();
     private volatile @Nullable RuntimeMetadata metadata;
@@ -44,9 +54,10 @@ final class GuardedRuntime {
      */
     record Problem(String key, String message) {}
 
-    GuardedRuntime(ResourceRuntime runtime, boolean warnsOnly, ProcessMemory memory) {
+    GuardedRuntime(ResourceRuntime runtime, Map<String, ?> properties, ProcessMemory memory) {
         this.runtime = runtime;
-        this.warnsOnly = warnsOnly;
+        this.warnsOnly = Boolean.parseBoolean(String.valueOf(properties.get(ResourceRuntime.WARN_ONLY)));
+        this.restartsInPlace = Boolean.parseBoolean(String.valueOf(properties.get(ResourceRuntime.RESTARTS_IN_PLACE)));
         this.origin = PluginOrigin.of(runtime);
         this.memory = memory;
     }
@@ -54,6 +65,10 @@ final class GuardedRuntime {
     /** Returns whether the runtime has the property {@link ResourceRuntime#WARN_ONLY}. */
     boolean warnsOnly() {
         return warnsOnly;
+    }
+
+    boolean restartsInPlace() {
+        return restartsInPlace;
     }
 
     private RuntimeMetadata metadata() throws PluginFaultException, InterruptedException {
@@ -118,20 +133,51 @@ final class GuardedRuntime {
         });
     }
 
+    List<OptionProblem> inspect(Resource resource) throws PluginFaultException, InterruptedException {
+        var complete = withDefaults(resource);
+        return PluginCalls.call(
+                origin, "ResourceRuntime.inspect", QUERY_TIMEOUT, () -> List.copyOf(runtime.inspect(complete)));
+    }
+
+    /** The times that apply to an operation on a resource. */
+    record Timing(Duration timeout, Duration interval) {}
+
+    /** Asks the runtime for its times. A fault has been reported, and must not prevent a stop, so the defaults then apply. */
+    Timing timing(Resource resource, Operation operation, Timing defaults) throws InterruptedException {
+        try {
+            var complete = withDefaults(resource);
+            return PluginCalls.call(
+                    origin,
+                    "ResourceRuntime.timeout",
+                    QUERY_TIMEOUT,
+                    () -> new Timing(
+                            bounded(runtime.timeout(complete, operation, defaults.timeout()), defaults.timeout()),
+                            bounded(runtime.monitorInterval(complete), defaults.interval())));
+        } catch (PluginFaultException _) {
+            return defaults;
+        }
+    }
+
+    private static Duration bounded(Optional<Duration> time, Duration fallback) {
+        return time.filter(Duration::isPositive)
+                .map(value -> value.compareTo(MAX_TIME) > 0 ? MAX_TIME : value)
+                .orElse(fallback);
+    }
+
     /** Performs a duty. A fault of the runtime is a failure that leaves the state of the service unknown. */
-    ResourceAnswer call(Duty duty, String service, Resource resource, Duration timeout) throws InterruptedException {
+    ResourceAnswer call(Duty duty, String service, Resource resource, Timing timing) throws InterruptedException {
         boolean changes = duty == Duty.START || duty == Duty.STOP;
-        try (var change = memory.reserve(changeKey(service), timeout).orElse(null)) {
+        try (var change = memory.reserve(changeKey(service), timing.timeout()).orElse(null)) {
             if (change == null) {
                 return blocked("start or stop");
             }
             if (changes) {
-                return call(duty, resource, timeout, change);
+                return call(duty, resource, timing, change);
             }
             // A blocked probe must not prevent a stop, and must not use up more than one thread.
             try (var probe =
                     memory.reserve("probe." + id + "." + service, Duration.ZERO).orElse(null)) {
-                return probe == null ? blocked("probe") : call(duty, resource, timeout, probe);
+                return probe == null ? blocked("probe") : call(duty, resource, timing, probe);
             }
         }
     }
@@ -141,28 +187,114 @@ final class GuardedRuntime {
         return "change." + service;
     }
 
-    static ResourceAnswer blocked(String call) {
+    static Failed blocked(String call) {
         return new Failed(
                 "an earlier " + call + " has not returned; if it never does, restart the node's process", Remedy.HERE);
     }
 
-    private ResourceAnswer call(Duty duty, Resource resource, Duration timeout, ProcessMemory.Reservation reservation)
+    private ResourceAnswer call(Duty duty, Resource resource, Timing timing, ProcessMemory.Reservation reservation)
             throws InterruptedException {
+        var timeout = timing.timeout();
         var method = duty == Duty.START ? "start" : duty == Duty.STOP ? "stop" : "monitor";
         try {
             var complete = withDefaults(resource);
             PluginCalls.Call<ResourceAnswer> call = () -> switch (duty) {
                 case START -> runtime.start(complete, timeout);
                 case STOP -> runtime.stop(complete, timeout);
-                case NONE, PROBE, RESUME, CLAIM, RELEASE -> runtime.monitor(complete, timeout);
+                case NONE -> runtime.monitor(complete, timeout, timing.interval());
+                case PROBE, RESUME, CLAIM, RELEASE -> runtime.monitor(complete, timeout);
             };
             var answer = PluginCalls.call(
                     origin, "ResourceRuntime." + method, timeout.plus(GRACE), reservation.during(call));
-            return answer instanceof Failed(var reason, var remedy) && (reason == null || remedy == null)
-                    ? new Failed("plugin " + origin + " returned an incomplete failure: " + reason, Remedy.HERE)
-                    : answer;
+            return checked(answer);
         } catch (PluginFaultException e) {
             return new Failed(String.valueOf(e.getMessage()), Remedy.HERE);
+        }
+    }
+
+    private ResourceAnswer checked(ResourceAnswer answer) {
+        return answer instanceof Failed(var reason, var remedy) && (reason == null || remedy == null)
+                ? new Failed("plugin " + origin + " returned an incomplete failure: " + reason, Remedy.HERE)
+                : answer;
+    }
+
+    // ---- guests; only for a runtime that isMovable
+
+    boolean isMovable() {
+        return runtime instanceof MovableRuntime;
+    }
+
+    private MovableRuntime movable() {
+        return (MovableRuntime) runtime;
+    }
+
+    Map<String, String> locations() throws PluginFaultException, InterruptedException {
+        return PluginCalls.call(
+                origin,
+                "MovableRuntime.locations",
+                QUERY_TIMEOUT,
+                () -> Map.copyOf(movable().locations()));
+    }
+
+    Optional<String> recoveryObstacle(String name, String node) throws PluginFaultException, InterruptedException {
+        return PluginCalls.call(
+                origin,
+                "MovableRuntime.recoveryObstacle",
+                QUERY_TIMEOUT,
+                () -> movable().recoveryObstacle(name, node));
+    }
+
+    /** Returns why the move failed; empty if it succeeded. */
+    String move(String service, String target, boolean live, Duration fallback) throws InterruptedException {
+        var timeout = timeout(service, Operation.MOVE, fallback);
+        return problem(change(
+                service,
+                "move",
+                timeout,
+                () -> movable().move(Runtimes.name(service), target, live, timeout),
+                Optional::of));
+    }
+
+    /** Returns why the recovery failed; empty if it succeeded. */
+    String recover(String service, String source, Duration fallback) throws InterruptedException {
+        var timeout = timeout(service, Operation.MOVE, fallback);
+        return problem(change(
+                service,
+                "recover",
+                timeout,
+                () -> movable().recover(Runtimes.name(service), source, timeout),
+                Optional::of));
+    }
+
+    private static String problem(Optional<String> failure) {
+        return failure.map(reason -> reason.isEmpty() ? "the plugin gave no reason" : reason)
+                .orElse("");
+    }
+
+    ResourceAnswer shutdown(String service, Duration grace, Duration fallback) throws InterruptedException {
+        var timeout = timeout(service, Operation.STOP, fallback).plus(grace);
+        return checked(change(
+                service,
+                "shutdown",
+                timeout,
+                () -> movable().shutdown(Runtimes.name(service), grace, timeout),
+                reason -> new Failed(reason, Remedy.HERE)));
+    }
+
+    private Duration timeout(String service, Operation operation, Duration fallback) throws InterruptedException {
+        return timing(new Resource(Runtimes.name(service), Map.of()), operation, new Timing(fallback, fallback))
+                .timeout();
+    }
+
+    private <T> T change(
+            String service, String method, Duration timeout, PluginCalls.Call<T> call, Function<String, T> failure)
+            throws InterruptedException {
+        try (var change = memory.reserve(changeKey(service), timeout).orElse(null)) {
+            return change == null
+                    ? failure.apply(blocked("operation").reason())
+                    : PluginCalls.call(origin, "MovableRuntime." + method, timeout.plus(GRACE), change.during(call));
+        } catch (PluginFaultException e) {
+            return failure.apply(String.valueOf(e.getMessage()));
         }
     }
 }

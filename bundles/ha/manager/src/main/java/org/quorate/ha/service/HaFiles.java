@@ -13,8 +13,10 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import org.quorate.ha.HaFile;
+import org.quorate.ha.HaRefusedException;
 import org.quorate.ha.config.ResourcesFile;
 import org.quorate.ha.config.RulesFile;
+import org.quorate.ha.config.Scheduling;
 import org.quorate.ha.control.HaStore;
 import org.quorate.ha.control.NodeDocument;
 import org.quorate.ha.control.Owner;
@@ -55,6 +57,14 @@ final class HaFiles implements HaStore {
             return tree.content(path);
         } catch (TreeException e) {
             return NOTHING;
+        }
+    }
+
+    /** Refuses an operator's command without quorum. Call it first, because other checks would go by stale files. */
+    void requireQuorum() throws HaRefusedException {
+        if (!tree.status().quorate()) {
+            throw new HaRefusedException("this node has no quorum, so HA cannot be changed;"
+                    + " use a node that has quorum, or run 'pvecm explain' to see how to restore it");
         }
     }
 
@@ -124,6 +134,11 @@ final class HaFiles implements HaStore {
     /** Returns the cluster-wide options. */
     DatacenterConfig datacenter() {
         return DatacenterConfig.parse(read(DatacenterConfig.FILE));
+    }
+
+    @Override
+    public Scheduling scheduling() {
+        return Scheduling.of(datacenter());
     }
 
     @Override
@@ -230,7 +245,8 @@ final class HaFiles implements HaStore {
         return Collections.unmodifiableMap(claims);
     }
 
-    private List<TreeEntry> list(String path) {
+    /** Returns the entries of a directory; empty if it does not exist. */
+    List<TreeEntry> list(String path) {
         try {
             return tree.list(tree.entry(path).inode());
         } catch (TreeException e) {

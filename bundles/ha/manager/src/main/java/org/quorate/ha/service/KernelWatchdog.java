@@ -2,7 +2,6 @@ package org.quorate.ha.service;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,27 +20,38 @@ final class KernelWatchdog implements Watchdog {
     /** A plain file there is what somebody wrote before there was a device. */
     private static final Path DEVICES = Path.of("/dev");
 
-    private static final long MAGIC_CLOSE = 0x100;
+    private static final int MAGIC_CLOSE = 0x100;
     private static final int FOOD = 0;
     private static final int FAREWELL = 'V';
 
     private final Path path;
-    private final Duration defaultTimeout;
 
-    /** A stream, because an interrupt would close a channel and so reset the machine. The caller serialises access. */
-    private @Nullable FileOutputStream device;
+    // The caller serialises access.
+
+    /** The timeout that the driver last reported, or else the setting. */
+    private Duration assumed;
+
+    private @Nullable WatchdogFile device;
 
     /** Uses {@code defaultTimeout} if the kernel does not report the device's timeout. */
     KernelWatchdog(Path path, Duration defaultTimeout) {
         this.path = path;
-        this.defaultTimeout = defaultTimeout;
+        this.assumed = defaultTimeout;
     }
 
+    /** Asks the driver while the device runs. Before that only sysfs can be read, because opening the device starts it. */
     @Override
     public Duration timeout() throws IOException {
+        if (device != null) {
+            var reported = device.timeoutSeconds();
+            if (reported.isPresent()) {
+                assumed = Duration.ofSeconds(reported.getAsInt());
+                return assumed;
+            }
+        }
         check();
         var seconds = ofKernel(path, "timeout");
-        return seconds.isPresent() ? Duration.ofSeconds(seconds.getAsLong()) : defaultTimeout;
+        return seconds.isPresent() ? Duration.ofSeconds(seconds.getAsLong()) : assumed;
     }
 
     private static OptionalLong ofKernel(Path path, String attribute) throws IOException {
@@ -65,23 +75,27 @@ final class KernelWatchdog implements Watchdog {
         if (ofKernel(path, "nowayout").orElse(0) != 0) {
             throw new IOException(path + " cannot be stopped once it is started; load its module with nowayout=0");
         }
-        if ((ofKernel(path, "options").orElse(MAGIC_CLOSE) & MAGIC_CLOSE) == 0) {
+        checkOptions(ofKernel(path, "options").orElse(MAGIC_CLOSE));
+    }
+
+    private void checkOptions(long options) throws IOException {
+        if ((options & MAGIC_CLOSE) == 0) {
             throw new IOException(
                     path + " would stop when this process dies, because its driver does not support 'magic close'");
         }
     }
 
-    private FileOutputStream open() throws IOException {
+    private WatchdogFile open() throws IOException {
         if (device == null) {
             check();
-            device = new FileOutputStream(path.toFile(), true);
+            device = WatchdogFile.open(path);
         }
         return device;
     }
 
     @Override
     public void start() throws IOException {
-        open();
+        checkOptions(open().options().orElse(MAGIC_CLOSE));
     }
 
     @Override

@@ -12,6 +12,7 @@ import org.quorate.events.Occurrence;
 import org.quorate.ha.control.Partition;
 import org.quorate.ha.control.Partition.Trait;
 import org.quorate.ha.control.Ports;
+import org.quorate.ha.manager.Loads;
 import org.quorate.node.NodeIdentity;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumStatus;
@@ -65,6 +66,12 @@ record NodeHost(
     @Override
     public Duration lostFor(int nodeId) {
         return rings.lostFor(nodeId);
+    }
+
+    @Override
+    public Loads loads() {
+        var names = partition().nodes().stream().map(Partition.Node::name).toList();
+        return ClusterLoads.read(new HaFiles(tree), status.measurements(), names);
     }
 
     @Override

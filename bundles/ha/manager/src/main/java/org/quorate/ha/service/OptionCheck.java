@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +26,7 @@ import org.quorate.ha.service.GuardedRuntime.Problem;
  */
 final class OptionCheck {
     private final Runtimes runtimes;
+    private final BooleanSupplier hasWatchdog;
     private final Consumer<String> log;
 
     /** By service. */
@@ -38,15 +40,17 @@ final class OptionCheck {
     private record Input(String text, long runtimes) {}
 
     OptionCheck(Runtimes runtimes, Consumer<String> log) {
+        this(runtimes, () -> false, log);
+    }
+
+    OptionCheck(Runtimes runtimes, BooleanSupplier hasWatchdog, Consumer<String> log) {
+        this.hasWatchdog = hasWatchdog;
         this.runtimes = runtimes;
         this.log = log;
     }
 
     /** Refuses a change that adds a problem. An invalid service can thus be stopped, or repaired step by step. */
     void checkChange(@Nullable ResourceConfig before, ResourceConfig after) throws HaRefusedException {
-        if (runtimes.warnsOnly(after.type())) {
-            return;
-        }
         boolean activated = before != null
                 && before.requested() == RequestedState.IGNORED
                 && before.options().isEmpty();
@@ -54,20 +58,44 @@ final class OptionCheck {
             return;
         }
         try {
-            var added = new ArrayList<>(runtimes.validate(after));
+            var added = new ArrayList<>(refusals(after));
             if (before != null && !added.isEmpty()) {
-                added.removeAll(runtimes.validate(before));
+                added.removeAll(refusals(before));
             }
             if (!added.isEmpty()) {
                 throw new HaRefusedException(
                         after.id() + ": " + added.stream().map(Problem::message).collect(Collectors.joining("; ")));
             }
         } catch (PluginFaultException e) {
-            throw new HaRefusedException(after.id() + ": the options cannot be checked: " + e.getMessage());
+            if (!runtimes.warnsOnly(after.type())) {
+                throw new HaRefusedException(after.id() + ": the options cannot be checked: " + e.getMessage());
+            }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new HaRefusedException(after.id() + " was not changed, because the command was interrupted");
         }
+    }
+
+    private List<Problem> refusals(ResourceConfig service) throws PluginFaultException, InterruptedException {
+        var invalid = runtimes.validate(service);
+        if (!invalid.isEmpty()) {
+            return runtimes.warnsOnly(service.type()) ? List.of() : invalid;
+        }
+        return runtimes.inspect(service).stream()
+                .filter(problem -> problem.refuse())
+                .map(problem -> new Problem(problem.option(), problem.message()))
+                .toList();
+    }
+
+    private List<Problem> problems(ResourceConfig service) throws PluginFaultException, InterruptedException {
+        var found = new ArrayList<>(runtimes.validate(service));
+        if (found.isEmpty()) {
+            runtimes.inspect(service).forEach(problem -> found.add(new Problem(problem.option(), problem.message())));
+            if (hasWatchdog.getAsBoolean()) {
+                runtimes.watchdogConflict(service).ifPresent(message -> found.add(new Problem("", message)));
+            }
+        }
+        return found;
     }
 
     /** Checks the file once it has the same text in two calls, so that a half-written file is not reported. May block. */
@@ -103,7 +131,7 @@ final class OptionCheck {
             List<Problem> invalid;
             try {
                 var fault = faults.get(service.type());
-                invalid = fault == null ? runtimes.validate(service) : List.of(fault);
+                invalid = fault == null ? problems(service) : List.of(fault);
             } catch (PluginFaultException e) {
                 invalid = List.of(new Problem("", "the options cannot be checked: " + e.getMessage()));
                 faults.put(service.type(), invalid.getFirst());

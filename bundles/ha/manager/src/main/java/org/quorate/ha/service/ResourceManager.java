@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +17,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleEvent;
+import org.osgi.framework.Constants;
+import org.osgi.framework.SynchronousBundleListener;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
@@ -32,6 +35,8 @@ import org.quorate.config.KnownNodes;
 import org.quorate.events.EventLog;
 import org.quorate.events.Occurrence;
 import org.quorate.fence.Fencing;
+import org.quorate.ha.DisarmMode;
+import org.quorate.ha.HaActivity;
 import org.quorate.ha.HaEditor;
 import org.quorate.ha.HaFile;
 import org.quorate.ha.HaRefusedException;
@@ -122,6 +127,13 @@ public final class ResourceManager implements HighAvailability, MetricSource {
         int restart_delay_seconds() default 300;
 
         @AttributeDefinition(
+                name = "Evacuation timeout",
+                description =
+                        "Seconds that guests have to migrate when the machine shuts down with shutdown_policy=migrate.",
+                min = "0")
+        int evacuation_seconds() default 600;
+
+        @AttributeDefinition(
                 name = "Watchdog",
                 description =
                         "Device that resets this machine if it is isolated and cannot stop its services, such as /dev/watchdog, or TYPE:DEVICE for a plugin. Empty disables the watchdog.")
@@ -146,7 +158,9 @@ public final class ResourceManager implements HighAvailability, MetricSource {
     private final HaFiles files;
     private final Controller controller;
     private final Optional<WatchdogTimer> watchdog;
-    private final long departureSeconds;
+    private final Shutdown shutdown;
+    private final BundleContext context;
+    private final SynchronousBundleListener stopListener = this::bundleChanged;
     private final Runtimes runtimes;
     private final OptionCheck options;
     private final FenceDevices devices = new FenceDevices();
@@ -166,13 +180,13 @@ public final class ResourceManager implements HighAvailability, MetricSource {
             Supervised.executor(Thread.ofVirtual().name("quorate-ha-options").factory());
 
     private final AtomicBoolean waiting = new AtomicBoolean();
-    private final CompletableFuture<Boolean> departed = new CompletableFuture<>();
     private final AtomicReference<@Nullable EventLog> events = new AtomicReference<>();
 
     /** Takes part as soon as there is something to run, and a quorum. */
     @Activate
     public ResourceManager(
             Config config,
+            BundleContext context,
             @Reference ClusterTree tree,
             @Reference KnownNodes nodes,
             @Reference NodeIdentity identity,
@@ -183,15 +197,19 @@ public final class ResourceManager implements HighAvailability, MetricSource {
             throws IOException {
         worker.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
         this.errors = errors;
+        this.context = context;
         this.self = identity.name();
         this.files = new HaFiles(tree);
         var timeout = Duration.ofSeconds(config.timeout_seconds());
         var memory = new ProcessMemory(self);
-        this.runtimes = new Runtimes(timeout, memory);
-        this.options = new OptionCheck(runtimes, problem -> LOG.log(Level.ERROR, "ha: {0}", problem));
+        this.runtimes = new Runtimes(
+                new GuardedRuntime.Timing(timeout, Duration.ofSeconds(config.monitor_seconds())),
+                memory,
+                () -> tree.status().version());
+        this.options = new OptionCheck(
+                runtimes, () -> !config.watchdog().isBlank(), problem -> LOG.log(Level.ERROR, "ha: {0}", problem));
         this.handover = new Handover(memory);
         long stopSeconds = timeout.toSeconds() + STOP_LEAD_SECONDS;
-        this.departureSeconds = Math.min(stopSeconds, MOST_DEPARTURE_SECONDS);
         var delays = new Absences.Patience(
                 Duration.ofSeconds(config.fence_delay_seconds()),
                 Duration.ofSeconds(config.start_delay_seconds()),
@@ -215,12 +233,19 @@ public final class ResourceManager implements HighAvailability, MetricSource {
                 new Ports(host, files, runtimes, devices, device));
         core.resume(handover.take(host.nanos()));
         this.controller = core;
+        this.shutdown = new Shutdown(
+                core,
+                files,
+                self,
+                Duration.ofSeconds(config.evacuation_seconds()),
+                Duration.ofSeconds(Math.min(stopSeconds, MOST_DEPARTURE_SECONDS)));
         this.watchdog = device.map(_ -> new WatchdogTimer(core, host, files, stopSeconds, this::refused));
         this.watch = tree.watch("", () -> {
             if (core.takesPart()) {
                 lookSoon();
             }
         });
+        context.addBundleListener(stopListener);
         worker.scheduleWithFixedDelay(this::look, 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
         validator.scheduleWithFixedDelay(
                 () -> options.poll(files.resourcesText()), PAUSE_MILLIS, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
@@ -274,9 +299,8 @@ public final class ResourceManager implements HighAvailability, MetricSource {
     /** What runs goes on, unless the machine is switched off; the others are told that this was no failure. */
     @Deactivate
     void close() {
-        if (devices.hasProofs() && files.areUsed() && mustDepart()) {
-            depart();
-        }
+        context.removeBundleListener(stopListener);
+        depart();
         watch.close();
         validator.shutdownNow();
         worker.execute(() -> handover.save(controller.absences(), System.nanoTime()));
@@ -293,25 +317,16 @@ public final class ResourceManager implements HighAvailability, MetricSource {
         devices.close();
     }
 
-    /** Returns whether the services must leave before the process exits, by Proxmox VE's {@code shutdown_policy}. */
-    private boolean mustDepart() {
-        var datacenter = files.datacenter();
-        datacenter.problems().forEach(problem -> LOG.log(Level.WARNING, "ha: {0}", problem));
-        return switch (datacenter.shutdownPolicy()) {
-            case "freeze" -> false;
-            case "failover", "migrate" -> MachineEnd.now() != MachineEnd.NONE;
-            default -> MachineEnd.now() == MachineEnd.OFF;
-        };
+    /** Begins the shutdown procedure before any bundle stops, because it needs the runtimes and everything that they use. */
+    private void bundleChanged(BundleEvent event) {
+        if (event.getType() == BundleEvent.STOPPING && event.getBundle().getBundleId() == Constants.SYSTEM_BUNDLE_ID) {
+            depart();
+        }
     }
 
     private void depart() {
-        controller.depart();
-        if (!departed.completeOnTimeout(false, departureSeconds, TimeUnit.SECONDS)
-                .join()) {
-            LOG.log(
-                    Level.ERROR,
-                    "ha: not all services have stopped; they wait until this machine is back, or until ''fence:ack {0}''",
-                    self);
+        if (devices.hasProofs()) {
+            shutdown.run();
         }
     }
 
@@ -343,9 +358,7 @@ public final class ResourceManager implements HighAvailability, MetricSource {
         try {
             watchdogDevice.ifPresent(SelectedWatchdog::retryStop);
             controller.poll();
-            if (controller.hasDeparted()) {
-                departed.complete(true);
-            }
+            shutdown.polled();
         } catch (TreeException e) {
             refused(e);
         } catch (InterruptedException e) {
@@ -389,12 +402,18 @@ public final class ResourceManager implements HighAvailability, MetricSource {
     }
 
     @Override
+    public HaActivity activity() {
+        return controller.activity();
+    }
+
+    @Override
     public List<ServiceType> types() throws InterruptedException {
         return runtimes.types();
     }
 
     @Override
     public void adopt() throws HaRefusedException, InterruptedException {
+        files.requireQuorum();
         try {
             controller.adopt();
         } catch (TreeException e) {
@@ -435,12 +454,54 @@ public final class ResourceManager implements HighAvailability, MetricSource {
         ask(new Request.Relocate(service, node));
     }
 
+    /** Only guests move live. A master of release 0.1.0 does not know the request. */
+    @Override
+    public void migrate(String service, String node) throws HaRefusedException, InterruptedException {
+        ask(new Request.Relocate(service, node, isGuest(service)));
+    }
+
+    private boolean isGuest(String service) {
+        var assignment = files.plan().services().get(service);
+        return assignment != null && assignment.order().isOfGuest();
+    }
+
+    @Override
+    public void stop(String service, Duration timeout) throws HaRefusedException, InterruptedException {
+        if (timeout.isNegative() || timeout.toSeconds() > Request.Stop.MAX_SECONDS) {
+            throw new HaRefusedException("the timeout must be 0 to " + Request.Stop.MAX_SECONDS + " seconds");
+        }
+        configure(service, Map.of("state", "stopped"), false);
+        if (isGuest(service)) {
+            ask(new Request.Stop(service, timeout.toSeconds()));
+        }
+    }
+
+    @Override
+    public void release(String service) throws HaRefusedException, InterruptedException {
+        if (isGuest(service)) {
+            remove(service);
+        } else {
+            new Release(files, editor).run(service);
+        }
+    }
+
+    @Override
+    public void disarm(DisarmMode mode) throws HaRefusedException, InterruptedException {
+        ask(new Request.Arming(Optional.of(mode)));
+    }
+
+    @Override
+    public void arm() throws HaRefusedException, InterruptedException {
+        ask(new Request.Arming(Optional.empty()));
+    }
+
     @Override
     public void maintenance(String node, boolean begins) throws HaRefusedException, InterruptedException {
         ask(new Request.Maintenance(node, begins));
     }
 
     private void ask(Request request) throws HaRefusedException, InterruptedException {
+        files.requireQuorum();
         controller.check(request);
         try {
             files.ask(request, self);

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.quorate.containment.PluginCalls;
@@ -129,6 +130,16 @@ final class SelectedWatchdog implements Ports.WatchdogDevice {
         run(used, "Watchdog.start", used.watchdog()::start);
         fedNanos = System.nanoTime();
         running = true;
+    }
+
+    @Override
+    public Optional<Duration> runningTimeout() throws IOException {
+        var known = handle;
+        if (known == null || known.provider() != BUILT_IN) {
+            return Optional.empty(); // a plugin reports its timeout before the start
+        }
+        reported = timeout(known, DEVICE_KEY);
+        return Optional.of(reported);
     }
 
     /** Returns the time since the device was last fed; zero if it is not running. Any thread. */

@@ -199,9 +199,9 @@ class HaConfigTest {
                 .containsExactly(
                         "ha/rules.cfg: line 2: node-affinity:home: ocf:wed is not a service in ha/resources.cfg; did you mean ocf:web?",
                         "ha/rules.cfg: line 3: node-affinity:home: n9 is not a node of the cluster (n1, n2, n3)",
-                        "ha/rules.cfg: line 2: node-affinity:home: the group 'licensed' also places ocf:web",
-                        "ha/rules.cfg: line 6: resource-affinity:a: the rule 'b' has the opposite affinity for ocf:db, ocf:web",
-                        "ha/rules.cfg: line 9: resource-affinity:b: the rule 'a' has the opposite affinity for ocf:db, ocf:web");
+                        "ha/rules.cfg: line 2: node-affinity:home: the group 'licensed' also places ocf:web; give each service only one node affinity or group",
+                        "ha/rules.cfg: line 6: resource-affinity:a: the rule 'b' has the opposite affinity for ocf:db, ocf:web; remove one of these services from a rule, or disable a rule",
+                        "ha/rules.cfg: line 9: resource-affinity:b: the rule 'a' has the opposite affinity for ocf:db, ocf:web; remove one of these services from a rule, or disable a rule");
     }
 
     @ParameterizedTest

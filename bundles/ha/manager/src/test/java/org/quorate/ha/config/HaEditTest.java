@@ -83,4 +83,13 @@ class HaEditTest {
                 .asString(UTF_8)
                 .isEqualTo("resource-affinity: three\n\tresources vm:101,vm:102\n\taffinity positive\n");
     }
+
+    @Test
+    void aRefusalStatesAConflictOnceAndCitesNoLine() {
+        var rules = edit(HaFile.RULES, "resource-affinity: a\n\tresources vm:100,vm:102\n\taffinity positive\n");
+        assertThatThrownBy(() -> rules.create(
+                        "resource-affinity:b", Map.of("resources", "vm:100,vm:102", "affinity", "negative")))
+                .hasMessage("ha/rules.cfg was not changed: resource-affinity:b: the rule 'a' has the opposite affinity"
+                        + " for vm:100, vm:102; remove one of these services from a rule, or disable a rule");
+    }
 }

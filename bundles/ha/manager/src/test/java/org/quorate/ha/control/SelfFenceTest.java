@@ -16,6 +16,7 @@ class SelfFenceTest {
     private static final Duration TEN = Duration.ofSeconds(10);
 
     private String failing = "";
+    private Optional<Duration> running = Optional.empty();
 
     private final Ports.WatchdogDevice device = fake(Ports.WatchdogDevice.class);
     private final Ports ports = new Ports(
@@ -32,8 +33,26 @@ class SelfFenceTest {
             if (method.getName().equals(failing)) {
                 throw new IOException("faulty");
             }
-            return Map.of("nanos", 0L, "timeout", TEN, "claims", Map.of()).get(method.getName());
+            return Map.of("nanos", 0L, "timeout", TEN, "claims", Map.of(), "runningTimeout", running)
+                    .get(method.getName());
         }));
+    }
+
+    @Test
+    void theTimeoutOfTheRunningDeviceReplacesTheAssumedOne() {
+        assertThat(fence.lease()).isEqualTo(10 + 10 + 2 * 10 + 5);
+        running = Optional.of(Duration.ofSeconds(90));
+        fence.start();
+        assertThat(fence.end()).isEqualTo(10 + 10 + 2 * 90 + 5).isEqualTo(fence.lease());
+    }
+
+    @Test
+    void aDeviceWhoseTimeoutCannotBeReadIsNotReliedOnAndIsStopped() {
+        fence.stop();
+        failing = "runningTimeout";
+        fence.start();
+        assertThat(fence.lease()).isZero();
+        assertThat(fence.mayRun()).isTrue();
     }
 
     @Test

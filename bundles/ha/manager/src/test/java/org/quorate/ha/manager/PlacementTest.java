@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.quorate.ha.config.Rules;
+import org.quorate.ha.config.ResourcesFile;
 import org.quorate.ha.config.RulesFile;
 
 class PlacementTest {
@@ -12,17 +12,22 @@ class PlacementTest {
     private static final String DATABASE = "ocf:db";
 
     private static Placement placement(String rules) {
-        return new Placement(RulesFile.parse(rules), Set.of("n1", "n2", "n3"), Plan.NONE);
+        return placement(rules, "", Set.of("n1", "n2", "n3"));
+    }
+
+    private static Placement placement(String rules, String options, Set<String> nodes) {
+        var resources = ResourcesFile.parse("ocf: a\nocf: b\nocf: db\nocf: web\n" + options);
+        return new Placement(RulesFile.parse(rules), resources, nodes, Scheduler.basic());
     }
 
     private static String choose(Placement placement, String current, String... tried) {
-        return placement.choose(WEB, current, true, Set.of(tried)).orElse("nowhere");
+        return placement.choose(WEB, current, Set.of(tried)).orElse("nowhere");
     }
 
     @Test
     void withoutARuleItStaysOrGoesWhereTheFewestAre() {
-        var placement = new Placement(Rules.NONE, Set.of("n1", "n2"), Plan.NONE);
-        placement.put(DATABASE, "n1");
+        var placement = placement("", "", Set.of("n1", "n2"));
+        placement.put(DATABASE, Position.at("n1"));
         assertThat(choose(placement, "n1")).isEqualTo("n1");
         assertThat(choose(placement, "")).isEqualTo("n2");
         assertThat(choose(placement, "", "n2")).isEqualTo("n1");
@@ -31,11 +36,13 @@ class PlacementTest {
 
     @Test
     void theHighestPriorityThatIsThereIsTaken() {
-        var placement = placement("node-affinity: r\n\tresources ocf:web\n\tnodes n1:1,n2:2\n");
+        var rule = "node-affinity: r\n\tresources ocf:web\n\tnodes n1:1,n2:2\n";
+        var placement = placement(rule);
         assertThat(choose(placement, "n1")).isEqualTo("n2");
         assertThat(choose(placement, "", "n2")).isEqualTo("n1");
         assertThat(choose(placement, "", "n1", "n2")).isEqualTo("n3");
-        assertThat(placement.choose(WEB, "n1", false, Set.of())).contains("n1");
+        assertThat(choose(placement(rule, "\tfailback 0\n", Set.of("n1", "n2")), "n1"))
+                .isEqualTo("n1");
     }
 
     @Test
@@ -48,7 +55,7 @@ class PlacementTest {
     @Test
     void someAreKeptApart() {
         var placement = placement("resource-affinity: r\n\tresources ocf:web,ocf:db\n\taffinity negative\n");
-        placement.put(DATABASE, "n1");
+        placement.put(DATABASE, Position.at("n1"));
         assertThat(choose(placement, "n1")).isEqualTo("n2");
         assertThat(choose(placement, "", "n2", "n3")).isEqualTo("nowhere");
     }
@@ -57,14 +64,14 @@ class PlacementTest {
     void someAreKeptTogether() {
         var placement =
                 placement("resource-affinity: r\n\tresources ocf:web,ocf:db,ocf:a,ocf:b\n\taffinity positive\n");
-        placement.put(DATABASE, "n2");
+        placement.put(DATABASE, Position.at("n2"));
         assertThat(choose(placement, "n1")).isEqualTo("n2");
         assertThat(choose(placement, "n1", "n2")).as("that node cannot run it").isEqualTo("n1");
-        placement.put("ocf:a", "n3");
+        placement.put("ocf:a", Position.at("n3"));
         assertThat(choose(placement, "n1"))
                 .as("of two with one each, the first")
                 .isEqualTo("n2");
-        placement.put("ocf:b", "n3");
+        placement.put("ocf:b", Position.at("n3"));
         assertThat(choose(placement, "n1")).isEqualTo("n3");
     }
 
@@ -79,7 +86,7 @@ class PlacementTest {
                 	resources ocf:web,ocf:db
                 	affinity positive
                 """);
-        placement.put(DATABASE, "n3");
+        placement.put(DATABASE, Position.at("n3"));
         assertThat(choose(placement, "n1")).isEqualTo("n2");
     }
 }

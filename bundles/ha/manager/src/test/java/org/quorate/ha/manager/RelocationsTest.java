@@ -50,7 +50,7 @@ class RelocationsTest {
     void namesThePartnerThatCannotFollow() {
         var pinned = "node-affinity: pin\n\tresources ocf:www\n\tnodes n2\n\tstrict 1\n";
         assertThat(refusal("", pinned + PAIR + "positive", "n1"))
-                .isEqualTo("the rule 'pair' keeps it together with ocf:www, which is on n2");
+                .isEqualTo("the rule 'pair' keeps it together with ocf:www, and the strict rule 'pin' allows only n2");
     }
 
     @Test

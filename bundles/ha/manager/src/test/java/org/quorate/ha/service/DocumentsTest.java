@@ -4,17 +4,23 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.ha.DisarmMode;
 import org.quorate.ha.ServiceState;
+import org.quorate.ha.control.GuestStatus;
 import org.quorate.ha.control.NodeDocument;
 import org.quorate.ha.control.Owner;
 import org.quorate.ha.manager.Assignment;
+import org.quorate.ha.manager.Disarm;
+import org.quorate.ha.manager.Order;
 import org.quorate.ha.manager.Plan;
 import org.quorate.ha.manager.Report;
+import org.quorate.ha.manager.Site;
 import org.quorate.spi.ha.ResourceAnswer.Remedy;
 
 class DocumentsTest {
@@ -107,5 +113,21 @@ class DocumentsTest {
                 "vm:100":{"state":"started","node":"n1","running":1,"uid":"abc","failed_nodes":["n2",3]}}}""".getBytes(UTF_8));
         assertThat(plan.services())
                 .containsEntry("vm:100", new Assignment(ServiceState.STARTED, "n1", "", Set.of("n2", "3"), 0, ""));
+    }
+
+    @Test
+    void guestsAndDisarmingSurviveInKeysOfTheirOwn() {
+        var order = new Order(Order.Kind.MOVE, 7, "n1", "n2", true, 1, 5);
+        var move = new Assignment(ServiceState.RELOCATE, "n2", "", Set.of(), 0, "", order);
+        var plan = new Plan(
+                new TreeMap<>(Map.of("vm:100", move)), Set.of(), Optional.of(new Disarm(DisarmMode.IGNORE, false)));
+        assertThat(Documents.readPlan(Documents.write(plan, "n1"))).isEqualTo(plan);
+        var guests = new GuestStatus(
+                GuestStatus.Mode.EVACUATED,
+                Set.of("vm"),
+                Map.of("vm:100", new Site.Outcome(7, "no route")),
+                Set.of("vm:101"));
+        var node = new NodeDocument(true, true, "boot", 0, Map.of(), Map.of(), NodeDocument.Startup.NONE, guests);
+        assertThat(Documents.readNode(Documents.write(node))).isEqualTo(node);
     }
 }

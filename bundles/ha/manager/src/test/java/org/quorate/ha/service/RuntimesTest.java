@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -21,6 +22,7 @@ import org.quorate.ha.RequestedState;
 import org.quorate.ha.ServiceState;
 import org.quorate.ha.config.ResourceConfig;
 import org.quorate.ha.manager.Duty;
+import org.quorate.spi.ha.Operation;
 import org.quorate.spi.ha.Resource;
 import org.quorate.spi.ha.ResourceAnswer;
 import org.quorate.spi.ha.ResourceAnswer.Failed;
@@ -38,7 +40,7 @@ class RuntimesTest {
     private static final Duration SHORT = Duration.ofMillis(10);
 
     private final ProcessMemory memory = new ProcessMemory(UUID.randomUUID().toString());
-    private final Runtimes runtimes = new Runtimes(SHORT, memory);
+    private final Runtimes runtimes = runtimes(SHORT);
     private final List<String> log = new ArrayList<>();
     private final OptionCheck options = new OptionCheck(runtimes, log::add);
     private final List<String> calls = new CopyOnWriteArrayList<>();
@@ -149,14 +151,14 @@ class RuntimesTest {
         runtimes.close();
         assertUnknown(call(runtimes, Duty.STOP), "has not returned");
 
-        var afterUpdates = new Runtimes(SHORT, memory);
+        var afterUpdates = runtimes(SHORT);
         afterUpdates.add(new Vendor("", ""), PROPERTIES);
         assertUnknown(call(afterUpdates, Duty.STOP), "has not returned");
         assertUnknown(call(afterUpdates, Duty.PROBE), "has not returned");
         assertThat(calls).containsExactly("start cores=1");
 
         unblocked.complete(true);
-        var waiting = new Runtimes(Duration.ofMinutes(1), memory);
+        var waiting = runtimes(Duration.ofMinutes(1));
         waiting.add(new Vendor("", ""), PROPERTIES);
         assertThat(call(waiting, Duty.STOP)).isEqualTo(new Stopped());
     }
@@ -252,5 +254,45 @@ class RuntimesTest {
         options.poll("vm: 1\n\timage a\n");
         options.poll("vm: 1\n\timage a\n");
         assertThat(options.annotate(status)).isEqualTo(status);
+    }
+
+    @Test
+    void aRuntimeHasItsOwnTimesAndTellsAProbeFromAMonitor() {
+        runtimes.add(
+                new Vendor("", "") {
+                    @Override
+                    public Optional<Duration> timeout(Resource resource, Operation operation) {
+                        return Optional.of(Duration.ofMinutes(operation == Operation.PROBE ? 1 : 2));
+                    }
+
+                    @Override
+                    public Optional<Duration> monitorInterval(Resource resource) {
+                        return Optional.of(Duration.ofSeconds(30));
+                    }
+
+                    @Override
+                    public ResourceAnswer monitor(Resource resource, Duration timeout) {
+                        calls.add("probe " + timeout);
+                        return new ResourceAnswer.Running();
+                    }
+
+                    @Override
+                    public ResourceAnswer monitor(Resource resource, Duration timeout, Duration interval) {
+                        calls.add("monitor " + timeout + " " + interval);
+                        return new ResourceAnswer.Running();
+                    }
+                },
+                PROPERTIES);
+        for (var duty : List.of(Duty.PROBE, Duty.NONE)) {
+            var done = new CompletableFuture<ResourceAnswer>();
+            runtimes.begin(duty, "vm:a", Map.of(), done::complete);
+            done.join();
+        }
+        assertThat(calls).containsExactly("probe PT1M", "monitor PT2M PT30S");
+        assertThat(runtimes.monitorInterval("vm:a")).contains(Duration.ofSeconds(30));
+    }
+
+    private Runtimes runtimes(Duration timeout) {
+        return new Runtimes(new GuardedRuntime.Timing(timeout, Duration.ofSeconds(10)), memory, () -> 0);
     }
 }

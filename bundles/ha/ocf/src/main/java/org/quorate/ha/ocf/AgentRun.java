@@ -8,54 +8,125 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.quorate.spi.ha.ResourceAnswer.Failed;
+import org.quorate.spi.ha.ResourceAnswer.Remedy;
 
 /**
- * What an agent did.
+ * The result of an action.
  *
  * <p>Its output goes to a file, as a service that it started may keep it open: the end of a pipe would not come while the
  * service runs, and the service would die of its next line once nobody reads. Each run empties the file, so that such a
  * service does not fill the disk; it goes on at the new end.
  *
- * @param status with which it ended; {@code -1} if its time was over
+ * @param status the exit status, or {@link #TIMED_OUT}
  * @param reason why it failed, if it did
  */
 record AgentRun(int status, String reason) {
+    static final int TIMED_OUT = -1;
+    static final int NOT_INSTALLED = 5;
+    static final int NOT_CONFIGURED = 6;
+    static final int FAILED_PROMOTED = 9;
+
+    private static final int SUCCESS = 0;
+    private static final int NOT_RUNNING = 7;
+    private static final int PROMOTED = 8;
+    private static final int DEGRADED = 190;
+    private static final int DEGRADED_PROMOTED = 191;
+
+    /** The time between SIGTERM and SIGKILL. HA abandons a call two seconds after its timeout. */
+    private static final Duration TERM_GRACE = Duration.ofSeconds(1);
+
     /** Enough for the last lines. */
     private static final int MAX_BYTES = 1 << 13;
 
     private static final String EXIT_REASON = "ocf-exit-reason:";
     private static final Pattern LOGGED = Pattern.compile("^[A-Z][a-z]{2} [ \\d]\\d \\d\\d:\\d\\d:\\d\\d [A-Z]+: ");
 
-    static AgentRun of(Path program, String action, Map<String, String> environment, Path log, Duration patience)
+    /** Runs an action. An agent that exceeds the timeout is terminated with its descendants. */
+    static AgentRun of(Path program, String action, Map<String, String> environment, Path log, Duration timeout)
             throws IOException, InterruptedException {
         Files.write(log, new byte[0]);
-        var builder = new ProcessBuilder(program.toString(), action)
-                .directory(new File("/")) // a service would keep that of the node busy
-                .redirectInput(new File("/dev/null"))
+        var builder = builder(program, action, environment)
                 .redirectOutput(Redirect.appendTo(log.toFile()))
                 .redirectErrorStream(true);
+        int status = await(builder.start(), timeout);
+        return new AgentRun(
+                status,
+                status == TIMED_OUT
+                        ? "no answer in " + Math.round(timeout.toMillis() / 1000.0) + " s"
+                        : reason(log, status));
+    }
+
+    static ProcessBuilder builder(Path program, String action, Map<String, String> environment) {
+        var builder = new ProcessBuilder(program.toString(), action)
+                .directory(new File("/")) // a service would keep that of the node busy
+                .redirectInput(new File("/dev/null"));
         builder.environment().clear();
         builder.environment().putAll(environment);
-        var process = builder.start();
+        return builder;
+    }
+
+    /** Returns the exit status or {@link #TIMED_OUT}. The process does not outlive the call. */
+    static int await(Process process, Duration timeout) throws InterruptedException {
+        var children = new ArrayList<ProcessHandle>();
         try {
-            if (!process.waitFor(patience)) {
-                return new AgentRun(-1, "no answer in " + Math.round(patience.toMillis() / 1000.0) + " s");
+            if (process.waitFor(timeout)) {
+                return process.exitValue();
             }
-            return new AgentRun(process.exitValue(), reason(log, process.exitValue()));
+            children.addAll(process.descendants().toList()); // unknown once the agent has exited
+            process.destroy();
+            children.forEach(ProcessHandle::destroy);
+            process.waitFor(TERM_GRACE);
+            return TIMED_OUT;
         } finally {
             if (process.isAlive()) {
-                end(process);
+                children.addAll(process.descendants().toList());
+                process.destroyForcibly(); // first, or the agent would continue with its next command
             }
+            children.forEach(ProcessHandle::destroyForcibly);
         }
     }
 
-    /** The agent goes first, or it would go on with its next command; and whom it started is not known afterwards. */
-    private static void end(Process process) {
-        var started = process.descendants().toList();
-        process.destroyForcibly();
-        started.forEach(ProcessHandle::destroyForcibly);
+    /** Returns whether the action succeeded, or a monitor found the resource running unpromoted. */
+    boolean isSuccess() {
+        return status == SUCCESS || status == DEGRADED;
+    }
+
+    boolean isPromoted() {
+        return status == PROMOTED || status == DEGRADED_PROMOTED;
+    }
+
+    boolean isActive() {
+        return isSuccess() || isPromoted();
+    }
+
+    boolean isStopped() {
+        return status == NOT_RUNNING;
+    }
+
+    boolean isDegraded() {
+        return status == DEGRADED || status == DEGRADED_PROMOTED;
+    }
+
+    /** Returns whether the agent cannot work on this node, or on any. */
+    boolean isRefusal() {
+        return remedy() != Remedy.HERE;
+    }
+
+    private Remedy remedy() {
+        return switch (status) {
+            case 2, 3, 4, NOT_INSTALLED -> Remedy.ELSEWHERE; // 2: arguments, 3: action not implemented, 4: permission
+            case NOT_CONFIGURED -> Remedy.NOWHERE;
+            default -> Remedy.HERE;
+        };
+    }
+
+    /** Returns the run as a failure whose reason begins with the prefix. */
+    Failed failure(String prefix) {
+        return new Failed(prefix + reason, remedy());
     }
 
     /** The last reason that it gave as such, else the last line, without the time and level that agents log with it. */

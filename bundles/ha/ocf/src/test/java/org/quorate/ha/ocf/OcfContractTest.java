@@ -42,7 +42,7 @@ class OcfContractTest extends ResourceRuntimeContract {
 
     @Override
     protected ResourceRuntime newRuntime() {
-        return new OcfRuntime(root, root);
+        return new OcfRuntime(new Agents(root, root));
     }
 
     @Override

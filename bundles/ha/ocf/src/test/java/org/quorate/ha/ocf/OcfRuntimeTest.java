@@ -37,7 +37,7 @@ class OcfRuntimeTest {
 
     @BeforeEach
     void findsAgentsInTheFolder() {
-        runtime = new OcfRuntime(folder, folder);
+        runtime = new OcfRuntime(new Agents(folder, folder));
     }
 
     private void agent(String script) throws IOException {
@@ -54,6 +54,10 @@ class OcfRuntimeTest {
                 "monitor | 0 | Running[]",
                 "monitor | 7 | Stopped[]",
                 "monitor | 190 | Running[]",
+                "monitor | 8 | Running[]",
+                "monitor | 191 | Running[]",
+                "monitor | 9 | Failed[reason=no port, remedy=HERE]",
+                "start | 190 | Running[]",
                 "monitor | 1 | Failed[reason=no port, remedy=HERE]",
                 "monitor | 5 | Failed[reason=no port, remedy=ELSEWHERE]",
                 "start | 0 | Running[]",

@@ -108,7 +108,7 @@ class TimelineTest {
                 .contains("No events match.", "'quorom' is not a known", "fence, ha,", "quorum,", "Plugins may")
                 .doesNotContain("duration");
         assertThat(textFor("quorum.lots,backup"))
-                .contains("Known types: quorum.gained, quorum.lost.")
+                .contains("Known types: quorum.disk, quorum.gained, quorum.lost.")
                 .doesNotContain("'backup'");
         assertThat(textFor("quorum,fence.failed")).isEqualTo("No events match.\n");
     }

@@ -3,6 +3,7 @@ package org.quorate.health.checks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
@@ -25,6 +26,10 @@ import org.quorate.spi.health.HealthCheck;
 public final class HaCheck implements HealthCheck {
     /** The check of the files cuts longer messages. */
     private static final int COMPARED_CHARS = 300;
+
+    /** Matches the reasons for which a node does not reach the disks of a guest. */
+    private static final Pattern DISK_PROBLEM =
+            Pattern.compile("shared storage|the storage of|replica|belongs to the host");
 
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
@@ -93,6 +98,16 @@ public final class HaCheck implements HealthCheck {
         return findings;
     }
 
+    private static String recoveryRemedy(HaService service) {
+        if (service.id().matches("(vm|ct):.*")
+                && DISK_PROBLEM.matcher(service.problem()).find()) {
+            return "start " + service.node() + " or another node that has its disks; to prevent this,"
+                    + " use shared storage, or replicate a VM's disks with 'pvesr'";
+        }
+        return "start a node that may run it, end its maintenance, or change the service's group in ha/groups.cfg"
+                + " or its rules in ha/rules.cfg";
+    }
+
     private static Optional<Finding> ofService(HaService service) {
         var name = "service " + service.id();
         var cause = service.problem().isEmpty() ? "" : ": " + service.problem();
@@ -111,11 +126,7 @@ public final class HaCheck implements HealthCheck {
                                 "if fencing does not complete, power " + service.node() + " off, then run 'fence:ack "
                                         + service.node() + "'");
                     case RECOVERY ->
-                        Finding.ofCluster(
-                                Severity.CRITICAL,
-                                name + " is not running" + cause,
-                                "start a node that may run it, end its maintenance, or change the service's group in ha/groups.cfg"
-                                        + " or its rules in ha/rules.cfg");
+                        Finding.ofCluster(Severity.CRITICAL, name + " is not running" + cause, recoveryRemedy(service));
                     case IGNORED -> null;
                     case REQUEST_START, STARTED, REQUEST_STOP, STOPPED, RELOCATE, FREEZE ->
                         cause.isEmpty()

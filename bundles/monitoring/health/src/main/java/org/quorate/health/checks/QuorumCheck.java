@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
@@ -19,11 +20,19 @@ import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumExplainer;
 import org.quorate.quorum.QuorumExplanation;
 import org.quorate.quorum.QuorumStatus;
+import org.quorate.quorum.advice.DeviceState;
+import org.quorate.quorum.advice.QuorumAdvisor;
 import org.quorate.spi.health.HealthCheck;
 
-/** Checks that this partition is quorate and tolerates a failure, and that the QDevice votes. */
+/** Checks that this partition is quorate and tolerates a failure, and that the quorum device votes. */
 @Component(property = {HealthCheck.NAME + "=quorum", HealthCheck.TAGS + "=" + Health.READY})
 public final class QuorumCheck implements HealthCheck {
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable QuorumAdvisor advisor;
+
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
             policy = ReferencePolicy.DYNAMIC,
@@ -57,10 +66,13 @@ public final class QuorumCheck implements HealthCheck {
         var reasons = explainer;
         return tally == null || reasons == null
                 ? Findings.notRunning(Severity.CRITICAL, "the quorum service")
-                : findings(tally.status(), reasons.explain(Set.of()));
+                : findings(
+                        tally.status(),
+                        reasons.explain(Set.of()),
+                        Optional.ofNullable(advisor).flatMap(QuorumAdvisor::device));
     }
 
-    static List<Finding> findings(QuorumStatus status, QuorumExplanation explanation) {
+    static List<Finding> findings(QuorumStatus status, QuorumExplanation explanation, Optional<DeviceState> described) {
         var findings = new ArrayList<Finding>();
         var remedy = explanation.remedies().isEmpty()
                 ? "see 'pvecm explain' and the node's log"
@@ -76,7 +88,16 @@ public final class QuorumCheck implements HealthCheck {
         } else if (explanation.tolerated() == 0) {
             findings.add(intolerant(explanation, remedy));
         }
+        described
+                .filter(device -> !device.voting())
+                .ifPresent(device -> findings.add(Finding.ofNode(
+                        Severity.WARNING,
+                        device.problem(),
+                        device.remedies().isEmpty()
+                                ? "see 'pvecm explain' and the node's log"
+                                : String.join("; or ", device.remedies()))));
         status.device()
+                .filter(_ -> described.isEmpty()) // corosync-qdevice does not describe itself
                 .filter(device -> !Arrays.asList(device.seen()
                                 .getOrDefault(status.localNodeId(), "")
                                 .split(","))

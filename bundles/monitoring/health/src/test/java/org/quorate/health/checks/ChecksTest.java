@@ -21,6 +21,7 @@ import org.quorate.health.Finding;
 import org.quorate.health.Severity;
 import org.quorate.quorum.QuorumExplanation;
 import org.quorate.quorum.QuorumStatus;
+import org.quorate.quorum.advice.DeviceState;
 import org.quorate.ring.LinkMatrix.Cell;
 import org.quorate.ring.LinkMatrix.Row;
 import org.quorate.ring.LinkMatrix.Telling;
@@ -89,6 +90,16 @@ class ChecksTest {
 
     private static List<Finding> quorum(
             boolean quorate, int tolerated, List<String> fatal, List<String> blocked, String deviceFlags) {
+        return quorum(quorate, tolerated, fatal, blocked, deviceFlags, Optional.empty());
+    }
+
+    private static List<Finding> quorum(
+            boolean quorate,
+            int tolerated,
+            List<String> fatal,
+            List<String> blocked,
+            String deviceFlags,
+            Optional<DeviceState> described) {
         var device = Optional.of(deviceFlags)
                 .filter(flags -> !flags.isEmpty())
                 .map(flags -> new QuorumStatus.Device(1, true, Map.of(1, flags)));
@@ -110,7 +121,17 @@ class ChecksTest {
                         blocked,
                         List.of(),
                         Optional.empty(),
-                        Optional.empty()));
+                        Optional.empty()),
+                described);
+    }
+
+    @Test
+    void aQuorumDiskIsReportedWithItsOwnReasonAndRemedy() {
+        var disk = new DeviceState(
+                "disk", "quorum disk", "/dev/sdb", false, false, "it cannot be read", List.of("check the path"));
+        assertThat(quorum(true, 1, List.of(), List.of(), "NA,NV,NMW", Optional.of(disk)))
+                .containsExactly(Finding.ofNode(
+                        Severity.WARNING, "the quorum disk casts no vote: it cannot be read", "check the path"));
     }
 
     @Test
@@ -205,6 +226,17 @@ class ChecksTest {
                 .containsExactly(
                         "CRITICAL cluster service ocf:c is in the state error: cannot start",
                         "WARNING cluster n1 cannot be fenced, so the services there are not recovered after a failure");
+    }
+
+    @Test
+    void aGuestThatWaitsForItsDisksGetsARemedyForStorage() {
+        var problem = "there is no node that may run it; n1: scsi0 (own:a) is neither on shared storage nor replicated";
+        var guest = new HaService("vm:101", ServiceState.RECOVERY, "n2", RequestedState.STARTED, problem);
+        assertThat(HaCheck.findings(new HaStatus("n1", List.of(), List.of(guest), ""))
+                        .getFirst()
+                        .remedy())
+                .contains("start n2", "shared storage", "pvesr")
+                .doesNotContain("rules");
     }
 
     @Test

@@ -39,13 +39,15 @@ public final class FenceMetrics implements MetricSource {
         sink.flag(VALID, VALID_HELP, true);
         var seen = new HashSet<List<String>>(); // a device can be in several levels
         for (var path : paths) {
-            if (path.look().isPresent() && seen.add(List.of(path.node(), path.device()))) {
+            if (path.look().filter(look -> !look.isUntestable()).isPresent()
+                    && seen.add(List.of(path.node(), path.device()))) {
                 var probe = path.look().get();
                 String[] labels = {"node", path.node(), "device", path.device(), "agent", path.agent()};
                 sink.flag(
                         "quorate_fence_test_success",
-                        "Whether the device reported the node's power state at the last probe.",
-                        probe.power() != FencePath.Power.UNKNOWN,
+                        "Whether the device passed its last probe.",
+                        probe.power() != FencePath.Power.UNKNOWN
+                                && probe.problem().isEmpty(),
                         labels);
                 long age = Duration.between(probe.time(), Instant.now()).toMillis();
                 sink.gauge(

@@ -21,7 +21,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
-import org.quorate.access.Caller;
+import org.quorate.access.RootCaller;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
 import org.quorate.inventory.Inventory;
@@ -40,23 +40,6 @@ public final class Exporter implements HealthCheck {
     private static final System.Logger LOG = System.getLogger(Exporter.class.getName());
     private static final int PERIOD_SECONDS = 10;
     private static final int DEADLINE_SECONDS = 8;
-
-    private static final class Root implements Caller {
-        @Override
-        public String getName() {
-            return "root@pam";
-        }
-
-        @Override
-        public boolean isRoot() {
-            return true;
-        }
-
-        @Override
-        public boolean may(String privilege, String path) {
-            return true;
-        }
-    }
 
     private final ClusterTree tree;
     private final ClusterStatus status;
@@ -148,10 +131,10 @@ public final class Exporter implements HealthCheck {
                 points.addAll(own.ofNode(measurement));
             }
         }
-        inventory.guests(new Root()).stream()
+        inventory.guests(new RootCaller()).stream()
                 .filter(guest -> guest.node().equals(own.node()))
                 .forEach(guest -> points.add(own.ofGuest(guest)));
-        inventory.storages(new Root()).stream()
+        inventory.storages(new RootCaller()).stream()
                 .filter(storage -> storage.node().equals(own.node()))
                 .forEach(storage -> points.add(own.ofStorage(storage)));
         return points;

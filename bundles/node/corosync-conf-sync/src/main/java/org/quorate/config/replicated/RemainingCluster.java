@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeEntry;
+import org.quorate.config.QuorumDiskOptions;
 import org.quorate.quorum.QuorumStatus;
 
 /**
@@ -24,6 +25,9 @@ record RemainingCluster(ClusterConfig configuration, QuorumStatus status, String
 
     /** Returns why these nodes could not continue by themselves. */
     List<String> obstacles() {
+        if (QuorumDiskOptions.of(configuration).isPresent()) {
+            return List.of("the cluster has a quorum disk; run 'pvecm qdisk remove' first");
+        }
         if (configuration.quorum().device().isPresent()) {
             return List.of(
                     "the cluster has a QDevice, whose votes depend on the number of nodes; run 'pvecm qdevice remove'"

@@ -165,6 +165,7 @@ final class SharedFile {
                     "cannot be changed while a change awaits confirmation",
                     "run 'pvecm config confirm' or 'pvecm config revert' first");
         }
+        DiskVoters.checkUnchanged(configuration.cluster(), ClusterConfig.of(next));
         if (ClusterConfig.of(next).totem().options().containsKey("key")) {
             throw refused(
                     "would expose the cluster key to every reader of the cluster file system",

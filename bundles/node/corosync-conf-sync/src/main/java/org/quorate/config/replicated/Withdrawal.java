@@ -7,6 +7,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterDeparture;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.NodelistEdit;
+import org.quorate.config.QuorumDiskOptions;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumRefusedException;
 import org.quorate.quorum.QuorumStatus;
@@ -61,6 +62,9 @@ final class Withdrawal implements ClusterDeparture {
             return List.of("corosync.conf has no nodelist; stop this node, then run 'pvecm leave --force'");
         }
         var obstacles = new ArrayList<>(remaining().obstacles());
+        if (QuorumDiskOptions.of(present).isPresent()) {
+            return obstacles; // the checks below would only repeat that
+        }
         try {
             file.check(NodelistEdit.withoutVotes(present.document(), self()));
             ClusterConfig.of(NodelistEdit.without(present.document(), self()));

@@ -17,6 +17,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.quorate.config.ClusterMembers.ResolvedNode;
 import org.quorate.config.ConfigurationException;
+import org.quorate.config.HeuristicsOptions;
 import org.quorate.config.QuorumOptions;
 
 /**
@@ -215,6 +216,11 @@ public final class Planner {
                 || !from.device().equals(to.device());
         if (recount && from.provider().equals(to.provider())) {
             step(AT_ONCE, "count votes by the new quorum section", "", "");
+        }
+        var heuristics = HeuristicsOptions.of(after.cluster());
+        var previous = HeuristicsOptions.of(before.cluster());
+        if ((heuristics.enabled() || previous.enabled()) && !heuristics.equals(previous)) {
+            step(AT_ONCE, heuristics.enabled() ? "run the new heuristics" : "stop running heuristics", "", "");
         }
     }
 

@@ -10,6 +10,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.access.Caller;
+import org.quorate.access.RootCaller;
 import org.quorate.inventory.Inventory;
 import org.quorate.inventory.NodeDirectory;
 import org.quorate.spi.command.CommandFailedException;
@@ -22,7 +23,7 @@ import org.quorate.spi.command.Table;
         scope = "inventory",
         function = {"list"})
 public final class InventoryCommands {
-    private static final Caller CALLER = new ShellCaller();
+    private static final Caller CALLER = new RootCaller();
 
     /** In the order of the REST API. */
     private static final List<String> TYPES = List.of("vm", "pool", "storage", "sdn", "node");

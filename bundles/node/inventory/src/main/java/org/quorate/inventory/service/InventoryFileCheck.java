@@ -1,7 +1,6 @@
 package org.quorate.inventory.service;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Component;
 import org.quorate.pve.formats.BackupJobs;
@@ -9,7 +8,6 @@ import org.quorate.pve.formats.FormatProblem;
 import org.quorate.pve.formats.GuestConfig;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.pve.formats.ReplicationConfig;
-import org.quorate.pve.formats.Section;
 import org.quorate.pve.formats.SectionFile;
 import org.quorate.pve.formats.SectionSyntax;
 import org.quorate.pve.formats.StorageConfig;
@@ -38,7 +36,8 @@ public final class InventoryFileCheck implements FileCheck {
             case ResourceReader.ZONES ->
                 warnings(
                         SectionFile.parse(path, SectionSyntax.STANDARD, content).problems());
-            case ReplicationConfig.FILE -> replication(ReplicationConfig.parse(content));
+            case ReplicationConfig.FILE ->
+                warnings(ReplicationConfig.parse(content).problems());
             case BackupJobs.FILE -> backup(BackupJobs.parse(content));
             case BackupJobs.CRON_FILE -> backup(BackupJobs.parseCron(content));
             default -> guest(path, content);
@@ -53,26 +52,14 @@ public final class InventoryFileCheck implements FileCheck {
         return warnings(GuestConfig.parse(path, type, content).problems());
     }
 
-    private static List<FileProblem> replication(ReplicationConfig config) {
-        var enabled = config.jobs().stream().map(ReplicationConfig.Job::section).filter(job -> !job.isSet("disable"));
-        return withIdleJobs(
-                config.problems(), "replication", enabled.map(Section::line).findFirst());
-    }
-
+    /** Adds one warning for a file with enabled jobs, because an operator could rely on their backups. */
     private static List<FileProblem> backup(BackupJobs config) {
-        return withIdleJobs(
-                config.problems(),
-                "backup",
-                config.jobs().stream().map(BackupJobs.Job::line).findFirst());
-    }
-
-    /** Adds one warning for a file with enabled jobs, because an operator could rely on their copies. */
-    private static List<FileProblem> withIdleJobs(
-            List<FormatProblem> problems, String kind, Optional<Integer> firstJob) {
-        var idle = firstJob.map(line -> FileProblem.warning(
-                line,
-                "Quorate does not run " + kind + " jobs; make sure that another program runs them, or disable them"));
-        return Stream.concat(warnings(problems).stream(), idle.stream()).toList();
+        var idle = config.jobs().stream()
+                .limit(1)
+                .map(job -> FileProblem.warning(
+                        job.line(),
+                        "Quorate does not run backup jobs; make sure that another program runs them, or disable them"));
+        return Stream.concat(warnings(config.problems()).stream(), idle).toList();
     }
 
     private static List<FileProblem> warnings(List<FormatProblem> problems) {

@@ -22,11 +22,8 @@ class InventoryFileCheckTest {
     }
 
     @Test
-    void enabledJobsAreReportedBecauseNothingRunsThem() {
-        assertThat(check("replication.cfg", "local: 100-0\n\ttarget n2\n").toString())
-                .contains("does not run replication jobs");
-        assertThat(check("replication.cfg", "local: 100-0\n\ttarget n2\n\tdisable\n"))
-                .isEmpty();
+    void backupJobsAreReportedBecauseNothingRunsThem() {
+        assertThat(check("replication.cfg", "local: 100-0\n\ttarget n2\n")).isEmpty();
         assertThat(check("jobs.cfg", "vzdump: a\n\tall 1\n\nvzdump: b\n\tall 1\n"))
                 .hasSize(1);
         assertThat(check("vzdump.cron", "PATH=\"/usr/bin\"\n")).isEmpty();

@@ -33,17 +33,8 @@ public final class DatacenterConfig {
     private static final String VALUE = "[^,;#\\s]+";
 
     /** The options that change the behavior of a cluster in Proxmox VE, but not here. The others apply, or are meant for clients. */
-    private static final Set<String> UNAPPLIED = Set.of(
-            "bwlimit",
-            "crs",
-            "fencing",
-            "http_proxy",
-            "max_workers",
-            "migration_unsecure",
-            "notify",
-            "replication",
-            "u2f",
-            "webauthn");
+    private static final Set<String> UNAPPLIED =
+            Set.of("fencing", "http_proxy", "migration_unsecure", "notify", "replication", "u2f", "webauthn");
 
     private record Option(int index, String key, String value) {}
 
@@ -128,6 +119,17 @@ public final class DatacenterConfig {
     /** Returns what happens to HA services when a node shuts down. The default is {@code conditional}. */
     public String shutdownPolicy() {
         return property("ha", "shutdown_policy", "[a-z]+|" + VALUE).orElse("conditional");
+    }
+
+    /** Returns the properties of {@code crs} as they are written. An invalid property does not hide the others. */
+    public Map<String, String> scheduler() {
+        var properties = new TreeMap<String, String>();
+        var found =
+                Pattern.compile("([a-z-]+)=(" + VALUE + ")").matcher(options().getOrDefault("crs", ""));
+        while (found.find()) {
+            properties.put(found.group(1), found.group(2));
+        }
+        return Collections.unmodifiableMap(properties);
     }
 
     /** Returns the network for guest migrations, as it is written. */

@@ -29,12 +29,14 @@ public final class GuestConfig {
     private final String digest;
     private final Map<String, GuestSettings> sections;
     private final List<FormatProblem> problems;
+    private final Map<String, FormatProblem> dropped;
 
     private GuestConfig(GuestType type, String digest, GuestParser parser) {
         this.type = type;
         this.digest = digest;
         sections = parser.sections();
         problems = parser.problems();
+        dropped = parser.dropped();
     }
 
     /**
@@ -59,6 +61,11 @@ public final class GuestConfig {
     /** Returns the invalid lines, in order. */
     public List<FormatProblem> problems() {
         return problems;
+    }
+
+    /** Returns the current and pending lines that have no effect because they are invalid, by key, or by {@code line N} without one. */
+    public Map<String, FormatProblem> dropped() {
+        return dropped;
     }
 
     /** Returns the name of a virtual machine or the host name of a container, if it is set. */

@@ -1,6 +1,7 @@
 package org.quorate.pve.formats;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,8 +18,8 @@ final class GuestParser {
     static final String DELETE = "delete";
 
     private static final Pattern HEADER = Pattern.compile("\\[((?i:special:)?[A-Za-z0-9_-]+|(?i:pve:pending))]");
-    private static final Pattern SETTING = Pattern.compile("([A-Za-z][A-Za-z0-9_-]*):\\s*(.*)", Pattern.DOTALL);
-    private static final Pattern RAW_LXC = Pattern.compile("(lxc\\.[A-Za-z0-9_.-]+)\\s*[:=]\\s*(.*)", Pattern.DOTALL);
+    static final Pattern SETTING = Pattern.compile("([A-Za-z][A-Za-z0-9_-]*):\\s*(.*)", Pattern.DOTALL);
+    static final Pattern RAW_LXC = Pattern.compile("(lxc\\.[A-Za-z0-9_.-]+)\\s*[:=]\\s*(.*)", Pattern.DOTALL);
 
     private static final class Draft {
         final String name;
@@ -36,6 +37,7 @@ final class GuestParser {
     private final GuestType type;
     private final Map<String, Draft> drafts = new LinkedHashMap<>();
     private final List<FormatProblem> problems = new ArrayList<>();
+    private final Map<String, FormatProblem> dropped = new TreeMap<>();
     private Draft section = new Draft(CURRENT);
     private int number;
     private String line = "";
@@ -62,6 +64,11 @@ final class GuestParser {
         return List.copyOf(problems);
     }
 
+    /** Returns the problems of the current and pending lines that have no effect, by key or, without one, by line. */
+    Map<String, FormatProblem> dropped() {
+        return Collections.unmodifiableMap(dropped);
+    }
+
     private void read(String text) {
         var setting = SETTING.matcher(text);
         var raw = RAW_LXC.matcher(text);
@@ -75,6 +82,7 @@ final class GuestParser {
             set(setting.group(1), setting.group(2));
         } else if (!text.isEmpty()) {
             report("expected 'KEY: VALUE'; the line is ignored" + InvisibleCharacters.hint(text));
+            drop("line " + number, "expected 'KEY: VALUE'" + InvisibleCharacters.hint(text));
         }
     }
 
@@ -83,6 +91,7 @@ final class GuestParser {
         if (!header.matches()) {
             report("expected '[NAME]' with letters, digits, '-' and '_'; the section is ignored"
                     + InvisibleCharacters.hint(text));
+            drop("line " + number, "expected '[NAME]' with letters, digits, '-' and '_'");
             section = new Draft(text);
             return;
         }
@@ -106,6 +115,7 @@ final class GuestParser {
             reject(key, value, "unknown key '" + key + "'", Spelling.hint(key, GuestKeys.names(type)));
         } else if (value.isEmpty()) {
             report(key + " has no value; the line is ignored");
+            drop(key, key + " has no value");
         } else {
             try {
                 put(key, GuestKeys.convert(type, key, value));
@@ -119,11 +129,18 @@ final class GuestParser {
 
     /** Reports an invalid setting. As in Proxmox VE, a container keeps it and a virtual machine does not. */
     private void reject(String key, String value, String problem, String hint) {
+        drop(key, problem + hint);
         if (type == GuestType.LXC) {
             report(problem + "; the value is listed as text and has no effect" + hint);
             put(key, value);
         } else {
             report(problem + "; the line is ignored" + hint);
+        }
+    }
+
+    private void drop(String key, String problem) {
+        if (section.name.equals(CURRENT) || section.name.equals(PENDING)) {
+            dropped.put(key, new FormatProblem(file, number, problem));
         }
     }
 

@@ -1,5 +1,6 @@
 package org.quorate.pve.formats;
 
+import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,22 @@ public record GuestSettings(String description, Map<String, Object> values, List
     public GuestSettings {
         values = Collections.unmodifiableMap(new TreeMap<>(values));
         lxc = List.copyOf(lxc);
+    }
+
+    /** Returns all settings as text, sorted by key. A boolean is {@code 0} or {@code 1}. */
+    public Map<String, String> asText() {
+        var texts = new TreeMap<String, String>();
+        values.forEach((key, value) -> texts.put(key, asText(value)));
+        return Collections.unmodifiableMap(texts);
+    }
+
+    private static String asText(Object value) {
+        return switch (value) {
+            case Boolean flag -> flag ? "1" : "0";
+            case Double fraction ->
+                BigDecimal.valueOf(fraction).stripTrailingZeros().toPlainString();
+            default -> value.toString();
+        };
     }
 
     /** Returns a setting whose value is text. */

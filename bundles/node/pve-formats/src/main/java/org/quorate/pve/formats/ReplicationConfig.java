@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** {@code replication.cfg}: the jobs that copy a guest's volumes to another node. */
 public final class ReplicationConfig {
@@ -21,17 +22,16 @@ public final class ReplicationConfig {
     /** Describes {@link #ID}. */
     public static final String ID_RULE = "GUEST-NUMBER, such as 100-0";
 
-    private static final String DAY = "(mon|tue|wed|thu|fri|sat|sun)[a-z]*";
-    private static final String CALENDAR =
-            "(?i)(?=.{1,128}$)(minutely|hourly|daily|weekly|monthly|yearly|annually|quarterly|semi-?annually|" + "("
-                    + DAY + "((,|\\.\\.)" + DAY + ")*\\s*)?([0-9*][0-9*,./:-]*\\s*){0,2})(\\s*UTC)?";
+    /** The schedule of a job that has none. */
+    public static final String DEFAULT_SCHEDULE = "*/15";
+
     private static final ValueType NODE = ValueType.matching("[A-Za-z0-9][A-Za-z0-9_.-]*", "a node name");
 
     /** The keys of a job. */
     public static final KeySchema KEYS = KeySchema.EMPTY
             .required(NODE, "target")
             .optional(NODE, "source")
-            .optional(ValueType.matching(CALENDAR, "a calendar event, such as */15 or mon..fri 22:00"), "schedule")
+            .optional(ValueType.CALENDAR, "schedule")
             .optional(ValueType.NUMBER, "rate")
             .optional(ValueType.BOOLEAN, "disable")
             .optional(ValueType.TEXT, "comment")
@@ -57,6 +57,36 @@ public final class ReplicationConfig {
         /** Returns the node to copy to. */
         public String target() {
             return section.properties().getOrDefault("target", "");
+        }
+
+        /** Returns the text of the {@link CalendarEvent}. */
+        public String schedule() {
+            return section.properties().getOrDefault("schedule", DEFAULT_SCHEDULE);
+        }
+
+        /** Returns false if the job has {@code disable}. */
+        public boolean isEnabled() {
+            return !section.isSet("disable");
+        }
+
+        /** Returns the rate limit; 0 if there is none. */
+        public double bytesPerSecond() {
+            return values().get("rate") instanceof Number rate ? rate.doubleValue() * 1e6 : 0;
+        }
+
+        /** Returns {@code local} or {@code full} if the job is marked for removal. */
+        public Optional<String> removal() {
+            return Optional.ofNullable(section.properties().get("remove_job"))
+                    .filter(mode -> mode.matches("local|full"));
+        }
+
+        /** Returns the keys to change when the guest is on a node. On its target, the job reverses. */
+        public Map<String, String> changesOn(String owner) {
+            var source = section.properties().getOrDefault("source", "");
+            if (source.equals(owner) || (source.isEmpty() && target().equals(owner))) {
+                return Map.of();
+            }
+            return target().equals(owner) ? Map.of("source", owner, "target", source) : Map.of("source", owner);
         }
 
         /** Returns the keys with the types of the API. */
@@ -96,6 +126,16 @@ public final class ReplicationConfig {
         return jobs().stream()
                 .filter(job -> job.guest() == guest && job.target().equals(target))
                 .findFirst();
+    }
+
+    /** Returns the content of the file with a new or changed job. An empty value removes a key. */
+    public byte[] with(String id, Map<String, String> values) throws FormatException {
+        return file.with(TYPE + ":" + id, new TreeMap<>(values)).bytes();
+    }
+
+    /** Returns the content of the file without a job. */
+    public byte[] without(String id) {
+        return file.without(TYPE + ":" + id).bytes();
     }
 
     /** Returns the {@link Digest} of the file. */

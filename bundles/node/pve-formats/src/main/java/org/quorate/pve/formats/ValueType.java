@@ -29,6 +29,12 @@ public final class ValueType {
     /** A {@linkplain #list list} of any strings. */
     public static final ValueType LIST = list(STRING);
 
+    /** A {@link CalendarEvent}. Converts to its text. */
+    public static final ValueType CALENDAR = new ValueType(value -> {
+        CalendarEvent.parse(value);
+        return value;
+    });
+
     private static final Pattern WHOLE = Pattern.compile("[+-]?[0-9]{1,18}");
     private static final Pattern DECIMAL = Pattern.compile("[+-]?([0-9]{1,18}(\\.[0-9]*)?|\\.[0-9]+)");
 

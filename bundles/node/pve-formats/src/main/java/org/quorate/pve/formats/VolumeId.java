@@ -35,6 +35,12 @@ public record VolumeId(String storage, String name) {
                 : Optional.empty();
     }
 
+    /** Resolves an ID, or the name after its colon, on a storage. Returns empty for an ID of another storage. */
+    public static Optional<VolumeId> on(String storage, String text) {
+        return Optional.of(parse(text).orElse(new VolumeId(storage, text)))
+                .filter(id -> id.storage().equals(storage));
+    }
+
     /** Returns the guest that owns a disk, or that a backup was taken of. */
     public Optional<Long> owner() {
         return Stream.of(DISK, BLOCK, BACKUP)

@@ -59,13 +59,13 @@ class SchemaTest {
     void datacenterProblemsNameTheRemedy() {
         assertThat(
                         datacenter(
-                                "HA: shutdown_policy=freeze\nkeybord: de\nha: shutdown_policy=Freeze\nmax_workers: 4\u00a0\nfencing: both\n"))
+                                "HA: shutdown_policy=freeze\nkeybord: de\nha: shutdown_policy=Freeze\nmigration_unsecure: 1\u00a0\nfencing: both\n"))
                 .satisfiesExactly(
                         line -> assertThat(line).startsWith("WARNING 1 ").endsWith("did you mean ha?"),
                         line -> assertThat(line).isEqualTo("WARNING 2 unknown key 'keybord'; did you mean keyboard?"),
                         line -> assertThat(line).startsWith("WARNING 3 ha ").endsWith("did you mean freeze?"),
                         line -> assertThat(line).startsWith("WARNING 4 ").endsWith("U+00A0 (no-break space)"),
-                        line -> assertThat(line).startsWith("INFO 4 ").endsWith(": max_workers, fencing"));
+                        line -> assertThat(line).startsWith("INFO 4 ").endsWith(": migration_unsecure, fencing"));
     }
 
     @Test

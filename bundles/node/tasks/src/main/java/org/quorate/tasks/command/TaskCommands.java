@@ -10,6 +10,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.access.Caller;
+import org.quorate.access.RootCaller;
 import org.quorate.node.NodeIdentity;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.ProgramResult;
@@ -24,7 +25,7 @@ import org.quorate.tasks.Upid;
         scope = "task",
         function = {"list", "log"})
 public final class TaskCommands {
-    private static final Caller CALLER = new ShellCaller();
+    private static final Caller CALLER = new RootCaller();
 
     private final Tasks tasks;
     private final NodeIdentity self;

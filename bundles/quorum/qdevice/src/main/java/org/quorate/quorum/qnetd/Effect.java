@@ -14,6 +14,9 @@ sealed interface Effect {
     /** The QNetd server is ready for what was counted. */
     record Accepted() implements Effect {}
 
+    /** Cancels the heuristics in progress and runs them again; the results go to {@link QnetdSession#checked}. */
+    record RunHeuristics() implements Effect {}
+
     /**
      * It is over.
      *

@@ -23,6 +23,7 @@ import org.quorate.quorum.QuorumStatus;
 import org.quorate.ring.RingId;
 import org.quorate.spi.quorum.DeviceVotes;
 import org.quorate.spi.quorum.DeviceVotes.Opinion;
+import org.quorate.spi.quorum.Heuristics;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 
@@ -50,12 +51,16 @@ public final class QnetdDevice {
 
         record Broke(Connection from, String why) implements Event {}
 
+        record Checked(Thread source, Heuristics.Result result) implements Event {}
+
         /** The configuration was read again. */
         record Changed() implements Event {}
     }
 
     private final DeviceVotes votes;
     private final Counts counts;
+    private final QnetdReport report;
+    private final HeuristicsRuns runs;
     private final Certificates certificates;
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
     private final Thread worker;
@@ -72,12 +77,20 @@ public final class QnetdDevice {
 
     private @Nullable QuorumStatus status;
     private String problem = "";
+    private Heuristics.Result lastResult = Heuristics.Result.UNDEFINED;
 
     /** Begins to ask. */
     @Activate
-    public QnetdDevice(@Reference DeviceVotes votes, @Reference Counts counts, @Reference NodeHome home) {
+    public QnetdDevice(
+            @Reference DeviceVotes votes,
+            @Reference Counts counts,
+            @Reference QnetdReport report,
+            @Reference Heuristics heuristics,
+            @Reference NodeHome home) {
         this.votes = votes;
         this.counts = counts;
+        this.report = report;
+        this.runs = new HeuristicsRuns(heuristics, (source, result) -> events.add(new Event.Checked(source, result)));
         this.certificates = new Certificates(home.etc().resolve(FOLDER), () -> tree);
         counts.tell(next -> events.add(new Event.Counted(next)));
         this.worker = Thread.ofVirtual().name("quorate-qnetd").start(Supervised.restarting(this::run));
@@ -89,8 +102,10 @@ public final class QnetdDevice {
         var cluster = configuration.cluster();
         wanted = cluster.quorum()
                 .device()
+                .filter(device -> device.model().equals("net"))
                 .flatMap(device -> device.net()
                         .map(net -> QnetdSettings.of(net, device.timeoutMillis(), cluster, configuration.members())));
+        report.configured(wanted.orElse(null));
         events.add(new Event.Changed());
     }
 
@@ -99,6 +114,7 @@ public final class QnetdDevice {
         counts.tellNobody();
         worker.interrupt();
         worker.join();
+        report.configured(null);
         votes.leave();
     }
 
@@ -134,7 +150,7 @@ public final class QnetdDevice {
                     return;
                 }
                 case Event.Counted(var next) -> status = next;
-                case Event.Came _, Event.Broke _ -> {} // of a connection that is over
+                case Event.Came _, Event.Broke _, Event.Checked _ -> {} // of a connection that is over
             }
         }
     }
@@ -146,6 +162,7 @@ public final class QnetdDevice {
             try {
                 return converse(server, connection);
             } finally {
+                runs.stop();
                 votes.say(
                         Opinion.SILENT,
                         RingId.NONE); // before the QNetd server sees that this node is gone, and asks others
@@ -179,9 +196,20 @@ public final class QnetdDevice {
             for (var effect : effects) {
                 switch (effect) {
                     case Effect.Send(var message) -> connection.send(message);
-                    case Effect.Say(var opinion, var ring) -> say(opinion, ring);
+                    case Effect.Say(var opinion, var ring) -> {
+                        report.decided(opinion, session.memberCount());
+                        say(opinion, ring);
+                    }
+                    case Effect.RunHeuristics() -> runs.restart();
                     case Effect.Accepted() -> {
                         LOG.log(Level.INFO, "quorum device: connected to {0}", server);
+                        if (session.ignoresHeuristics()) {
+                            LOG.log(
+                                    Level.WARNING,
+                                    "quorum device: {0} does not support heuristics, so they do not run; upgrade corosync-qnetd",
+                                    server);
+                        }
+                        report.connected();
                         problem = "";
                         if (status != null) {
                             events.add(new Event.Counted(status));
@@ -208,11 +236,31 @@ public final class QnetdDevice {
                     status = next;
                     yield session.counted(next);
                 }
-                case Event.Came(var from, var message) -> from == connection ? session.received(message) : List.of();
+                case Event.Came(var from, var message) -> {
+                    if (from != connection) {
+                        yield List.of();
+                    }
+                    report.replied();
+                    yield session.received(message);
+                }
+                case Event.Checked(var source, var result) ->
+                    runs.isCurrent(source) ? checked(session, result) : List.of();
                 case Event.Broke(var from, var why) ->
                     from == connection ? List.of(new Effect.End(why, true)) : List.of();
             };
         }
+    }
+
+    private List<Effect> checked(QnetdSession session, Heuristics.Result result) {
+        if (!result.equals(lastResult)) {
+            lastResult = result;
+            LOG.log(
+                    result.outcome() == Heuristics.Outcome.FAIL ? Level.WARNING : Level.INFO,
+                    "quorum device: {0}",
+                    result.describe());
+        }
+        report.checked(result);
+        return session.checked(result.outcome());
     }
 
     /** What was taken back must not be given to others before this node knows it: so the QNetd server hears nothing more then. */
@@ -223,6 +271,7 @@ public final class QnetdDevice {
     }
 
     private void tell(QnetdSettings server, String why) {
+        report.disconnected(why);
         if (!why.equals(problem) && !Thread.currentThread().isInterrupted()) {
             problem = why;
             LOG.log(Level.WARNING, "quorum device: no vote from {0}: {1}", server, why);

@@ -12,10 +12,12 @@ import org.quorate.quorum.qnetd.Effect.Say;
 import org.quorate.quorum.qnetd.Effect.Send;
 import org.quorate.ring.RingId;
 import org.quorate.spi.quorum.DeviceVotes.Opinion;
+import org.quorate.spi.quorum.Heuristics.Outcome;
 
 /**
  * Implements the client protocol of one QNetd connection, from {@link Kind#INIT} onwards. A vote applies to the ring
- * that this node reported last. Until such a vote arrives, the server counts as undecided.
+ * that this node reported last. Until such a vote arrives, the server counts as undecided. With heuristics, a
+ * new ring is reported only together with their result, so that the server never decides a split on an older one.
  */
 final class QnetdSession {
     private static final int INITIAL_LIST = 0;
@@ -25,6 +27,9 @@ final class QnetdSession {
 
     private static final int MEMBER = 1;
     private static final int DEAD = 2;
+
+    private static final int PASS = 1;
+    private static final int FAIL = 2;
 
     private static final int TIE_LOWEST = 1;
     private static final int TIE_HIGHEST = 2;
@@ -55,6 +60,11 @@ final class QnetdSession {
     private RingId reportedRing = RingId.NONE;
     private List<Integer> members = List.of();
     private boolean decided;
+    private boolean quorate;
+
+    private boolean serverHasHeuristics;
+    private boolean awaitingHeuristics;
+    private Outcome heuristics = Outcome.UNDEFINED;
 
     QnetdSession(QnetdSettings settings) {
         this.settings = settings;
@@ -92,10 +102,47 @@ final class QnetdSession {
         return Message.of(kind).number(Option.SEQUENCE, ++sequence);
     }
 
-    /** Handles a change of the configured nodes. */
+    /** Handles a change of the configured nodes or of the heuristics. */
     List<Effect> configured(QnetdSettings next) {
+        boolean rerun = serverHasHeuristics
+                && !members.isEmpty()
+                && (settings.heuristics().enabled() || next.heuristics().enabled())
+                && !settings.heuristics().equals(next.heuristics());
         settings = next;
-        return accepted ? List.of(configuration(CHANGED_LIST)) : List.of();
+        if (!accepted) {
+            return List.of();
+        }
+        var list = configuration(CHANGED_LIST);
+        return rerun ? List.of(list, new Effect.RunHeuristics()) : List.of(list);
+    }
+
+    /** Returns whether heuristics are configured that the server cannot take into account. */
+    boolean ignoresHeuristics() {
+        return settings.heuristics().enabled() && !serverHasHeuristics;
+    }
+
+    /** Handles a result of the heuristics that the last {@link Effect.RunHeuristics} started. */
+    List<Effect> checked(Outcome outcome) {
+        boolean changed = outcome != heuristics;
+        heuristics = outcome;
+        if (awaitingHeuristics) {
+            awaitingHeuristics = false;
+            return List.of(membership(), quorum());
+        }
+        if (!changed) {
+            return List.of();
+        }
+        // HEURISTICS_CHANGE cannot carry an undefined result.
+        return List.of(
+                outcome == Outcome.UNDEFINED ? membership() : new Send(withHeuristics(next(Kind.HEURISTICS_CHANGE))));
+    }
+
+    private Message withHeuristics(Message message) {
+        return switch (heuristics) {
+            case UNDEFINED -> message;
+            case PASS -> message.small(Option.HEURISTICS, PASS);
+            case FAIL -> message.small(Option.HEURISTICS, FAIL);
+        };
     }
 
     private Send configuration(int type) {
@@ -117,21 +164,37 @@ final class QnetdSession {
             members = status.nodes().stream().map(QuorumStatus.Node::nodeId).toList();
             decided = false;
             effects.add(new Say(Opinion.UNDECIDED, reportedRing));
-            effects.add(membership());
+            awaitingHeuristics = serverHasHeuristics && settings.heuristics().enabled();
+            effects.add(awaitingHeuristics ? new Effect.RunHeuristics() : membership());
         }
-        var quorum =
-                next(Kind.NODE_LIST).small(Option.LIST_TYPE, QUORUM).small(Option.QUORATE, status.quorate() ? 1 : 0);
+        quorate = status.quorate();
+        if (!awaitingHeuristics) {
+            effects.add(quorum());
+        }
+        return effects;
+    }
+
+    private Send quorum() {
+        var quorum = next(Kind.NODE_LIST).small(Option.LIST_TYPE, QUORUM).small(Option.QUORATE, quorate ? 1 : 0);
         for (int id : settings.nodes()) {
             node(quorum, id, members.contains(id) ? MEMBER : DEAD);
         }
-        effects.add(new Send(quorum));
-        return effects;
+        return new Send(quorum);
+    }
+
+    private boolean canReportMembership() {
+        return !members.isEmpty() && !awaitingHeuristics;
+    }
+
+    /** Returns the number of members of the ring that votes apply to. */
+    int memberCount() {
+        return members.size();
     }
 
     private Send membership() {
         var list = next(Kind.NODE_LIST).small(Option.LIST_TYPE, MEMBERSHIP).ring(reportedRing);
         members.forEach(id -> node(list, id, 0));
-        return new Send(list);
+        return new Send(withHeuristics(list));
     }
 
     private static void node(Message list, int id, int state) {
@@ -155,7 +218,7 @@ final class QnetdSession {
                 var effects = new ArrayList<>(vote(message));
                 int number = (int) message.number(Option.SEQUENCE).orElse(0);
                 effects.add(new Send(Message.of(Kind.VOTE_INFO_REPLY).number(Option.SEQUENCE, number)));
-                if (!message.isOf(reportedRing) && !members.isEmpty()) {
+                if (!message.isOf(reportedRing) && canReportMembership()) {
                     // The server applies this reply to the new ring and makes no further decision until it is asked
                     // again.
                     effects.add(membership());
@@ -207,6 +270,7 @@ final class QnetdSession {
                     false));
         }
         accepted = true;
+        serverHasHeuristics = reply.lists(Option.SUPPORTED_OPTIONS, Option.HEURISTICS.ordinal());
         return List.of(configuration(INITIAL_LIST), new Effect.Accepted());
     }
 
@@ -237,6 +301,6 @@ final class QnetdSession {
         }
         var echo = new Send(next(Kind.ECHO));
         pendingEchoes.put(sequence, now);
-        return decided || members.isEmpty() ? List.of(echo) : List.of(echo, membership());
+        return decided || !canReportMembership() ? List.of(echo) : List.of(echo, membership());
     }
 }

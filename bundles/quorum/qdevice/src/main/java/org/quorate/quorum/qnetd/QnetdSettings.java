@@ -3,6 +3,7 @@ package org.quorate.quorum.qnetd;
 import java.util.List;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterMembers;
+import org.quorate.config.HeuristicsOptions;
 import org.quorate.config.QuorumOptions;
 
 /**
@@ -17,7 +18,8 @@ record QnetdSettings(
         int nodeId,
         List<Integer> nodes,
         long configVersion,
-        int heartbeatMillis) {
+        int heartbeatMillis,
+        HeuristicsOptions heuristics) {
     /** The heartbeat interval as a fraction of corosync's device timeout. */
     private static final double HEARTBEAT_SHARE = 0.8;
 
@@ -33,10 +35,11 @@ record QnetdSettings(
                         .map(ClusterMembers.ResolvedNode::nodeId)
                         .toList(),
                 cluster.configVersion(),
-                Math.clamp((long) (HEARTBEAT_SHARE * timeoutMillis), MIN_HEARTBEAT_MILLIS, MAX_HEARTBEAT_MILLIS));
+                Math.clamp((long) (HEARTBEAT_SHARE * timeoutMillis), MIN_HEARTBEAT_MILLIS, MAX_HEARTBEAT_MILLIS),
+                HeuristicsOptions.of(cluster));
     }
 
-    /** Returns whether the other settings can use the same connection. The node list may differ. */
+    /** Returns whether the other settings can use the same connection. The node list and the heuristics may differ. */
     boolean isSame(QnetdSettings other) {
         return net.equals(other.net)
                 && cluster.equals(other.cluster)

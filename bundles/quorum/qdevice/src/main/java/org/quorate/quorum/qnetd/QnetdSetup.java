@@ -60,6 +60,9 @@ public final class QnetdSetup implements QuorumDeviceSetup {
     @Override
     public synchronized Request begin(boolean force) throws QuorumRefusedException, InterruptedException {
         var cluster = configuration.cluster();
+        if (!cluster.document().sections(DEVICE + ".disk").isEmpty()) {
+            throw new QuorumRefusedException("the cluster has a quorum disk; remove it with 'pvecm qdisk remove'");
+        }
         if (cluster.quorum().device().isPresent()) {
             throw hasOne();
         }
@@ -156,6 +159,9 @@ public final class QnetdSetup implements QuorumDeviceSetup {
     @Override
     public synchronized void remove() throws QuorumRefusedException, InterruptedException {
         try (var _ = tree.lock(LOCK, LOCK_TIMEOUT)) {
+            if (!file().sections(DEVICE + ".disk").isEmpty()) {
+                throw new QuorumRefusedException("the quorum device is a disk; remove it with 'pvecm qdisk remove'");
+            }
             if (file().sections(DEVICE).isEmpty() && !tree.has(Certificates.SHARED)) {
                 throw new QuorumRefusedException("the cluster has no quorum device");
             }

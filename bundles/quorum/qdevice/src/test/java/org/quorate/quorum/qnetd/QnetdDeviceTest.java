@@ -12,9 +12,11 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -35,11 +37,15 @@ import org.quorate.node.NodeHome;
 import org.quorate.quorum.QuorumStatus;
 import org.quorate.ring.RingId;
 import org.quorate.spi.quorum.DeviceVotes;
+import org.quorate.spi.quorum.Heuristics;
+import org.quorate.spi.quorum.Heuristics.Result;
+import org.quorate.spi.quorum.QuorumDevice;
 
 /** With the QNetd server of the corosync project. */
 @Tag("system")
 class QnetdDeviceTest {
     private static final Path PROGRAM = Path.of("/usr/bin/corosync-qnetd");
+    private static final Result FAILED = Result.failed("test", "exited with status 1");
     private static final AtomicInteger NUMBER = new AtomicInteger();
 
     /** Of this test alone, so that the port is free. */
@@ -48,6 +54,8 @@ class QnetdDeviceTest {
     private final List<Node> nodes = new ArrayList<>();
     private @Nullable Process server;
     private int port;
+    private String model = "net";
+    private volatile Heuristics.Mode mode = Heuristics.Mode.OFF;
 
     @TempDir
     Path folder;
@@ -122,15 +130,20 @@ class QnetdDeviceTest {
     }
 
     /** What a node hears from its device. */
-    private final class Node implements DeviceVotes {
+    private final class Node implements DeviceVotes, Heuristics {
         final int id;
         final Counts counts = new Counts();
         final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+        final QnetdReport report = new QnetdReport();
         final QnetdDevice device;
+
+        /** A run blocks until the test supplies its result. */
+        final BlockingQueue<Result> results = new LinkedBlockingQueue<>();
 
         Node(int id, String tls) throws Exception {
             this.id = id;
-            device = new QnetdDevice(this, counts, new NodeHome(folder, folder, Optional.empty(), Optional.empty()));
+            device = new QnetdDevice(
+                    this, counts, report, this, new NodeHome(folder, folder, Optional.empty(), Optional.empty()));
             device.configure(configuration(id, tls));
             nodes.add(this);
         }
@@ -160,6 +173,30 @@ class QnetdDeviceTest {
         @Override
         public void leave() {}
 
+        @Override
+        public Mode mode() {
+            return mode;
+        }
+
+        @Override
+        public Duration interval() {
+            return Duration.ZERO;
+        }
+
+        @Override
+        public Duration timeout(Trigger trigger) {
+            return Duration.ofMinutes(1);
+        }
+
+        @Override
+        public Result run(Trigger trigger) throws InterruptedException {
+            return mode == Mode.OFF ? Result.UNDEFINED : results.take();
+        }
+
+        QuorumDevice.Report state() {
+            return report.report().orElseThrow();
+        }
+
         void hears(String wanted) throws InterruptedException {
             var others = new ArrayList<String>();
             long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
@@ -172,7 +209,8 @@ class QnetdDeviceTest {
     }
 
     private ActiveConfiguration configuration(int id, String tls) throws Exception {
-        var cluster = ClusterConfig.parse("""
+        var cluster = ClusterConfig.parse(
+                """
                 totem {
                   version: 2
                   cluster_name: demo
@@ -190,7 +228,7 @@ class QnetdDeviceTest {
                 quorum {
                   provider: corosync_votequorum
                   device {
-                    model: net
+                    model: %s
                     votes: 1
                     timeout: 2000
                     net {
@@ -198,9 +236,13 @@ class QnetdDeviceTest {
                       port: %d
                       tls: %s
                     }
+                    heuristics {
+                      mode: %s
+                      exec_test: /bin/true
+                    }
                   }
                 }
-                """.formatted(address, port, tls), "test");
+                """.formatted(model, address, port, tls, mode.name().toLowerCase(Locale.ROOT)), "test");
         var members = new ClusterMembers(
                 id,
                 List.of(
@@ -232,6 +274,72 @@ class QnetdDeviceTest {
         first.device.close();
         nodes.remove(first);
         second.hears("FOR 8");
+    }
+
+    /** Returns two nodes that are split, of which only the second passes. The tie breaker would choose the first. */
+    private List<Node> splitWithHeuristics(Heuristics.Mode wanted) throws Exception {
+        mode = wanted;
+        arbitrate("off");
+        var both = List.of(new Node(1, "off"), new Node(2, "off"));
+        for (var node : both) {
+            node.results.add(Result.PASS);
+            node.isIn(4, 1, 2);
+        }
+        for (var node : both) {
+            node.hears("FOR 4");
+        }
+        for (var node : both) {
+            node.isIn(8, node.id);
+            node.hears("UNDECIDED 8");
+        }
+        return both;
+    }
+
+    @Test
+    void theHalfWhoseHeuristicsPassWinsASplit() throws Exception {
+        var both = splitWithHeuristics(Heuristics.Mode.SYNC);
+        both.getFirst().results.add(FAILED);
+        both.getLast().results.add(Result.PASS);
+        both.getLast().hears("FOR 8");
+        assertThat(both.getFirst().heard).contains("AGAINST 8").doesNotContain("FOR 8");
+        var loser = both.getFirst().state();
+        assertThat(loser.reason())
+                .isEqualTo("the QNetd server votes for another partition; heuristic exec_test exited with status 1");
+        assertThat(loser.otherPartition()).isPresent();
+        assertThat(both.getLast().state().otherPartition()).isEmpty();
+    }
+
+    @Test
+    void aChangedResultMovesTheVoteDuringASplit() throws Exception {
+        var both = splitWithHeuristics(Heuristics.Mode.ON);
+        // The cancelled periodic run may still take one result; a repeated result has no effect.
+        both.forEach(node -> node.results.addAll(List.of(Result.PASS, Result.PASS)));
+        both.getFirst().hears("FOR 8");
+        both.getLast().hears("AGAINST 8");
+        both.getFirst().results.add(FAILED);
+        both.getLast().hears("FOR 8");
+        assertThat(both.getFirst().heard).contains("AGAINST 8");
+    }
+
+    @Test
+    void switchingHeuristicsOffClearsAFailure() throws Exception {
+        var both = splitWithHeuristics(Heuristics.Mode.SYNC);
+        both.getFirst().results.add(FAILED);
+        both.getLast().results.add(FAILED);
+        both.getFirst().hears("FOR 8");
+        mode = Heuristics.Mode.OFF;
+        both.getLast().device.configure(configuration(2, "off"));
+        both.getLast().hears("FOR 8");
+    }
+
+    @Test
+    void anotherModelLeavesTheClientIdle() throws Exception {
+        model = "other";
+        var node = new Node(1, "off");
+        node.isIn(4, 1);
+        assertThat(node.report.report()).isEmpty();
+        node.device.close();
+        assertThat(node.heard).isEmpty();
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.config.HeuristicsOptions;
 import org.quorate.config.QuorumOptions;
 import org.quorate.quorum.QuorumStatus;
 import org.quorate.quorum.qnetd.Effect.Say;
@@ -29,7 +31,14 @@ class QnetdSessionTest {
 
     private static QnetdSettings settings(List<Integer> nodes, long version) {
         var net = new QuorumOptions.Net("host", 5403, "off", "ffsplit", "lowest");
-        return new QnetdSettings(net, "testclu", 1, nodes, version, 8000);
+        return new QnetdSettings(
+                net,
+                "testclu",
+                1,
+                nodes,
+                version,
+                8000,
+                new HeuristicsOptions(List.of(), false, Duration.ZERO, Duration.ZERO, Duration.ZERO));
     }
 
     private static Message message(String hex) throws IOException {

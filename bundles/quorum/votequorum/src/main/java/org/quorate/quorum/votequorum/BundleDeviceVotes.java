@@ -29,12 +29,26 @@ public final class BundleDeviceVotes implements DeviceVotes {
     public boolean say(Opinion opinion, RingId ring) throws InterruptedException {
         Objects.requireNonNull(opinion, "DeviceVotes.say: the opinion is null");
         Objects.requireNonNull(ring, "DeviceVotes.say: the ring is null");
+        return call(() -> engine.say(opinion, ring));
+    }
+
+    @Override
+    public boolean lease(RingId ring, long deadlineNanos) throws InterruptedException {
+        Objects.requireNonNull(ring, "DeviceVotes.lease: the ring is null");
+        return call(() -> engine.lease(ring, deadlineNanos));
+    }
+
+    private interface Vote {
+        boolean cast() throws InterruptedException;
+    }
+
+    private boolean call(Vote vote) throws InterruptedException {
         if (closed) {
             return false;
         }
         registered = true;
         try {
-            return engine.say(opinion, ring) && !closed;
+            return vote.cast() && !closed;
         } finally {
             if (closed) {
                 engine.leave(); // the vote may have been queued after the withdrawal
@@ -44,7 +58,8 @@ public final class BundleDeviceVotes implements DeviceVotes {
 
     @Override
     public void leave() {
-        if (!closed) {
+        // An unused client must not withdraw the vote of another bundle's device.
+        if (!closed && registered) {
             registered = false;
             engine.leave();
         }

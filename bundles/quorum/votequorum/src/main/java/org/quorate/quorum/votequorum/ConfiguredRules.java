@@ -2,6 +2,7 @@ package org.quorate.quorum.votequorum;
 
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.QuorumOptions;
@@ -15,11 +16,17 @@ final class ConfiguredRules {
     private ConfiguredRules() {}
 
     static VoteRules of(ActiveConfiguration configuration) throws UnusableRulesException {
+        return without(configuration, Set.of());
+    }
+
+    /** Returns the rules that will apply once these nodes are removed from the configuration. */
+    static VoteRules without(ActiveConfiguration configuration, Set<Integer> removed) throws UnusableRulesException {
         var members = configuration.members();
         var votes = new TreeMap<Integer, Integer>(Integer::compareUnsigned);
         if (!configuration.cluster().nodes().isEmpty()) {
             members.nodes().forEach(node -> votes.put(node.nodeId(), node.votes()));
         }
+        votes.keySet().removeAll(removed);
         return VoteRules.of(
                 members.localNodeId(),
                 members.local().votes(),

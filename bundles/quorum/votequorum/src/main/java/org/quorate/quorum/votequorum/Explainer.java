@@ -34,6 +34,7 @@ import org.quorate.spi.quorum.ImpairedVoters;
 public final class Explainer implements QuorumExplainer {
     private final ActiveConfiguration configuration;
     private final CountMemory memory;
+    private final DeviceReports devices;
     private final List<Abstention> abstentions = new CopyOnWriteArrayList<>();
 
     @Reference(
@@ -46,9 +47,13 @@ public final class Explainer implements QuorumExplainer {
 
     /** With what is remembered. */
     @Activate
-    public Explainer(@Reference ActiveConfiguration configuration, @Reference CountMemory memory) {
+    public Explainer(
+            @Reference ActiveConfiguration configuration,
+            @Reference CountMemory memory,
+            @Reference DeviceReports devices) {
         this.configuration = configuration;
         this.memory = memory;
+        this.devices = devices;
     }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
@@ -97,8 +102,18 @@ public final class Explainer implements QuorumExplainer {
         var impaired = new HashMap<Integer, String>();
         impairments.forEach(source -> impaired.putAll(QuorumInputs.impaired(source)));
         var reasons = abstentions.stream().map(QuorumInputs::reason).toList();
+        var device = devices.observe(configuration, counted);
+        var proofs = proofs(known);
+        device.flatMap(one -> one.report().proof()).ifPresent(proof -> proofs.put(Reasoning.DEVICE, proof));
         try {
-            return new Reasoning(counted, members, ConfiguredRules.of(configuration), proofs(known), reasons, impaired)
+            return new Reasoning(
+                            counted,
+                            members,
+                            ConfiguredRules.of(configuration),
+                            proofs,
+                            reasons,
+                            impaired,
+                            device.map(DeviceReports.Observed::state))
                     .explain(without, known.change());
         } catch (UnusableRulesException e) {
             return Reasoning.uncounted(

@@ -2,11 +2,13 @@ package org.quorate.quorum.votequorum;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import org.quorate.containment.PluginCalls;
 import org.quorate.containment.PluginFaultException;
 import org.quorate.containment.PluginOrigin;
 import org.quorate.spi.quorum.Abstention;
 import org.quorate.spi.quorum.ImpairedVoters;
+import org.quorate.spi.quorum.QuorumDevice;
 
 /** Queries the services that the explanation of the quorum depends on. A call into a plugin blocks for at most {@link #TIMEOUT}. */
 final class QuorumInputs {
@@ -28,6 +30,22 @@ final class QuorumInputs {
             Thread.currentThread().interrupt();
         }
         return "plugin " + origin + " withholds them and gives no reason; see plugin:list";
+    }
+
+    /** Returns the report of a device; empty if a plugin fails to give one. */
+    static Optional<QuorumDevice.Report> report(QuorumDevice device) {
+        var origin = PluginOrigin.of(device);
+        if (origin.builtIn()) {
+            return device.report();
+        }
+        try {
+            return PluginCalls.call(origin, "QuorumDevice.report", TIMEOUT, device::report);
+        } catch (PluginFaultException _) {
+            // The fault is recorded.
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return Optional.empty();
     }
 
     /** Returns the impaired members; none if a plugin fails to name them. */

@@ -17,6 +17,7 @@ import org.quorate.quorum.QuorumExplanation.Proof;
 import org.quorate.quorum.QuorumExplanation.Source;
 import org.quorate.quorum.QuorumStatus;
 import org.quorate.quorum.QuorumStatus.Device;
+import org.quorate.quorum.advice.DeviceState;
 import org.quorate.quorum.votequorum.CountMemory.Change;
 import org.quorate.quorum.votequorum.CountMemory.Known;
 import org.quorate.quorum.votes.Survival;
@@ -32,6 +33,7 @@ import org.quorate.quorum.votes.VoteRules;
  * @param proofs that nodes are there, or were
  * @param abstentions why this node casts no votes
  * @param impaired why members that vote cannot store changes, by node id
+ * @param device the quorum device, if it describes itself
  */
 record Reasoning(
         QuorumStatus status,
@@ -39,9 +41,10 @@ record Reasoning(
         VoteRules rules,
         Map<Integer, Proof> proofs,
         List<String> abstentions,
-        Map<Integer, String> impaired) {
+        Map<Integer, String> impaired,
+        Optional<DeviceState> device) {
     /** Stands for the quorum device among the members. */
-    private static final int DEVICE = 0;
+    static final int DEVICE = 0;
 
     private static final List<String> BLOCKED = List.of(
             "writes to the cluster file system; reads still work",
@@ -89,12 +92,14 @@ record Reasoning(
                 .toList();
         boolean writable = quorate && canStore(survival, left);
         var remedies = new ArrayList<>(quorate ? List.of() : remedies(left, present, needed));
+        idleDevice().filter(_ -> quorate).ifPresent(idle -> remedies.addAll(idle.remedies()));
         failed.forEach(node -> remedies.add("repair " + node.name() + ": " + impaired.get(node.nodeId())));
         var names = failed.stream().map(QuorumStatus.Node::name).collect(Collectors.joining(", "));
         return new QuorumExplanation(
                 quorate,
                 reason(quorate, present, needed)
                         + whyNoVotes()
+                        + idleDevice().map(idle -> "; " + idle.problem()).orElse("")
                         + (failed.isEmpty() ? "" : "; " + names + " cannot store changes"),
                 present,
                 needed,
@@ -129,6 +134,10 @@ record Reasoning(
         return status.device().filter(Device::cast).map(Device::votes);
     }
 
+    private Optional<DeviceState> idleDevice() {
+        return device.filter(state -> !state.voting());
+    }
+
     // ---- the sentence
 
     private String reason(boolean quorate, int present, int needed) {
@@ -159,8 +168,16 @@ record Reasoning(
             members.add(node.nodeId());
             sources.add(source(node.nodeId(), node.name(), node.votes(), !without.contains(node.nodeId()), proofs));
         }
-        status.device()
-                .ifPresent(device -> sources.add(source(DEVICE, "Qdevice", device.votes(), device.cast(), proofs)));
+        if (status.device().isPresent() || device.isPresent()) {
+            sources.add(source(
+                    DEVICE,
+                    device.filter(state -> !state.isQDevice())
+                            .map(DeviceState::title)
+                            .orElse("Qdevice"),
+                    status.device().map(Device::votes).orElse(rules.deviceVotes()),
+                    castByDevice().isPresent(),
+                    proofs));
+        }
         for (var node : configuration.nodes()) {
             if (!members.contains(node.nodeId())) {
                 sources.add(source(node.nodeId(), node.name(), node.votes(), false, proofs));
@@ -218,7 +235,7 @@ record Reasoning(
                 ? failures
                 : Math.min(
                         failures,
-                        new Reasoning(status, configuration, rules, proofs, abstentions, Map.of())
+                        new Reasoning(status, configuration, rules, proofs, abstentions, Map.of(), device)
                                 .tolerated(survival, left));
     }
 
@@ -259,12 +276,29 @@ record Reasoning(
         } else if (!absent.isEmpty()) {
             remedies.add("start or connect enough of " + names(absent, ", ") + " to add " + missing + " more votes");
         }
-        // Nodes that are cut off by an address are probably running, and may be quorate.
-        if (present > 0 && missing > 0 && cutOff.isEmpty()) {
-            remedies.add("pvecm expected " + present
+        idleDevice().ifPresent(idle -> remedies.addAll(idle.remedies()));
+        // Nodes that are cut off by an address, or have the vote of the device, are probably running and may be
+        // quorate.
+        if (present > 0
+                && missing > 0
+                && cutOff.isEmpty()
+                && device.filter(DeviceState::elsewhere).isEmpty()) {
+            remedies.add(override(present, missing)
                     + ", only if the other nodes are powered off and stay off until they can reach this partition");
         }
         return remedies;
+    }
+
+    /** The votes of a device are always expected, so 'pvecm expected' helps only a partition that outweighs them. */
+    private String override(int present, int missing) {
+        if (castByDevice().isPresent() || present > rules.deviceVotes()) {
+            return "pvecm expected " + present;
+        }
+        int own = status.nodes().stream()
+                .filter(node -> node.nodeId() == status.localNodeId())
+                .mapToInt(QuorumStatus.Node::votes)
+                .sum();
+        return "corosync-quorumtool -v " + (own + Math.max(missing, rules.deviceVotes() + 1 - present));
     }
 
     private static String names(List<ResolvedNode> nodes, String separator) {

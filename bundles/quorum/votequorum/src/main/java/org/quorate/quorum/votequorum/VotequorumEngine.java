@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -65,6 +66,7 @@ public final class VotequorumEngine implements ServiceEngine, Quorum, DeviceVote
     private final ExpectedVotesFile file;
     private final QuorumListeners listeners;
     private final AbstentionLog abstentions = new AbstentionLog();
+    private final DeviceLease lease = new DeviceLease();
     private volatile VoteRules rules;
     private volatile ClusterMembers members;
     private volatile @Nullable EngineContext context;
@@ -157,7 +159,7 @@ public final class VotequorumEngine implements ServiceEngine, Quorum, DeviceVote
 
     @Override
     public QuorumStatus status() {
-        return listeners.status();
+        return lease.current(listeners.status());
     }
 
     @Override
@@ -183,15 +185,27 @@ public final class VotequorumEngine implements ServiceEngine, Quorum, DeviceVote
     }
 
     @Override
+    public boolean lease(RingId about, long deadlineNanos) throws InterruptedException {
+        return device(DeviceVote.FOR, Optional.of(about), OptionalLong.of(deadlineNanos));
+    }
+
+    @Override
     public void leave() {
         var attached = context;
         if (attached != null) {
-            attached.execute(() -> on(new VoteEvent.DeviceSaid(DeviceVote.ABSENT)));
+            attached.execute(() -> {
+                lease.withdraw();
+                on(new VoteEvent.DeviceSaid(DeviceVote.ABSENT));
+            });
         }
     }
 
-    /** Answers whether the ring thread has heard it; without a ring nobody counts. */
     private boolean device(DeviceVote vote, Optional<RingId> about) throws InterruptedException {
+        return device(vote, about, OptionalLong.empty());
+    }
+
+    /** Returns whether the ring thread has processed the vote; without a ring, there is no tally. */
+    private boolean device(DeviceVote vote, Optional<RingId> about, OptionalLong deadline) throws InterruptedException {
         var attached = context;
         if (attached == null) {
             return true;
@@ -199,7 +213,12 @@ public final class VotequorumEngine implements ServiceEngine, Quorum, DeviceVote
         var heard = new CountDownLatch(1);
         attached.execute(() -> {
             if (about.isEmpty() || about.get().equals(ring)) {
-                on(new VoteEvent.DeviceSaid(vote));
+                if (vote == DeviceVote.FOR) {
+                    lease.grant(deadline, attached, () -> on(new VoteEvent.DeviceSaid(DeviceVote.SILENT)));
+                } else {
+                    lease.withdraw();
+                }
+                on(new VoteEvent.DeviceSaid(vote == DeviceVote.FOR && lease.isExpired() ? DeviceVote.SILENT : vote));
             }
             heard.countDown();
         });

@@ -3,7 +3,7 @@ package org.quorate.quorum.votes;
 import java.util.Optional;
 
 /** The sums of {@code votequorum(5)}; nothing here remembers anything. */
-final class VoteArithmetic {
+public final class VoteArithmetic {
     /** Members up to which {@code two_node} is in force. */
     private static final int TWO_NODES = 2;
 
@@ -23,7 +23,7 @@ final class VoteArithmetic {
      * @param present votes that are counted
      * @param atLeast the quorum so far, or 0 where it may become less
      */
-    static int quorum(boolean twoNode, int voters, int highestExpected, int present, int atLeast) {
+    public static int quorum(boolean twoNode, int voters, int highestExpected, int present, int atLeast) {
         if (twoNode && voters <= TWO_NODES) {
             return 1;
         }
@@ -49,7 +49,7 @@ final class VoteArithmetic {
      * @param quorate whether they are enough now
      * @param quorum what would be needed
      */
-    static Optional<String> refusal(int expected, int present, boolean quorate, int quorum) {
+    public static Optional<String> refusal(int expected, int present, boolean quorate, int quorum) {
         if (expected < 1) {
             return Optional.of("expected votes " + expected + ": must be at least 1");
         }

@@ -35,7 +35,7 @@ class ContainmentTest {
         var memory = new CountMemory();
         engine = new VotequorumEngine(configuration, Nodes.home(directory));
         engine.addListener(memory);
-        explainer = new Explainer(configuration, memory);
+        explainer = new Explainer(configuration, memory, new DeviceReports());
         ring.attach(1, engine);
     }
 

@@ -63,7 +63,7 @@ class ExplainerTest {
             var memory = new CountMemory();
             engine.addListener(memory);
             engines.add(engine);
-            explainers.add(new Explainer(configuration, memory));
+            explainers.add(new Explainer(configuration, memory, new DeviceReports()));
         }
         int first = 1;
         for (var members : parts.get(1).substring("rings ".length()).split(", ")) {
@@ -109,7 +109,7 @@ class ExplainerTest {
         var configuration = Nodes.configuration(1, 2, "provider: corosync_votequorum");
         var engine = new VotequorumEngine(configuration, Nodes.home(folder));
         var memory = new CountMemory();
-        var explainer = new Explainer(configuration, memory);
+        var explainer = new Explainer(configuration, memory, new DeviceReports());
         engine.addAbstention(reason);
         engine.addListener(memory);
         explainer.addAbstention(reason);
@@ -152,7 +152,8 @@ class ExplainerTest {
         }
         engines.getFirst().addListener(memory);
         ring.form();
-        var explainer = new Explainer(Nodes.configuration(1, nodes, "provider: corosync_votequorum"), memory);
+        var explainer = new Explainer(
+                Nodes.configuration(1, nodes, "provider: corosync_votequorum"), memory, new DeviceReports());
         explainer.addImpairments(() -> full.stream().collect(Collectors.toMap(id -> id, _ -> "the disk is full")));
         var explanation = explainer.explain(without);
         engines.forEach(VotequorumEngine::close);
@@ -193,14 +194,17 @@ class ExplainerTest {
         var ring = new FakeRing();
         ring.attach(1, engine);
         ring.form();
-        var remedies = new Explainer(configuration, memory).explain(Set.of()).remedies();
+        var remedies = new Explainer(configuration, memory, new DeviceReports())
+                .explain(Set.of())
+                .remedies();
         engine.close();
         return remedies;
     }
 
     @Test
     void beforeAnythingIsCountedItSaysSo() throws Exception {
-        var explainer = new Explainer(Nodes.configuration(1, 3, "provider: corosync_votequorum"), new CountMemory());
+        var explainer = new Explainer(
+                Nodes.configuration(1, 3, "provider: corosync_votequorum"), new CountMemory(), new DeviceReports());
         var explanation = explainer.explain(Set.of());
         assertThat(explanation.quorate()).isFalse();
         assertThat(explanation.reason()).contains("no votes are counted yet");
@@ -209,7 +213,8 @@ class ExplainerTest {
 
     @Test
     void aNodeThatDoesNotExistIsNamed() throws Exception {
-        var explainer = new Explainer(Nodes.configuration(1, 3, "provider: corosync_votequorum"), new CountMemory());
+        var explainer = new Explainer(
+                Nodes.configuration(1, 3, "provider: corosync_votequorum"), new CountMemory(), new DeviceReports());
         assertThatThrownBy(() -> explainer.explain(Set.of(7)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("unknown node 7; the nodes are 1, 2, 3");

@@ -69,7 +69,7 @@ final class HaChecks {
     }
 
     boolean allServicesRun() {
-        return HaWorld.SERVICES.stream()
+        return world.services.stream()
                 .allMatch(service -> world.machines.stream()
                         .anyMatch(machine -> machine.services.get(service) == Machine.Extent.WHOLE));
     }

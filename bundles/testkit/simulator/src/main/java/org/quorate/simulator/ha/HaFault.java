@@ -34,5 +34,10 @@ public enum HaFault {
      */
     STAGGERED_RESTART,
     /** The quorum device may change sides while the rings stay the same. */
-    DEVICE_VOTE
+    DEVICE_VOTE,
+    /**
+     * The cluster also has guests. The operator migrates or stops one, or disarms HA for a while. One migration in six fails. A machine
+     * shuts down with any {@code shutdown_policy}.
+     */
+    GUESTS
 }

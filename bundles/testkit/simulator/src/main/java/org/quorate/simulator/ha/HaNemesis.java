@@ -43,7 +43,7 @@ final class HaNemesis {
     }
 
     private void schedule(HaFault fault, Chance chance) {
-        boolean frequent = fault == HaFault.OPERATOR || fault == HaFault.EXPECTED_VOTES;
+        boolean frequent = fault == HaFault.OPERATOR || fault == HaFault.GUESTS || fault == HaFault.EXPECTED_VOTES;
         after(chance.exponential(MEAN_INTERVAL_MILLIS / (frequent ? 4 : 1)), () -> {
             var own = new Chance(chance.next(), 0);
             var machine = world.machines.get(own.below(world.machines.size()));
@@ -99,6 +99,7 @@ final class HaNemesis {
                 yield operator.breakRules(machine);
             }
             case OPERATOR -> operator.act(machine, chance);
+            case GUESTS -> operator.actOnGuest(machine, chance);
             case EXPECTED_VOTES -> lowerExpectedVotes(machine);
             case SEPARATE -> !rescue && !isAnySeparated() && exit(machine, false, () -> separate(machine, chance));
             case STAGGERED_RESTART -> !rescue && !isAnySeparated() && restartAll(machine, chance);

@@ -5,18 +5,21 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.control.Ports;
 import org.quorate.simulator.world.Chance;
 
 /** The machines, the time and the pending events of one run. Times are milliseconds. Confined to one thread. */
 final class HaWorld {
-    static final List<String> SERVICES = List.of("sim:a", "sim:b", "sim:c");
+    static final List<String> GUESTS = List.of("vm:100", "vm:101");
+    private static final List<String> SERVICES = List.of("sim:a", "sim:b", "sim:c");
 
     /** The service that a strict rule keeps off the last node. */
     static final String RESTRICTED = "sim:a";
 
     final HaPlan plan;
+    final List<String> services;
     final Chance chance;
     final List<Machine> machines = new ArrayList<>();
     final Membership membership = new Membership(this);
@@ -41,10 +44,17 @@ final class HaWorld {
         this.plan = plan;
         this.chance = new Chance(plan.seed(), -2);
         int nodes = plan.layout().drawNodes(chance);
-        var files = Replica.initial(Operator.resources(), Operator.rules(nodes));
+        this.services =
+                hasGuests() ? Stream.concat(SERVICES.stream(), GUESTS.stream()).toList() : SERVICES;
+        var files = Replica.initial(Operator.resources(services), Operator.rules(nodes));
+        GUESTS.forEach(guest -> files.locations.put(guest, "n" + nodes));
         for (int id = 1; id <= nodes; id++) {
             machines.add(new Machine(this, id, files));
         }
+    }
+
+    boolean hasGuests() {
+        return plan.faults().contains(HaFault.GUESTS);
     }
 
     long now() {

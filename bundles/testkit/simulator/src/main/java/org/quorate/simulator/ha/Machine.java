@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.quorate.ha.control.Ports;
 
 /** A machine: its power, its disk, its watchdog, the services that really run on it, and the node's process. */
@@ -23,6 +25,9 @@ final class Machine implements Ports.WatchdogDevice {
     final int id;
     final String name;
     final Map<String, Extent> services = new TreeMap<>();
+
+    /** The guests for which a paused process awaits a migration. */
+    final Set<String> incoming = new TreeSet<>();
 
     Replica files;
     long lastRing;
@@ -88,6 +93,7 @@ final class Machine implements Ports.WatchdogDevice {
             on = false;
             feeding = 0;
             services.clear();
+            incoming.clear();
             endProcess();
         }
     }

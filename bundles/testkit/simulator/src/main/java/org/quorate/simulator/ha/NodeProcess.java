@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.quorate.ha.control.Controller;
+import org.quorate.ha.control.Departure;
 import org.quorate.ha.control.Partition;
 import org.quorate.ha.control.Ports;
 import org.quorate.ha.control.Settings;
@@ -49,10 +50,16 @@ final class NodeProcess implements Ports.Host {
         this.partition = world.membership.partition(machine);
         Optional<Ports.WatchdogDevice> watchdog =
                 world.plan.layout().hasWatchdogs() ? Optional.of(machine) : Optional.empty();
+        var agents = world.runtimes.apply(this);
         this.controller = new Controller(
                 new Place(machine.name, "boot" + machine.boot()),
                 SETTINGS,
-                new Ports(this, store, world.runtimes.apply(this), new SimulatedDevices(world, this), watchdog));
+                new Ports(
+                        this,
+                        store,
+                        world.hasGuests() ? new SimulatedGuests(world, this, agents) : agents,
+                        new SimulatedDevices(world, this),
+                        watchdog));
         after(TICK_MILLIS, this::tick);
     }
 
@@ -114,7 +121,10 @@ final class NodeProcess implements Ports.Host {
         }
         leaving = true;
         if (departs) {
-            controller.depart();
+            controller.shutDown(
+                    world.hasGuests()
+                            ? Departure.values()[world.chance.below(Departure.values().length)]
+                            : Departure.FAILOVER);
         }
         await(() -> !departs || controller.hasDeparted(), STOP_TICKS, () -> {
             polls = false;

@@ -1,9 +1,12 @@
 package org.quorate.simulator.ha;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.quorate.ha.DisarmMode;
 import org.quorate.ha.control.HaStore.TextFile;
 import org.quorate.ha.manager.Request;
 import org.quorate.simulator.world.Chance;
@@ -13,8 +16,8 @@ record Operator(HaWorld world) {
     private static final long STEP_MILLIS = 5000;
     private static final int RECOVERY_STEPS = 40;
 
-    static String resources() {
-        return HaWorld.SERVICES.stream()
+    static String resources(List<String> services) {
+        return services.stream()
                 .map(service -> section(service) + "\tstate started\n\tport 1\n")
                 .collect(Collectors.joining());
     }
@@ -70,7 +73,7 @@ record Operator(HaWorld world) {
 
     /** Performs one routine action, and returns whether it was accepted. */
     boolean act(Machine machine, Chance chance) {
-        var service = HaWorld.SERVICES.get(chance.below(HaWorld.SERVICES.size()));
+        var service = world.services.get(chance.below(world.services.size()));
         var node = world.machines.get(chance.below(world.machines.size())).name;
         return switch (chance.below(6)) {
             case 0, 1 -> ask(machine, new Request.Relocate(service, node));
@@ -83,6 +86,29 @@ record Operator(HaWorld world) {
                         machine, text -> text.replaceFirst(section(service) + ".*\n.*\n", section(service) + values));
             }
         };
+    }
+
+    /** Performs one action that concerns guests, and returns whether it was accepted. */
+    boolean actOnGuest(Machine machine, Chance chance) {
+        var guest = HaWorld.GUESTS.get(chance.below(HaWorld.GUESTS.size()));
+        var node = world.machines.get(chance.below(world.machines.size())).name;
+        return switch (chance.below(10)) {
+            case 0 -> {
+                world.after(chance.between(5000, 40_000), () -> ask(machine, new Request.Arming(Optional.empty())));
+                yield ask(machine, new Request.Arming(Optional.of(DisarmMode.values()[chance.below(2)])));
+            }
+            case 1 -> setState(machine, guest, "stopped") && ask(machine, new Request.Stop(guest, chance.below(2)));
+            case 2 -> setState(machine, guest, "ignored");
+            case 3, 4 -> setState(machine, guest, "started");
+            default -> ask(machine, new Request.Relocate(guest, node, true));
+        };
+    }
+
+    private boolean setState(Machine machine, String service, String state) {
+        world.note("  " + service + " state " + state);
+        return editResources(
+                machine,
+                text -> text.replaceFirst(section(service) + ".*\n", section(service) + "\tstate " + state + "\n"));
     }
 
     private boolean ask(Machine machine, Request request) {
@@ -105,10 +131,13 @@ record Operator(HaWorld world) {
                                 .noneMatch(
                                         member -> member.process().orElseThrow().isLeaving())));
         fixRules(first);
+        if (world.hasGuests()) {
+            ask(first, new Request.Arming(Optional.empty()));
+        }
         world.machines.forEach(machine -> ask(first, new Request.Maintenance(machine.name, false)));
-        editResources(first, _ -> resources().replace("started", "disabled"));
+        editResources(first, _ -> resources(world.services).replace("started", "disabled"));
         world.runFor(3 * STEP_MILLIS);
-        editResources(first, _ -> resources());
+        editResources(first, _ -> resources(world.services));
         for (; steps < RECOVERY_STEPS && !world.checks.allServicesRun(); steps++) {
             world.runFor(STEP_MILLIS);
         }

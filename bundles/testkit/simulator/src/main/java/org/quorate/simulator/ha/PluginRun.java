@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import org.quorate.simulator.plugin.PluginOutcome;
 import org.quorate.simulator.plugin.SimulatedDevice;
 import org.quorate.simulator.plugin.SimulatedMachine;
@@ -35,6 +36,8 @@ public final class PluginRun {
     /** Runs one seed. */
     public static PluginOutcome run(Subject subject, Timeouts timeouts, long seed) throws InterruptedException {
         var plan = HaPlan.of(seed, SECONDS);
+        plan = plan.with(
+                plan.faults().stream().filter(fault -> fault != HaFault.GUESTS).collect(Collectors.toSet()));
         if (subject instanceof Agent && plan.layout().hasWatchdogs()) {
             plan = plan.with(plan.layout().hasQuorumDevice() ? Layout.QDEVICE : Layout.MAJORITY);
         }

@@ -25,6 +25,7 @@ final class Replica {
     String master = "";
     final Map<String, Status> nodes = new TreeMap<>();
     final Map<String, List<Claim>> claims = new TreeMap<>();
+    final Map<String, String> locations = new TreeMap<>();
     final Map<String, Proof> proofs = new TreeMap<>();
     final Map<String, Request> requests = new LinkedHashMap<>();
 
@@ -51,6 +52,7 @@ final class Replica {
         next.master = master;
         next.nodes.putAll(nodes);
         next.claims.putAll(claims);
+        next.locations.putAll(locations);
         next.proofs.putAll(proofs);
         next.requests.putAll(requests);
         change.accept(next);

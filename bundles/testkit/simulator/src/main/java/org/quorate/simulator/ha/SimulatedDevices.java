@@ -11,6 +11,8 @@ import org.quorate.ha.control.Ports;
 
 /** The fencing service of one process. */
 record SimulatedDevices(HaWorld world, NodeProcess process) implements Ports.Devices {
+    private static final String BY_WATCHDOG = "by its watchdog";
+
     @Override
     public void begin(String node, boolean reboot, Consumer<String> done) {
         var victim = world.machine(node);
@@ -39,7 +41,7 @@ record SimulatedDevices(HaWorld world, NodeProcess process) implements Ports.Dev
     @Override
     public void selfFenced(String node, long version) {
         if (refusal(world.machine(node)).isEmpty()) {
-            prove(world.machine(node), version, "by its watchdog");
+            prove(world.machine(node), version, BY_WATCHDOG);
         }
     }
 
@@ -60,7 +62,7 @@ record SimulatedDevices(HaWorld world, NodeProcess process) implements Ports.Dev
     }
 
     void prove(Machine victim, long version, String how) {
-        var proof = new Ports.Proof(process.machine.name, version);
+        var proof = new Ports.Proof(process.machine.name, version, how.equals(BY_WATCHDOG));
         if (NodeProcess.attempt(() -> process.store.change(files -> files.proofs.put(victim.name, proof)))) {
             world.note(process.machine + " records that " + victim + " is fenced, " + how);
         }

@@ -57,6 +57,10 @@ final class SimulatedStore implements HaStore {
         return view.version;
     }
 
+    Optional<String> location(String guest) {
+        return Optional.ofNullable(view.locations.get(guest));
+    }
+
     Optional<Proof> proof(String node) {
         return Optional.ofNullable(view.proofs.get(node));
     }

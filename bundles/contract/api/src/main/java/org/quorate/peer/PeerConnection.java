@@ -1,0 +1,34 @@
+package org.quorate.peer;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.time.Duration;
+import org.osgi.annotation.versioning.ProviderType;
+
+/** A byte stream to another node. One thread may read while another writes. {@link #close} aborts both, from any thread. */
+@ProviderType
+public interface PeerConnection extends Closeable {
+    /** Returns the authenticated name of the other node. */
+    String node();
+
+    /** Returns this node's address on the connection. */
+    InetAddress localAddress();
+
+    /** Returns the other node's address on the connection. */
+    InetAddress remoteAddress();
+
+    /** Returns the unbuffered stream from the other node. */
+    InputStream input();
+
+    /** Returns the unbuffered stream to the other node. */
+    OutputStream output();
+
+    /**
+     * Sets how long one read or write may block before it fails with a {@link java.net.SocketTimeoutException}, which closes the
+     * connection after a write. The default is 60 seconds; zero means no limit.
+     */
+    void timeout(Duration timeout) throws IOException;
+}

@@ -1,0 +1,34 @@
+package org.quorate.storage;
+
+import java.util.List;
+import java.util.function.Predicate;
+import org.osgi.annotation.versioning.ProviderType;
+
+/**
+ * Serves the operator's requests for the storage in {@code storage.cfg} on this node; guests use {@link Volumes}. The caller must have
+ * authorized each operation. An OSGi service; thread safe.
+ */
+@ProviderType
+public interface Storages {
+    /**
+     * Measures storages in parallel, in the order of {@code storage.cfg}. A storage that does not respond within 3 seconds has a problem.
+     *
+     * @param selected accepts the IDs of the storages to measure
+     * @param mount whether to mount network storage that is not mounted yet; the timeout is then 20 seconds
+     * @throws StorageException if {@code storage.cfg} cannot be read
+     */
+    List<StorageStatus> status(Predicate<String> selected, boolean mount) throws StorageException, InterruptedException;
+
+    /**
+     * Lists the volumes of a storage, ordered by ID. Mounts the storage if necessary.
+     *
+     * @throws StorageException if the storage is not active
+     */
+    List<ListedVolume> content(String storage) throws StorageException, InterruptedException;
+
+    /** Throws unless a volume exists and the configuration of no guest refers to it. Needs quorum. */
+    void requireUnused(String volume) throws StorageException, InterruptedException;
+
+    /** Performs the check of {@link #requireUnused}, and deletes the volume and its data. */
+    void freeUnused(String volume) throws StorageException, InterruptedException;
+}

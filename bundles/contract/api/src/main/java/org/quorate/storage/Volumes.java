@@ -1,0 +1,47 @@
+package org.quorate.storage;
+
+import java.util.List;
+import java.util.Optional;
+import org.osgi.annotation.versioning.ProviderType;
+
+/**
+ * Manages the volumes of the storage in {@code storage.cfg} on this node. The caller must have authorized each operation. An OSGi
+ * service; thread safe. Methods mount a storage if necessary, and may block on it.
+ */
+@ProviderType
+public interface Volumes {
+    /** Lists the volumes of a storage. */
+    List<Volume> list(String storage) throws StorageException, InterruptedException;
+
+    /**
+     * Describes a volume without activating it.
+     *
+     * @param volume a volume ID, or the absolute path of a host file, directory or block device
+     * @return empty if the storage is available and has no such volume
+     */
+    Optional<Volume> find(String volume) throws StorageException, InterruptedException;
+
+    /**
+     * Creates an empty volume that reads as zeros. Nothing remains if this fails.
+     *
+     * @param name the name after the colon, such as {@code 100/vm-100-disk-0.raw}; if empty, the guest's first free name is used
+     * @param format if empty, the format that the name implies, or else the default of the storage
+     * @throws StorageException also if the name exists
+     */
+    Volume allocate(String storage, long guest, Optional<String> name, Optional<String> format, long bytes)
+            throws StorageException, InterruptedException;
+
+    /**
+     * Makes a volume available at its path. Does nothing if it is active.
+     *
+     * @param volume as for {@link #find}
+     * @throws StorageException also if the volume does not exist
+     */
+    Volume activate(String volume) throws StorageException, InterruptedException;
+
+    /** Releases a volume that this node no longer uses. Does nothing if it is inactive. */
+    void deactivate(String volume) throws StorageException, InterruptedException;
+
+    /** Deletes a volume and its data. Does nothing if it does not exist. Refuses a host path. */
+    void free(String volume) throws StorageException, InterruptedException;
+}

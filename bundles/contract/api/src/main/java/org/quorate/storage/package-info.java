@@ -1,0 +1,9 @@
+/** Storage and its volumes, as one node sees them. See {@link org.quorate.storage.Volumes}. */
+@Export
+@Version("1.0.0")
+@NullMarked
+package org.quorate.storage;
+
+import org.jspecify.annotations.NullMarked;
+import org.osgi.annotation.bundle.Export;
+import org.osgi.annotation.versioning.Version;

@@ -1,0 +1,21 @@
+package org.quorate.spi.guest;
+
+import java.io.Closeable;
+import java.io.IOException;
+import org.osgi.annotation.versioning.ConsumerType;
+
+/** The content of a disk as a guest sees it, whatever the format of its volume. Offsets and lengths are in bytes. Not thread safe. */
+@ConsumerType
+public interface DiskImage extends Closeable {
+    /** Returns the size of the disk. */
+    long size();
+
+    /** Reads a range of at most 4 MiB. */
+    byte[] read(long offset, int length) throws IOException;
+
+    /** Writes at most 4 MiB. Data that consists of zeros may become a hole. */
+    void write(long offset, byte[] data) throws IOException;
+
+    /** Returns when all writes are durable. */
+    void flush() throws IOException;
+}

@@ -1,0 +1,85 @@
+package org.quorate.spi.guest;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.osgi.annotation.versioning.ConsumerType;
+import org.quorate.guest.GuestActivity;
+import org.quorate.guest.GuestConsole;
+import org.quorate.guest.GuestException;
+import org.quorate.guest.GuestSpec;
+
+/**
+ * Runs one type of guest on this machine, and is unaware of the cluster. Guests outlive the node's process, and a new instance of the
+ * runtime must find them.
+ *
+ * <p>Implementations must be thread safe. Calls that change one guest are serialized; {@link #running} and {@link #activity} may overlap with
+ * them. The values of a configuration are untrusted text, and must never become options or shell syntax.
+ */
+@ConsumerType
+public interface GuestRuntime {
+    /** Service property that names the type of guest: {@code qemu} or {@code lxc}. The runtime with the highest ranking is used. */
+    String TYPE = "guest.type";
+
+    /** Returns why this machine cannot run such guests, with the remedy; empty if it can. */
+    Optional<String> unavailable();
+
+    /**
+     * Checks settings without I/O and regardless of the machine. Keys that do not affect the running guest, such as {@code tags}, are accepted.
+     *
+     * @param guest may have no volumes
+     * @return for each key with an invalid or unsupported value, the problem and the remedy
+     */
+    Map<String, String> check(GuestSpec guest);
+
+    /** Returns the IDs of the guests that have a process on this node. */
+    Set<Long> running() throws GuestException, InterruptedException;
+
+    /** Returns the state of a guest's process; empty if there is none. Must return within five seconds. */
+    Optional<GuestActivity> activity(long id) throws GuestException, InterruptedException;
+
+    /**
+     * Initializes a newly allocated volume, for example with a file system or firmware variables. The default leaves it empty.
+     *
+     * @param guest its volumes include the new one
+     * @param key the setting that names the new volume
+     */
+    default void initialize(GuestSpec guest, String key, Consumer<String> log)
+            throws GuestException, InterruptedException {}
+
+    /** Unpacks an archive of an operating system into the initialized volumes of a new guest. */
+    default void install(GuestSpec guest, Path template, Consumer<String> log)
+            throws GuestException, InterruptedException {
+        throw new GuestException(
+                GuestException.Kind.UNSUPPORTED,
+                "guest " + guest.id() + ": this type of guest cannot be created from a template");
+    }
+
+    /** Starts a stopped guest and returns once it runs. Nothing remains if this fails. */
+    void start(GuestSpec guest, Consumer<String> log) throws GuestException, InterruptedException;
+
+    /** Asks the guest's operating system to shut down, and returns whether the guest stopped within the timeout. */
+    boolean shutdown(long id, Duration timeout) throws GuestException, InterruptedException;
+
+    /** Stops the guest at once, and returns when it has no process. Also removes what a guest that stopped by itself left behind. */
+    void stop(long id) throws GuestException, InterruptedException;
+
+    /** Pauses a running guest, or lets a paused one continue. */
+    default void pause(long id, boolean paused) throws GuestException, InterruptedException {
+        throw new GuestException(
+                GuestException.Kind.UNSUPPORTED, "guest " + id + ": this type of guest cannot be suspended");
+    }
+
+    /** Resets a running guest without a shutdown. */
+    default void reset(long id) throws GuestException, InterruptedException {
+        throw new GuestException(
+                GuestException.Kind.UNSUPPORTED, "guest " + id + ": this type of guest cannot be reset; use reboot");
+    }
+
+    /** Returns how to reach a running guest. The parameters are those of {@link org.quorate.guest.Guests#console}. */
+    GuestConsole console(long id, String kind, List<String> arguments) throws GuestException, InterruptedException;
+}

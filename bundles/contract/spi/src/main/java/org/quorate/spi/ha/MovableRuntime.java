@@ -1,0 +1,48 @@
+package org.quorate.spi.ha;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import org.osgi.annotation.versioning.ConsumerType;
+
+/**
+ * Runs resources that have a location of their own, such as virtual machines. HA starts such a resource only at its location, moves it
+ * through this interface, and leaves it running when it is removed from HA. Register the service as a {@link ResourceRuntime}.
+ *
+ * <p>The location must be stored in the cluster file system and change in one step. HA caches the results of {@link #locations} and
+ * {@link #recoveryObstacle} until a file changes. Both must return within five seconds. All other calls must end soon when interrupted.
+ */
+@ConsumerType
+public interface MovableRuntime extends ResourceRuntime {
+    /** Returns the node of every resource of this type that exists, by the name of the resource. */
+    Map<String, String> locations();
+
+    /** Returns why a node could not run a resource after the failure of its present node; empty if it could. */
+    default Optional<String> recoveryObstacle(String name, String node) {
+        return Optional.empty();
+    }
+
+    /**
+     * Moves a resource of this node to the target. After a failure, {@link #locations} must show which node has it.
+     *
+     * @param live whether the resource should keep running; if it does not, HA starts it on the target
+     * @return why the move failed; empty if it succeeded
+     */
+    Optional<String> move(String name, String target, boolean live, Duration timeout) throws InterruptedException;
+
+    /**
+     * Changes the location of a resource from the source to this node, and removes what would prevent a start. The source is fenced,
+     * or has stopped the resource. Must succeed if the location is already this node, and fail if it is a third one.
+     *
+     * @return why the recovery failed; empty if it succeeded
+     */
+    Optional<String> recover(String name, String source, Duration timeout) throws InterruptedException;
+
+    /**
+     * Stops a resource on this node, whatever its location is. HA calls this instead of {@link #stop}.
+     *
+     * @param grace how long the resource may take to shut down before it is stopped by force; zero stops it at once
+     * @param timeout for the whole call, including the grace period
+     */
+    ResourceAnswer shutdown(String name, Duration grace, Duration timeout) throws InterruptedException;
+}

@@ -1,0 +1,91 @@
+package org.quorate.rest.resource;
+
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+import org.osgi.service.component.annotations.ReferencePolicyOption;
+import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
+import org.quorate.quorum.qdisk.QuorumDisk;
+import org.quorate.rest.response.Inline;
+import org.quorate.rest.response.JsonName;
+import org.quorate.rest.response.Reply;
+import org.quorate.spi.rest.Allowed;
+
+/** {@code /cluster/config/qdisk}: the quorum disk, as the node that receives the request last read it. */
+@Component(service = QuorumDiskResource.class)
+@JakartarsResource
+@Path("cluster/config/qdisk")
+public final class QuorumDiskResource {
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable QuorumDisk service;
+
+    /** An empty object if the node uses no quorum disk. */
+    public record DiskStatus(@Inline Optional<Disk> disk) implements Reply {}
+
+    /** The disk and its vote. */
+    public record Disk(
+            String device,
+            boolean voting,
+            List<String> holder,
+            String state,
+            String reason,
+            Optional<String> remedy,
+            Optional<String> refused,
+            List<DiskSlot> slots)
+            implements Reply {}
+
+    /** The heartbeat of one node. */
+    public record DiskSlot(
+            int slot,
+            long nodeid,
+            String node,
+            String state,
+            boolean verified,
+            @JsonName("silent_ms") long silentMillis,
+            Optional<String> heuristics,
+            List<String> partition,
+            Optional<String> problem)
+            implements Reply {}
+
+    /** Returns the slots of the quorum disk, the holder of its vote, and the reason. */
+    @GET
+    @Allowed("Sys.Audit")
+    public DiskStatus quorumDisk() {
+        return new DiskStatus(
+                Optional.ofNullable(service).flatMap(QuorumDisk::disk).map(QuorumDiskResource::disk));
+    }
+
+    private static Disk disk(QuorumDisk.Status status) {
+        return new Disk(
+                status.device(),
+                status.voting(),
+                status.holder(),
+                status.state(),
+                status.reason(),
+                status.remedy(),
+                status.refused(),
+                status.slots().stream().map(QuorumDiskResource::slot).toList());
+    }
+
+    private static DiskSlot slot(QuorumDisk.Slot slot) {
+        return new DiskSlot(
+                slot.number(),
+                Integer.toUnsignedLong(slot.nodeId()),
+                slot.node(),
+                slot.state(),
+                slot.verified(),
+                slot.silentMillis(),
+                slot.heuristics(),
+                slot.partition(),
+                slot.problem());
+    }
+}

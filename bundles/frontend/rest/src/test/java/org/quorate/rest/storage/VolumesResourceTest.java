@@ -1,0 +1,63 @@
+package org.quorate.rest.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import jakarta.ws.rs.core.SecurityContext;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.quorate.access.Caller;
+import org.quorate.rest.response.ApiException;
+import org.quorate.storage.Storages;
+import org.quorate.storage.Volumes;
+import org.quorate.tasks.Tasks;
+import org.quorate.tree.ClusterTree;
+
+class VolumesResourceTest {
+    private static final String SPACE = "Datastore.AllocateSpace /storage/local";
+    private static final String ALLOCATE = "Datastore.Allocate /storage/local";
+
+    private final List<String> calls = new ArrayList<>();
+    private final VolumesResource resource = new VolumesResource(
+            fake(Volumes.class, (_, _, _) -> null),
+            fake(Storages.class, (_, method, arguments) -> calls.add(method.getName() + " " + arguments[0])),
+            fake(Tasks.class, (_, _, arguments) -> {
+                ((Tasks.Work) arguments[3]).run(_ -> {});
+                return "UPID";
+            }),
+            fake(ClusterTree.class, (_, method, _) -> method.getName().equals("has") ? (Object) true : new byte[0]));
+
+    private static <T> T fake(Class<T> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    private void delete(String volume, String... privileges) throws Exception {
+        var caller = fake(Caller.class, (_, method, arguments) -> switch (method.getName()) {
+            case "may" -> List.of(privileges).contains(arguments[0] + " " + arguments[1]);
+            case "isRoot" -> false;
+            default -> "ann@pve";
+        });
+        resource.delete("n1", "local", volume, fake(SecurityContext.class, (_, _, _) -> caller));
+    }
+
+    @Test
+    void aPrivilegeOnOneStorageDoesNotApplyToAnother() throws Exception {
+        assertThatThrownBy(() -> delete("other:iso/a.iso", ALLOCATE)).isInstanceOf(ApiException.class);
+        delete("iso/a.iso", ALLOCATE);
+        assertThat(calls).containsExactly("requireUnused local:iso/a.iso", "freeUnused local:iso/a.iso");
+    }
+
+    @Test
+    void theBackupPrivilegeCoversOnlyBackupsOfThatGuest() throws Exception {
+        for (var volume : List.of("100/vm-100-disk-0.raw", "backup/vzdump-qemu-101-a.vma")) {
+            assertThatThrownBy(() -> delete(volume, SPACE, "VM.Backup /vms/100"))
+                    .hasMessageContaining("Datastore.Allocate");
+        }
+        assertThat(calls).isEmpty();
+        delete("backup/vzdump-qemu-100-a.vma", SPACE, "VM.Backup /vms/100");
+        assertThat(calls).endsWith("freeUnused local:backup/vzdump-qemu-100-a.vma");
+    }
+}

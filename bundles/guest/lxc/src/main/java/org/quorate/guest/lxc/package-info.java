@@ -1,0 +1,5 @@
+/** Runs containers with LXC. */
+@NullMarked
+package org.quorate.guest.lxc;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,51 @@
+package org.quorate.guest.lxc;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TreeError;
+import org.quorate.tree.TreeException;
+
+class GuestFirewallTest {
+    @Test
+    void onlyAContainerThatReliesOnTheFirewallIsRefusedWithoutTheBundle() throws Exception {
+        var open = NetworkDevice.parse(0, "name=eth0,bridge=vmbr0");
+        var both = List.of(open, NetworkDevice.parse(1, "name=eth1,bridge=vmbr0,firewall=1"));
+        var tree = enabledBy(Set.of("firewall/cluster.fw", "firewall/100.fw"));
+        var ports = GuestFirewall.ports(100, both);
+
+        new GuestFirewall(null, tree).attach(100, GuestFirewall.ports(100, List.of(open)));
+        new GuestFirewall(null, tree).attach(101, ports);
+        new GuestFirewall(null, enabledBy(Set.of("firewall/100.fw"))).attach(100, ports);
+        assertThatThrownBy(() -> new GuestFirewall(null, tree).attach(100, ports))
+                .hasMessageContainingAll("net1 has firewall=1", "firewall/100.fw", "org.quorate.firewall");
+        assertThatThrownBy(() -> new GuestFirewall(null, null).attach(100, ports))
+                .hasMessageContaining("cluster file system is not available");
+    }
+
+    @Test
+    void aFilteredDeviceHasAKnownMacAndItsStaticAddresses() throws Exception {
+        var device = NetworkDevice.parse(31, "name=eth0,bridge=vmbr0,firewall=1,ip=192.0.2.10/24,ip6=auto");
+
+        var port = GuestFirewall.ports(999_999_999, List.of(device)).getFirst();
+
+        assertThat(port.mac()).isEqualTo("02:3b:9a:c9:ff:1f");
+        assertThat(port.addresses()).containsExactly("192.0.2.10");
+    }
+
+    private ClusterTree enabledBy(Set<String> files) {
+        return (ClusterTree) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {ClusterTree.class}, (_, _, arguments) -> {
+                    if (!files.contains(arguments[0])) {
+                        throw new TreeException(TreeError.ENOENT, "no such entry");
+                    }
+                    return "[OPTIONS]\nenable: 1\n".getBytes(UTF_8);
+                });
+    }
+}

@@ -1,0 +1,80 @@
+package org.quorate.guest.ha;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.quorate.ha.HighAvailability;
+import org.quorate.health.Finding;
+import org.quorate.health.Severity;
+import org.quorate.inventory.ClusterNode;
+import org.quorate.inventory.NodeDirectory;
+import org.quorate.pve.formats.GuestType;
+import org.quorate.spi.health.HealthCheck;
+import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TreeException;
+
+/** Warns of HA guests that could not be recovered, because no other node reaches their disks. */
+@Component(property = HealthCheck.NAME + "=ha-storage")
+public final class RecoveryCheck implements HealthCheck {
+    private static final Set<String> NEVER_RECOVERED = Set.of("disabled", "ignored");
+
+    private final ClusterTree tree;
+    private final NodeDirectory nodes;
+    private final HighAvailability ha;
+
+    /** Creates the check. */
+    @Activate
+    public RecoveryCheck(@Reference ClusterTree tree, @Reference NodeDirectory nodes, @Reference HighAvailability ha) {
+        this.tree = tree;
+        this.nodes = nodes;
+        this.ha = ha;
+    }
+
+    @Override
+    public List<Finding> check() {
+        var services = ha.configuration();
+        var findings = new ArrayList<Finding>();
+        if (services.isEmpty()) {
+            return findings;
+        }
+        var names = nodes.nodes().stream().map(ClusterNode::name).sorted().toList();
+        for (var type : GuestType.values()) {
+            var files = new GuestFiles(type, tree);
+            files.locations().forEach((vmid, node) -> {
+                long id = Long.parseLong(vmid);
+                var keys = services.get(type.haId(id));
+                if (keys != null && !NEVER_RECOVERED.contains(keys.getOrDefault("state", ""))) {
+                    try {
+                        finding(files.disks(id, node), node, names).ifPresent(findings::add);
+                    } catch (TreeException _) {
+                        // The guest has just moved or been destroyed.
+                    }
+                }
+            });
+        }
+        return findings;
+    }
+
+    /** Returns a warning if the cluster has other nodes than the guest's, and none of them reaches its disks. */
+    static Optional<Finding> finding(DiskAccess disks, String node, List<String> nodes) {
+        var obstacles = nodes.stream()
+                .filter(other -> !other.equals(node))
+                .map(disks::obstacle)
+                .toList();
+        if (obstacles.isEmpty() || obstacles.contains(Optional.<String>empty())) {
+            return Optional.empty();
+        }
+        var type = disks.guest().type();
+        var reasons = obstacles.stream().flatMap(Optional::stream).distinct().collect(Collectors.joining("; "));
+        var replication = ", or replicate them with 'pvesr create-local-job " + disks.id() + "-0 NODE'";
+        return Optional.of(Finding.ofCluster(
+                Severity.WARNING,
+                "service " + type.haId(disks.id()) + " cannot be recovered on any other node: " + reasons,
+                "put its volumes on shared storage" + (type == GuestType.QEMU ? replication : "")));
+    }
+}

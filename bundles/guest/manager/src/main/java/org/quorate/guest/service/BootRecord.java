@@ -1,0 +1,87 @@
+package org.quorate.guest.service;
+
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Remembers how far the cold start of this boot has come. The file has the boot ID, then a line for each guest that needs no start any
+ * more, and finally {@code done}. Thread safe.
+ */
+final class BootRecord {
+    private static final Logger LOG = System.getLogger(BootRecord.class.getName());
+    private static final String DONE = "done";
+
+    private final Path file;
+    private final Path bootId;
+    private final List<String> lines = new ArrayList<>();
+
+    BootRecord(Path file, Path bootId) {
+        this.file = file;
+        this.bootId = bootId;
+    }
+
+    /** Returns whether the cold start of this boot has not finished. */
+    synchronized boolean isDue() {
+        if (lines.isEmpty()) {
+            load();
+        }
+        return !lines.contains(DONE);
+    }
+
+    private void load() {
+        try {
+            var boot = Files.readString(bootId).strip();
+            // Without a record, the node was installed or upgraded while the machine was running, and a stopped guest
+            // is meant to be stopped.
+            var stored = Files.exists(file) ? Files.readAllLines(file) : List.of(boot, DONE);
+            lines.addAll(stored.indexOf(boot) == 0 ? stored : List.of(boot));
+            save();
+        } catch (IOException e) {
+            LOG.log(Level.WARNING, "onboot guests are not started, because {0} cannot be used: {1}", file, e);
+            lines.add(DONE);
+        }
+    }
+
+    synchronized boolean isSettled(long id) {
+        return !isDue() || lines.contains(Long.toString(id));
+    }
+
+    /** Excludes a guest from the rest of the cold start. */
+    synchronized void settle(long id) {
+        if (!isSettled(id)) {
+            append(Long.toString(id));
+        }
+    }
+
+    synchronized void finish() {
+        if (isDue()) {
+            append(DONE);
+        }
+    }
+
+    private void append(String line) {
+        lines.add(line);
+        try {
+            save();
+        } catch (IOException e) {
+            LOG.log(
+                    Level.WARNING,
+                    "cannot write {0}, so a restart of the node may start onboot guests again: {1}",
+                    file,
+                    e);
+        }
+    }
+
+    private void save() throws IOException {
+        Files.createDirectories(Objects.requireNonNull(file.getParent()));
+        var temporary = Files.write(file.resolveSibling(file.getFileName() + ".tmp"), lines);
+        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+}

@@ -1,0 +1,111 @@
+package org.quorate.guest.service;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.quorate.access.UserConfig;
+import org.quorate.guest.GuestException;
+import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TreeException;
+
+/** Starts the {@code onboot} guests once per boot of the machine, as soon as the node is quorate. */
+record ColdStart(GuestHost host, BulkRequests bulk) {
+    private static final Logger LOG = System.getLogger(ColdStart.class.getName());
+    private static final Duration POLL = Duration.ofSeconds(1);
+    private static final int MAX_PLUGIN_POLLS = 60;
+    private static final Pattern DELAY = Pattern.compile("(?m)^startall-onboot-delay:[ \\t]*([0-9]{1,6})\\s*$");
+
+    /** Blocks until the task has been started or is not needed. If the node stops first, its next run continues. */
+    void run() {
+        var boot = bulk.boot();
+        try {
+            if (boot.isDue() && host.proxmox().startsGuests()) {
+                LOG.log(Level.INFO, "onboot guests are left to Proxmox VE's pve-guests.service");
+                boot.finish();
+            }
+            if (!boot.isDue()) {
+                return;
+            }
+            awaitQuorum();
+            if (bulk.startable(false, id -> !boot.isSettled(id), _ -> {}).isEmpty()) {
+                boot.finish();
+            } else {
+                bulk.tasks().run(BulkRequests.START_ALL, "", UserConfig.ROOT, this::startGuests);
+            }
+        } catch (GuestException e) {
+            LOG.log(Level.ERROR, "onboot guests are not started: {0}", e.getMessage());
+        } catch (InterruptedException _) {
+            // the bundle is stopping
+        }
+    }
+
+    private void startGuests(Consumer<String> log) throws GuestException, InterruptedException {
+        var boot = bulk.boot();
+        var delay = DELAY.matcher(
+                new String(host.files().bytes("nodes/" + host.files().node() + "/config"), UTF_8));
+        if (delay.find()) {
+            log.accept("waiting " + delay.group(1) + " s (startall-onboot-delay)");
+            bulk.pause().sleep(Duration.ofSeconds(Long.parseLong(delay.group(1))));
+        }
+        var guests = bulk.startable(false, id -> !boot.isSettled(id), log);
+        for (int poll = 0; poll < MAX_PLUGIN_POLLS && !hasPlugins(guests); poll++) {
+            bulk.pause().sleep(POLL);
+        }
+        try {
+            bulk.start(guests, log, (guest, _) -> start(guest, log));
+        } catch (GuestException e) {
+            // A node that stops loses these services first. Its next run starts the remaining guests.
+            if (hasPlugins(guests)) {
+                boot.finish();
+            }
+            throw e;
+        }
+        boot.finish();
+    }
+
+    /** The bundles of the runtimes and of storage may start after this one. */
+    private boolean hasPlugins(List<GuestFile> guests) {
+        return host.storage().get().isPresent()
+                && guests.stream()
+                        .allMatch(file ->
+                                host.runtimes().apply(file.guest().type()).isPresent());
+    }
+
+    private void start(GuestId guest, Consumer<String> log) throws GuestException, InterruptedException {
+        awaitQuorum();
+        try (var reserved = host.reserve(guest, "start", GuestHost.BUSY_TIMEOUT)) {
+            if (bulk.boot().isSettled(guest.id()) || bulk.memberships().isHaManaged(guest)) {
+                log.accept("skipping " + guest + ", which has been stopped or added to HA in the meantime");
+                return;
+            }
+            if ("backup".equals(reserved.settings().get("lock"))) {
+                log.accept(guest + ": removing the lock of a backup that the reboot ended");
+                reserved.update(Map.of("lock", ""));
+            }
+            reserved.start(line -> log.accept(guest + ": " + line));
+            bulk.boot().settle(guest.id());
+        }
+    }
+
+    /** Waits until the node is quorate and has caught up, so that guests that have moved are no longer listed here. */
+    private void awaitQuorum() throws InterruptedException {
+        var tree = host.files().tree();
+        while (true) {
+            try {
+                if (tree.status().quorate()) {
+                    ClusterTree.await(tree.sync());
+                    return;
+                }
+            } catch (TreeException _) {
+                // the membership is changing
+            }
+            bulk.pause().sleep(POLL);
+        }
+    }
+}

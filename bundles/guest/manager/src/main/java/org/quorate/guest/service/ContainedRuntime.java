@@ -1,0 +1,97 @@
+package org.quorate.guest.service;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.quorate.containment.PluginCalls;
+import org.quorate.containment.PluginFaultException;
+import org.quorate.guest.GuestActivity;
+import org.quorate.guest.GuestConsole;
+import org.quorate.guest.GuestException;
+import org.quorate.guest.GuestException.Kind;
+import org.quorate.guest.GuestSpec;
+import org.quorate.spi.guest.GuestRuntime;
+
+/** Calls a runtime with a deadline for each method, and reports the plugin's faults as failures of the operation. */
+record ContainedRuntime(GuestRuntime plugin) {
+    private static final Duration QUERY = Duration.ofSeconds(15);
+    private static final Duration CHANGE = Duration.ofMinutes(2);
+    private static final Duration START = Duration.ofMinutes(15);
+    private static final Duration COPY = Duration.ofHours(2);
+
+    Optional<String> unavailable() throws GuestException, InterruptedException {
+        return call("unavailable", QUERY, plugin::unavailable);
+    }
+
+    Map<String, String> check(GuestSpec guest) throws GuestException, InterruptedException {
+        return call("check", QUERY, () -> new TreeMap<>(plugin.check(guest)));
+    }
+
+    Set<Long> running() throws GuestException, InterruptedException {
+        return call("running", QUERY, () -> Set.copyOf(plugin.running()));
+    }
+
+    Optional<GuestActivity> activity(long id) throws GuestException, InterruptedException {
+        return call("activity", QUERY, () -> plugin.activity(id));
+    }
+
+    void initialize(GuestSpec guest, String key, Consumer<String> log) throws GuestException, InterruptedException {
+        run("initialize", COPY, () -> plugin.initialize(guest, key, log));
+    }
+
+    void install(GuestSpec guest, Path template, Consumer<String> log) throws GuestException, InterruptedException {
+        run("install", COPY, () -> plugin.install(guest, template, log));
+    }
+
+    void start(GuestSpec guest, Consumer<String> log) throws GuestException, InterruptedException {
+        run("start", START, () -> plugin.start(guest, log));
+    }
+
+    boolean shutdown(long id, Duration timeout) throws GuestException, InterruptedException {
+        return call("shutdown", timeout.plus(CHANGE), () -> plugin.shutdown(id, timeout));
+    }
+
+    void stop(long id) throws GuestException, InterruptedException {
+        run("stop", CHANGE, () -> plugin.stop(id));
+    }
+
+    void pause(long id, boolean paused) throws GuestException, InterruptedException {
+        run("pause", CHANGE, () -> plugin.pause(id, paused));
+    }
+
+    void reset(long id) throws GuestException, InterruptedException {
+        run("reset", CHANGE, () -> plugin.reset(id));
+    }
+
+    GuestConsole console(long id, String kind, List<String> arguments) throws GuestException, InterruptedException {
+        return call("console", QUERY, () -> plugin.console(id, kind, arguments));
+    }
+
+    private void run(String method, Duration timeout, PluginCalls.Action action)
+            throws GuestException, InterruptedException {
+        call(method, timeout, () -> {
+            action.run();
+            return true;
+        });
+    }
+
+    private <T> T call(String method, Duration timeout, PluginCalls.Call<T> call)
+            throws GuestException, InterruptedException {
+        try {
+            return PluginCalls.call(plugin, "GuestRuntime." + method, timeout, GuestException.class, () -> {
+                try {
+                    return call.call();
+                } catch (InterruptedException e) {
+                    throw new GuestException(Kind.FAILED, "GuestRuntime." + method + " was interrupted", e);
+                }
+            });
+        } catch (PluginFaultException e) {
+            throw new GuestException(Kind.FAILED, String.valueOf(e.getMessage()), e);
+        }
+    }
+}

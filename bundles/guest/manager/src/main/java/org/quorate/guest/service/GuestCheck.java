@@ -1,0 +1,25 @@
+package org.quorate.guest.service;
+
+import java.util.List;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.quorate.health.Finding;
+import org.quorate.spi.health.HealthCheck;
+
+/** Reports guests that this node cannot run, and processes whose guest belongs to another node. */
+@Component(property = HealthCheck.NAME + "=guests")
+public final class GuestCheck implements HealthCheck {
+    private final LocalGuests guests;
+
+    /** Reads the results of the monitor. */
+    @Activate
+    public GuestCheck(@Reference LocalGuests guests) {
+        this.guests = guests;
+    }
+
+    @Override
+    public List<Finding> check() {
+        return guests.findings();
+    }
+}

@@ -1,0 +1,71 @@
+package org.quorate.guest.service;
+
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.quorate.guest.GuestException;
+import org.quorate.guest.GuestException.Kind;
+import org.quorate.pve.formats.FormatProblem;
+import org.quorate.pve.formats.GuestConfig;
+import org.quorate.pve.formats.GuestEditor;
+
+/** The configuration of a guest, as it was read from a node's directory. */
+final class GuestFile {
+    private final GuestId guest;
+    private final String node;
+    private final byte[] content;
+    private final GuestConfig config;
+
+    GuestFile(GuestId guest, String node, byte[] content) {
+        this.guest = guest;
+        this.node = node;
+        this.content = content;
+        config = GuestConfig.parse(path(), guest.type(), content);
+    }
+
+    GuestId guest() {
+        return guest;
+    }
+
+    String node() {
+        return node;
+    }
+
+    String path() {
+        return guest.type().path(node, guest.id());
+    }
+
+    GuestConfig config() {
+        return config;
+    }
+
+    GuestEditor edit() {
+        return new GuestEditor(path(), guest.type(), content);
+    }
+
+    Map<String, String> settings() {
+        return config.current().asText();
+    }
+
+    boolean isSet(String flag) {
+        return config.current().flag(flag).orElse(false);
+    }
+
+    void requireUnlocked() throws GuestException {
+        var lock = config.current().text("lock");
+        if (lock.isPresent()) {
+            throw new GuestException(
+                    Kind.CONFLICT,
+                    guest + " is locked (" + lock.get() + "); if that operation has ended, run "
+                            + guest.command("unlock"));
+        }
+    }
+
+    /** Refuses a file with a line that has no effect, because the guest would run differently than the file says. */
+    void requireValid() throws GuestException {
+        if (!config.dropped().isEmpty()) {
+            var problems = config.dropped().values().stream().map(FormatProblem::toString);
+            throw guest.error(
+                    Kind.INVALID, problems.collect(Collectors.joining("; ")) + "; correct or delete the setting");
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package org.quorate.guest.service;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.quorate.events.Occurrence;
+import org.quorate.events.Severity;
+import org.quorate.guest.GuestActivity;
+import org.quorate.guest.GuestException;
+import org.quorate.guest.GuestException.Kind;
+import org.quorate.pve.formats.GuestType;
+import org.quorate.spi.guest.GuestRuntime;
+import org.quorate.storage.StorageException;
+import org.quorate.storage.Volumes;
+import org.quorate.tree.Author;
+
+/**
+ * The services with which this node runs guests. A supplier returns empty while its bundle is stopped.
+ *
+ * @param changed receives a guest whose state may have changed; does not block
+ */
+record GuestHost(
+        GuestFiles files,
+        Reservations reservations,
+        Function<GuestType, Optional<GuestRuntime>> runtimes,
+        Supplier<Optional<Volumes>> storage,
+        ActiveVolumes active,
+        ProxmoxHost proxmox,
+        Consumer<Occurrence> events,
+        Consumer<GuestId> changed,
+        ReplicaCheck replicas) {
+    /** How long an operator's request waits for another operation on the same guest. */
+    static final Duration BUSY_TIMEOUT = Duration.ofSeconds(10);
+
+    ReservedGuest reserve(GuestId guest, String operation, Duration timeout)
+            throws GuestException, InterruptedException {
+        reservations.acquire(guest, operation, timeout);
+        return new ReservedGuest(this, guest);
+    }
+
+    ContainedRuntime runtime(GuestType type) throws GuestException {
+        return new ContainedRuntime(runtimes.apply(type)
+                .orElseThrow(() -> new GuestException(
+                        Kind.UNSUPPORTED,
+                        "node " + files.node() + " has no runtime for guests of type " + type.id()
+                                + "; start the bundle org.quorate.guest." + type.id())));
+    }
+
+    /** Returns the runtime, if this machine has its programs. */
+    ContainedRuntime availableRuntime(GuestId guest) throws GuestException, InterruptedException {
+        var runtime = runtime(guest.type());
+        var problem = runtime.unavailable();
+        if (problem.isPresent()) {
+            throw guest.error(Kind.UNSUPPORTED, problem.get());
+        }
+        return runtime;
+    }
+
+    Volumes volumes() throws StorageException {
+        return storage.get()
+                .orElseThrow(() -> new StorageException(
+                        "node " + files.node() + " has no storage service; start the bundle org.quorate.storage"));
+    }
+
+    /** Returns the guest's process. One that Proxmox VE has started counts, so that no caller starts the guest a second time. */
+    Optional<GuestActivity> activity(GuestId guest) throws GuestException, InterruptedException {
+        var own = runtime(guest.type()).activity(guest.id());
+        return own.isPresent() ? own : proxmox.activity(guest);
+    }
+
+    /** Records the event {@code guest.NAME}, with the user who is bound to this thread. */
+    void record(GuestId guest, String name, Severity severity, String message) {
+        events.accept(Occurrence.of("guest." + name, severity, message)
+                .with("guest", guest.id())
+                .with("type", guest.type().id())
+                .withActor(Author.current().map(Author::user).orElse("")));
+    }
+}

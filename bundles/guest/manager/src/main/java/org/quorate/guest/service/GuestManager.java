@@ -1,0 +1,153 @@
+package org.quorate.guest.service;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicyOption;
+import org.quorate.access.Accounts;
+import org.quorate.access.Caller;
+import org.quorate.events.Severity;
+import org.quorate.guest.GuestActivity;
+import org.quorate.guest.GuestConsole;
+import org.quorate.guest.GuestException;
+import org.quorate.guest.GuestException.Kind;
+import org.quorate.guest.Guests;
+import org.quorate.ha.HighAvailability;
+import org.quorate.node.NodeHome;
+import org.quorate.node.NodeIdentity;
+import org.quorate.tasks.Tasks;
+import org.quorate.threads.Supervised;
+import org.quorate.tree.Author;
+
+/** Dispatches an operator's requests, and runs the cold start. HA calls {@link LocalGuests} instead, which does not refer to HA. */
+@Component(service = Guests.class, immediate = true)
+public final class GuestManager implements Guests {
+    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
+    volatile @Nullable HighAvailability ha;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
+    volatile @Nullable Accounts accounts;
+
+    private final GuestHost host;
+    private final GuestTasks tasks;
+    private final Memberships memberships;
+    private final PowerRequests power;
+    private final BulkRequests bulk;
+    private @Nullable Thread coldStart;
+
+    /** Begins the cold start if it is due. */
+    @Activate
+    public GuestManager(
+            @Reference LocalGuests local,
+            @Reference Tasks tasks,
+            @Reference NodeHome home,
+            @Reference NodeIdentity identity) {
+        this(local.host(), tasks, new BootRecord(home.state().resolve("guests-boot"), BOOT_ID), Thread::sleep);
+        // In local mode, a cluster member is quorate on its own, and its guests may be running on other nodes.
+        if (identity.nodeId() != 0 || Files.notExists(home.configFile())) {
+            coldStart = Thread.ofVirtual().name("quorate-cold-start").start(Supervised.logged(this::coldStart));
+        }
+    }
+
+    GuestManager(GuestHost host, Tasks tasks, BootRecord boot, BulkRequests.Pause pause) {
+        this.host = host;
+        this.tasks = new GuestTasks(tasks);
+        memberships = new Memberships(host.files(), () -> Optional.ofNullable(accounts), () -> Optional.ofNullable(ha));
+        power = new PowerRequests(host, memberships, this.tasks, boot);
+        bulk = new BulkRequests(host, memberships, this.tasks, boot, pause);
+    }
+
+    void coldStart() {
+        new ColdStart(host, bulk).run();
+    }
+
+    @Deactivate
+    void close() throws InterruptedException {
+        if (coldStart != null) {
+            coldStart.interrupt();
+        }
+        tasks.close();
+    }
+
+    @Override
+    public Optional<GuestActivity> activity(String type, long id) throws GuestException, InterruptedException {
+        return host.runtime(GuestId.of(type, id).type()).activity(id);
+    }
+
+    @Override
+    public String create(Caller caller, String type, long id, Map<String, String> parameters)
+            throws GuestException, InterruptedException {
+        return new Creation(host, memberships, caller, GuestId.of(type, id), parameters).submit(tasks, caller);
+    }
+
+    @Override
+    public void configure(Caller caller, String type, long id, Map<String, String> parameters, Consumer<String> log)
+            throws GuestException, InterruptedException {
+        var change = new Reconfiguration(host, caller, GuestId.of(type, id), parameters);
+        GuestTasks.inNameOf(Author.current().orElse(new Author(caller.getName(), "")), change::perform, log);
+    }
+
+    @Override
+    public String power(Caller caller, String type, long id, String action, Map<String, String> parameters)
+            throws GuestException, InterruptedException {
+        return power.submit(caller, GuestId.of(type, id), action, parameters);
+    }
+
+    @Override
+    public String destroy(Caller caller, String type, long id, Map<String, String> parameters)
+            throws GuestException, InterruptedException {
+        var guest = GuestId.of(type, id);
+        var destruction = new Destruction(host, memberships, caller, guest, parameters);
+        return tasks.run(guest.taskType("destroy"), guest, caller, destruction::perform);
+    }
+
+    @Override
+    public void unlock(Caller caller, String type, long id) throws GuestException, InterruptedException {
+        var guest = GuestId.of(type, id);
+        new Privileges(caller, guest, Optional.empty(), host.files()).requireRoot("unlock a guest");
+        GuestTasks.inNameOf(Author.current().orElse(new Author(caller.getName(), "")), _ -> removeLock(guest), _ -> {});
+    }
+
+    private void removeLock(GuestId guest) throws GuestException, InterruptedException {
+        try (var reserved = host.reserve(guest, "unlock", GuestHost.BUSY_TIMEOUT)) {
+            var lock = host.files().committed(guest).settings().get("lock");
+            if (lock != null) {
+                reserved.update(Map.of("lock", ""));
+                host.record(guest, "unlocked", Severity.INFO, guest + " was unlocked (" + lock + ")");
+            }
+        }
+    }
+
+    @Override
+    public String startAll(Caller caller, Map<String, String> parameters) throws GuestException {
+        return bulk.startAll(caller, parameters);
+    }
+
+    @Override
+    public String stopAll(Caller caller, Map<String, String> parameters) throws GuestException {
+        return bulk.stopAll(caller, parameters);
+    }
+
+    @Override
+    public GuestConsole console(Caller caller, String type, long id, String kind, List<String> arguments)
+            throws GuestException, InterruptedException {
+        var guest = GuestId.of(type, id);
+        new Privileges(caller, guest, Optional.empty(), host.files()).requireRoot("connect to a guest from its node");
+        host.files().local(guest);
+        if (host.activity(guest).isEmpty()) {
+            throw new GuestException(Kind.CONFLICT, guest + " is not running; start it with " + guest.command("start"));
+        }
+        return host.runtime(guest.type()).console(id, kind, List.copyOf(arguments));
+    }
+}

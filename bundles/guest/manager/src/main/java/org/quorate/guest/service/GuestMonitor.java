@@ -1,0 +1,173 @@
+package org.quorate.guest.service;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+import org.quorate.guest.GuestActivity;
+import org.quorate.guest.GuestException;
+import org.quorate.health.Finding;
+import org.quorate.health.Severity;
+import org.quorate.pve.formats.GuestType;
+
+/** Polls the runtimes: publishes measurements, cleans up after guests that have exited, and collects findings. One thread polls. */
+final class GuestMonitor {
+    private static final Logger LOG = System.getLogger(GuestMonitor.class.getName());
+
+    private final GuestHost host;
+    private final GuestMeasurements measurements;
+    private final Executor cleaner;
+
+    /** The guests that were running when they were last polled or released. */
+    private final Set<GuestId> running = new HashSet<>();
+
+    private final Map<GuestId, Finding> failedCleanups = new ConcurrentHashMap<>();
+    private Set<GuestId> strays = Set.of();
+    private volatile List<Finding> findings = List.of();
+
+    /** Takes an executor for cleanups, which can block on storage. */
+    GuestMonitor(GuestHost host, GuestMeasurements measurements, Executor cleaner) {
+        this.host = host;
+        this.measurements = measurements;
+        this.cleaner = cleaner;
+    }
+
+    List<Finding> findings() {
+        return findings;
+    }
+
+    /** Polls a guest whose reservation has just ended. */
+    void poll(GuestId guest) {
+        try {
+            running.remove(guest);
+            var activity = host.runtime(guest.type()).activity(guest.id());
+            observe(guest, activity, host.active().guests(), measurements.published());
+        } catch (GuestException e) {
+            LOG.log(Level.DEBUG, "cannot poll {0}: {1}", guest, e.getMessage()); // the next round reports it
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    void pollAll() {
+        var found = new ArrayList<Finding>();
+        var newStrays = new HashSet<GuestId>();
+        var local = host.files().list(host.files().node());
+        for (var type : GuestType.values()) {
+            try {
+                poll(type, local.stream().filter(guest -> guest.type() == type).toList(), found, newStrays);
+            } catch (GuestException e) {
+                found.add(Finding.ofNode(
+                        Severity.WARNING,
+                        "the state of the " + type.id() + " guests is unknown",
+                        String.valueOf(e.getMessage())));
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                return;
+            }
+        }
+        measurements.retain(local);
+        found.addAll(failedCleanups.values());
+        strays = newStrays;
+        findings = List.copyOf(found);
+    }
+
+    private void poll(GuestType type, List<GuestId> local, List<Finding> found, Set<GuestId> newStrays)
+            throws GuestException, InterruptedException {
+        // Each guest that this node has started or received has a record, so a node without guests calls no runtime.
+        var recorded = host.active().guests();
+        var guests = new HashSet<>(local);
+        Stream.concat(recorded.stream(), running.stream())
+                .filter(guest -> guest.type() == type)
+                .forEach(guests::add);
+        if (guests.isEmpty()) {
+            return;
+        }
+        var runtime = host.runtime(type);
+        if (!local.isEmpty() && !host.proxmox().startsGuests()) {
+            runtime.unavailable()
+                    .ifPresent(problem -> found.add(Finding.ofNode(
+                            Severity.WARNING,
+                            "this node cannot run " + local.getFirst()
+                                    + (local.size() > 1 ? " and " + (local.size() - 1) + " more" : ""),
+                            problem)));
+        }
+        var processes = runtime.running();
+        processes.forEach(id -> guests.add(new GuestId(type, id)));
+        var published = measurements.published();
+        for (var guest : guests) {
+            var activity =
+                    processes.contains(guest.id()) ? runtime.activity(guest.id()) : Optional.<GuestActivity>empty();
+            observe(guest, activity, recorded, published);
+            // During a migration, both nodes have a process for a moment. Only a process that stays is reported.
+            if (activity.isPresent()
+                    && !local.contains(guest)
+                    && !host.reservations().isHeld(guest)) {
+                newStrays.add(guest);
+                if (strays.contains(guest)) {
+                    found.add(stray(guest));
+                }
+            }
+        }
+    }
+
+    private Finding stray(GuestId guest) throws GuestException {
+        var file = host.files().find(guest.id());
+        var locked = file.isPresent() && file.get().settings().containsKey("lock");
+        return Finding.ofNode(
+                Severity.CRITICAL,
+                guest + " has a process on this node, but "
+                        + file.map(other -> "belongs to node " + other.node()).orElse("has no configuration"),
+                "two processes can corrupt shared disks; run " + guest.command("stop", locked ? "--skiplock 1" : "")
+                        + " on this node");
+    }
+
+    private void observe(
+            GuestId guest, Optional<GuestActivity> activity, List<GuestId> recorded, Map<String, String> published)
+            throws GuestException {
+        if (activity.isPresent()) {
+            running.add(guest);
+        } else if ((running.contains(guest) || recorded.contains(guest))
+                && host.reservations().tryAcquire(guest, "cleanup")) {
+            boolean exited = running.remove(guest);
+            cleaner.execute(() -> cleanUp(guest, exited));
+        }
+        var file = host.files().read(guest, host.files().node());
+        if (file.isPresent()) {
+            measurements.publish(
+                    file.get(),
+                    activity,
+                    activity.isEmpty() && host.proxmox().activity(guest).isPresent(),
+                    published);
+        }
+    }
+
+    /** Runs with the reservation, and releases it without another poll. */
+    private void cleanUp(GuestId guest, boolean exited) {
+        try {
+            // An operation may have started or stopped the guest since the poll.
+            if (host.activity(guest).isEmpty()) {
+                if (exited && host.active().guests().contains(guest)) {
+                    host.record(guest, "exited", org.quorate.events.Severity.INFO, guest + " stopped by itself");
+                }
+                new ReservedGuest(host, guest).cleanUp(_ -> {});
+            }
+            failedCleanups.remove(guest);
+        } catch (GuestException e) {
+            failedCleanups.put(
+                    guest,
+                    Finding.ofNode(Severity.WARNING, "cannot clean up after " + guest, String.valueOf(e.getMessage())));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } finally {
+            host.reservations().release(guest);
+        }
+    }
+}

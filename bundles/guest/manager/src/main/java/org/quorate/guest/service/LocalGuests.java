@@ -1,0 +1,118 @@
+package org.quorate.guest.service;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicyOption;
+import org.quorate.events.EventLog;
+import org.quorate.guest.GuestActivity;
+import org.quorate.guest.GuestControl;
+import org.quorate.guest.GuestException;
+import org.quorate.guest.GuestException.Kind;
+import org.quorate.guest.GuestHandle;
+import org.quorate.health.Finding;
+import org.quorate.node.NodeHome;
+import org.quorate.node.NodeIdentity;
+import org.quorate.spi.guest.ReplicaGuard;
+import org.quorate.status.ClusterStatus;
+import org.quorate.storage.Volumes;
+import org.quorate.threads.Supervised;
+import org.quorate.tree.ClusterTree;
+
+/** Reserves the guests of this node for other bundles, and monitors them. */
+@Component(
+        service = {GuestControl.class, LocalGuests.class},
+        immediate = true)
+public final class LocalGuests implements GuestControl {
+    private static final int MONITOR_SECONDS = 10;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
+    volatile @Nullable Volumes volumes;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
+    volatile @Nullable EventLog events;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
+    volatile @Nullable ClusterStatus status;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
+    volatile @Nullable ReplicaGuard replicas;
+
+    private final GuestHost host;
+    private final GuestMonitor monitor;
+    private final ScheduledExecutorService timer =
+            Supervised.executor(Thread.ofVirtual().name("quorate-guests").factory());
+
+    /** Starts the monitor, whose first round waits for the node's start. */
+    @Activate
+    public LocalGuests(
+            @Reference ClusterTree tree,
+            @Reference NodeIdentity identity,
+            @Reference NodeHome home,
+            @Reference Reservations reservations,
+            @Reference Runtimes runtimes) {
+        host = new GuestHost(
+                new GuestFiles(tree, identity.name()),
+                reservations,
+                runtimes::find,
+                () -> Optional.ofNullable(volumes),
+                new ActiveVolumes(home.run().resolve("guest-volumes")),
+                new ProxmoxHost(Path.of("/")),
+                event -> Optional.ofNullable(events).ifPresent(log -> log.record(event)),
+                this::changed,
+                ReplicaCheck.of(() -> Optional.ofNullable(replicas), home.state()));
+        monitor = new GuestMonitor(
+                host,
+                new GuestMeasurements(() -> Optional.ofNullable(status), InstantSource.system()),
+                job -> Thread.ofVirtual().name("quorate-guest-cleanup").start(Supervised.logged(job)));
+        var _ = timer.scheduleWithFixedDelay(monitor::pollAll, MONITOR_SECONDS / 2, MONITOR_SECONDS, TimeUnit.SECONDS);
+    }
+
+    @Deactivate
+    void close() {
+        timer.shutdownNow();
+    }
+
+    GuestHost host() {
+        return host;
+    }
+
+    List<Finding> findings() {
+        return monitor.findings();
+    }
+
+    private void changed(GuestId guest) {
+        try {
+            timer.execute(() -> monitor.poll(guest));
+        } catch (RejectedExecutionException _) {
+            // the bundle is stopping
+        }
+    }
+
+    @Override
+    public GuestHandle acquire(long id, String operation, Duration timeout)
+            throws GuestException, InterruptedException {
+        var file = host.files().find(id);
+        // A search can miss a file that is being renamed.
+        var guest = (file.isPresent() ? file : host.files().find(id))
+                .orElseThrow(() -> new GuestException(Kind.NOT_FOUND, "guest " + id + " does not exist"))
+                .guest();
+        return host.reserve(guest, operation, timeout);
+    }
+
+    @Override
+    public Optional<GuestActivity> activity(String type, long id) throws GuestException, InterruptedException {
+        return host.activity(GuestId.of(type, id));
+    }
+}

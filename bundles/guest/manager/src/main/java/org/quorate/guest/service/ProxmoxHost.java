@@ -1,0 +1,58 @@
+package org.quorate.guest.service;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.quorate.guest.GuestActivity;
+import org.quorate.guest.GuestException;
+import org.quorate.guest.GuestException.Kind;
+
+/**
+ * Detects what Proxmox VE's own programs do on this machine.
+ *
+ * @param root the root of the machine's file system
+ */
+record ProxmoxHost(Path root) {
+    private static final String UNIT = "pve-guests.service";
+
+    /** Returns the process of a guest that Proxmox VE has started. The PID of a container is not known, and is 0. */
+    Optional<GuestActivity> activity(GuestId guest) throws GuestException {
+        long id = guest.id();
+        if (!guest.isVm()) {
+            return running(read("sys/fs/cgroup/lxc/" + id + "/cgroup.events").contains("populated 1"), "0");
+        }
+        var pid = read("run/qemu-server/" + id + ".pid").strip();
+        // After a crash the file remains, and another process can have the PID.
+        return running(
+                pid.matches("[0-9]{1,9}") && read("proc/" + pid + "/cmdline").contains("\0-id\0" + id + "\0"), pid);
+    }
+
+    private static Optional<GuestActivity> running(boolean running, String pid) {
+        return running ? Optional.of(new GuestActivity(Long.parseLong(pid), "running", Map.of())) : Optional.empty();
+    }
+
+    /** Returns whether Proxmox VE starts the {@code onboot} guests, or has done so since the machine booted. */
+    boolean startsGuests() {
+        var units = root.resolve("etc/systemd/system");
+        boolean masked = Files.exists(units.resolve(UNIT)) && !Files.isRegularFile(units.resolve(UNIT));
+        return Files.exists(root.resolve("run/systemd/units/invocation:" + UNIT), LinkOption.NOFOLLOW_LINKS)
+                || (!masked && Files.exists(units.resolve("multi-user.target.wants/" + UNIT)));
+    }
+
+    private String read(String path) throws GuestException {
+        try {
+            return Files.readString(root.resolve(path), ISO_8859_1);
+        } catch (NoSuchFileException _) {
+            return "";
+        } catch (IOException e) {
+            throw new GuestException(
+                    Kind.FAILED, "cannot read " + root.resolve(path) + " to check whether the guest runs: " + e, e);
+        }
+    }
+}

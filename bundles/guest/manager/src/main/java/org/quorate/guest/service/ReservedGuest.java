@@ -1,0 +1,252 @@
+package org.quorate.guest.service;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.quorate.events.Severity;
+import org.quorate.guest.GuestException;
+import org.quorate.guest.GuestException.Kind;
+import org.quorate.guest.GuestHandle;
+import org.quorate.guest.GuestSpec;
+import org.quorate.pve.formats.FormatException;
+import org.quorate.pve.formats.GuestDisk;
+import org.quorate.pve.formats.GuestType;
+import org.quorate.storage.StorageException;
+import org.quorate.storage.Volume;
+
+/** Starts and stops a guest while holding its reservation. */
+final class ReservedGuest implements GuestHandle {
+    private static final Logger LOG = System.getLogger(ReservedGuest.class.getName());
+    private static final Pattern NODE = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]*");
+
+    private final GuestHost host;
+    private final GuestId guest;
+    private final AtomicBoolean closed = new AtomicBoolean();
+
+    ReservedGuest(GuestHost host, GuestId guest) {
+        this.host = host;
+        this.guest = guest;
+    }
+
+    @Override
+    public String type() {
+        return guest.type().id();
+    }
+
+    @Override
+    public String node() throws GuestException {
+        return host.files().anywhere(guest).node();
+    }
+
+    @Override
+    public Map<String, String> settings() throws GuestException {
+        return host.files().anywhere(guest).settings();
+    }
+
+    @Override
+    public void update(Map<String, String> changes) throws GuestException, InterruptedException {
+        requireOpen();
+        var file = host.files().committed(guest);
+        var edit = file.edit();
+        for (var change : new TreeMap<>(changes).entrySet()) {
+            try {
+                if (change.getValue().isEmpty()) {
+                    edit.remove(change.getKey());
+                } else {
+                    edit.set(change.getKey(), change.getValue());
+                }
+            } catch (FormatException e) {
+                throw guest.error(Kind.INVALID, e);
+            }
+        }
+        host.files().write(file, edit);
+    }
+
+    @Override
+    public void move(String from, String to) throws GuestException, InterruptedException {
+        requireOpen();
+        if (!NODE.matcher(from).matches() || !NODE.matcher(to).matches()) {
+            throw guest.error(Kind.CONFLICT, "cannot move from '" + from + "' to '" + to + "': invalid node name");
+        }
+        host.files().move(guest, from, to);
+    }
+
+    @Override
+    public GuestSpec prepare(Map<String, String> overrides) throws GuestException, InterruptedException {
+        requireOpen();
+        requireNoProxmoxProcess();
+        var file = host.files().anywhere(guest);
+        var settings = new TreeMap<>(file.settings());
+        overrides.forEach((key, value) -> settings.compute(key, (_, _) -> value.isEmpty() ? null : value));
+        requireSupported(file, settings);
+        return activate(file, settings);
+    }
+
+    private void requireSupported(GuestFile file, Map<String, String> settings)
+            throws GuestException, InterruptedException {
+        file.requireValid();
+        var spec = new GuestSpec(guest.id(), settings, file.config().current().lxc(), Map.of());
+        Settings.refuse(guest, Kind.UNSUPPORTED, host.availableRuntime(guest).check(spec));
+    }
+
+    private GuestSpec activate(GuestFile file, Map<String, String> settings)
+            throws GuestException, InterruptedException {
+        var disks = Disks.attached(guest, settings);
+        host.active().add(guest, disks.stream().map(GuestDisk::volume).toList());
+        var volumes = new TreeMap<String, Volume>();
+        for (var disk : disks) {
+            try {
+                Disks.requireExisting(host.volumes(), guest, disk);
+                volumes.put(disk.key(), host.volumes().activate(disk.volume()));
+            } catch (StorageException e) {
+                throw guest.error(Kind.FAILED, disk.key() + ": " + e.getMessage());
+            }
+        }
+        return new GuestSpec(guest.id(), settings, file.config().current().lxc(), volumes);
+    }
+
+    @Override
+    public void start(Consumer<String> log) throws GuestException, InterruptedException {
+        start(false, log);
+    }
+
+    /** Starts the guest, and returns false if it was already running. */
+    boolean start(boolean skipLock, Consumer<String> log) throws GuestException, InterruptedException {
+        requireOpen();
+        try {
+            var file = host.files().committed(guest);
+            if (host.activity(guest).isPresent()) {
+                return false;
+            }
+            requireStartable(file, skipLock);
+            launch(applyPending(file, log), log);
+        } catch (GuestException e) {
+            host.record(guest, "failed", Severity.ERROR, "start failed: " + e.getMessage());
+            throw e;
+        }
+        host.record(guest, "started", Severity.INFO, guest + " was started");
+        return true;
+    }
+
+    /** Checks the settings that the next start would use. */
+    void requireStartable(GuestFile file, boolean skipLock) throws GuestException, InterruptedException {
+        if (file.isSet("template")) {
+            throw new GuestException(Kind.CONFLICT, guest + " is a template, which cannot be started");
+        }
+        if (!skipLock) {
+            file.requireUnlocked();
+        }
+        requireSupported(file, file.config().next().asText());
+    }
+
+    private GuestFile applyPending(GuestFile file, Consumer<String> log) throws GuestException, InterruptedException {
+        if (file.config().pending().isEmpty()
+                && file.config().pendingDeletions().isEmpty()) {
+            return file;
+        }
+        log.accept("applying the pending changes");
+        var edit = new ConfigEdit(host, file);
+        edit.applyPending();
+        return edit.commit(log);
+    }
+
+    /** If this fails, the monitor deactivates the volumes once the reservation ends. */
+    private void launch(GuestFile file, Consumer<String> log) throws GuestException, InterruptedException {
+        try {
+            if (guest.type() == GuestType.QEMU) {
+                host.replicas().beforeStart(guest.id(), file.settings());
+            }
+        } catch (StorageException e) {
+            throw guest.error(Kind.CONFLICT, String.valueOf(e.getMessage()));
+        }
+        var spec = activate(file, file.settings());
+        // Activation can block for minutes, during which the guest can be recovered on another node.
+        host.files().committed(guest);
+        host.runtime(guest.type()).start(spec, log);
+    }
+
+    @Override
+    public void shutdown(Duration timeout, boolean force, Consumer<String> log)
+            throws GuestException, InterruptedException {
+        requireOpen();
+        var runtime = host.runtime(guest.type());
+        var activity = runtime.activity(guest.id());
+        if (activity.isEmpty()) {
+            requireNoProxmoxProcess();
+            cleanUp(log);
+            return;
+        }
+        boolean paused = activity.get().state().equals("paused");
+        if (paused && !force) {
+            throw new GuestException(Kind.CONFLICT, guest + " is paused and cannot shut down; resume or stop it");
+        }
+        boolean orderly = !paused && !(force && timeout.isZero()) && requestShutdown(runtime, timeout, force, log);
+        cleanUp(log);
+        host.record(guest, "stopped", Severity.INFO, guest + (orderly ? " was shut down" : " was stopped"));
+    }
+
+    private boolean requestShutdown(ContainedRuntime runtime, Duration timeout, boolean force, Consumer<String> log)
+            throws GuestException, InterruptedException {
+        String problem;
+        try {
+            if (runtime.shutdown(guest.id(), timeout)) {
+                return true;
+            }
+            problem = guest + " did not shut down within " + timeout.toSeconds() + " s";
+        } catch (GuestException e) {
+            problem = String.valueOf(e.getMessage());
+        }
+        if (!force) {
+            throw new GuestException(Kind.FAILED, problem + "; to power it off, run " + guest.command("stop"));
+        }
+        log.accept(problem + "; stopping it");
+        return false;
+    }
+
+    /** Ends the process if there is one, removes what it left behind and deactivates the volumes. */
+    void cleanUp(Consumer<String> log) throws GuestException, InterruptedException {
+        host.runtime(guest.type()).stop(guest.id());
+        var volumes = host.active().exclusive(guest);
+        if (!volumes.isEmpty() && host.storage().get().isEmpty()) {
+            // The node is stopping, or the bundle is being replaced. The monitor tries again later.
+            return;
+        }
+        for (var volume : volumes) {
+            try {
+                host.volumes().deactivate(volume);
+            } catch (StorageException e) {
+                var message = guest + ": " + volume + " stays active: " + e.getMessage();
+                LOG.log(Level.WARNING, message);
+                log.accept(message);
+            }
+        }
+        host.active().remove(guest);
+    }
+
+    void requireNoProxmoxProcess() throws GuestException {
+        if (host.proxmox().activity(guest).isPresent()) {
+            throw new GuestException(
+                    Kind.CONFLICT,
+                    guest + " was started by Proxmox VE; shut it down from inside, or with Proxmox VE's programs");
+        }
+    }
+
+    private void requireOpen() {
+        if (closed.get()) {
+            throw new IllegalStateException("the reservation of " + guest + " has ended");
+        }
+    }
+
+    @Override
+    public void close() {
+        if (closed.compareAndSet(false, true)) {
+            host.reservations().release(guest);
+            host.changed().accept(guest);
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package org.quorate.guest.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.guest.service.TestNode.ROOT;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ColdStartTest {
+    private final TestNode node;
+
+    ColdStartTest(@TempDir Path root) throws IOException {
+        node = new TestNode(root);
+        node.tree.files.put("datacenter.cfg", "max_workers: 1\n");
+        node.vm(100, "onboot: 1");
+        node.vm(101, "onboot: 1", "startup: order=10,down=7");
+        node.vm(102, "lock: backup", "onboot: 1", "startup: 9,up=20");
+        node.vm(103, "onboot: 1", "startup: order=10");
+        node.vm(104, "onboot: 0");
+        node.vm(105, "onboot: 1", "template: 1");
+        node.vm(106, "onboot: 1");
+        node.tree.files.put("ha/resources.cfg", "vm: 106\n");
+        coldStart();
+    }
+
+    private void coldStart() {
+        node.restart();
+        node.manager.coldStart();
+        node.awaitAll();
+    }
+
+    private void reboot() throws IOException {
+        Files.writeString(node.root.resolve("boot_id"), "second\n");
+    }
+
+    @Test
+    void theFirstRunOnAMachineStartsNothing() {
+        coldStart();
+        assertThat(node.runtime.calls).isEmpty();
+    }
+
+    @Test
+    void startsInOrderOncePerBootAndStopsInReverse() throws Exception {
+        var pauses = new ArrayList<Long>();
+        node.pause = time -> pauses.add(time.toSeconds());
+        node.tree.files.put("nodes/n1/config", "startall-onboot-delay: 30\n");
+        reboot();
+        coldStart();
+        assertThat(node.runtime.calls).containsExactly("start 102", "start 101", "start 103", "start 100");
+        assertThat(pauses).containsExactly(30L, 20L, 3L, 3L);
+        node.runtime.calls.clear();
+        node.power(100, "stop");
+        coldStart();
+        node.power(104, "start");
+        node.tree.quorate = false;
+        assertThat(node.await(node.manager.stopAll(ROOT, Map.of()))).isEqualTo("OK");
+        assertThat(node.runtime.calls)
+                .containsExactly(
+                        "start 104", "shutdown 104 180", "shutdown 103 180", "shutdown 101 7", "shutdown 102 180");
+    }
+
+    @Test
+    void waitsForQuorumAndSkipsGuestsThatHaveMovedOrWereStopped() throws Exception {
+        reboot();
+        node.restart();
+        node.tree.quorate = false;
+        node.power(103, "stop");
+        node.tree.onSync = () -> node.tree.move("nodes/n1/qemu-server/101.conf", "nodes/n2/qemu-server/101.conf");
+        node.pause = _ -> node.tree.quorate = true;
+        coldStart();
+        assertThat(node.runtime.calls).containsExactly("start 102", "start 100");
+    }
+
+    @Test
+    void continuesAfterARestartOfTheNode() throws Exception {
+        reboot();
+        node.pause = _ -> {
+            throw new InterruptedException();
+        };
+        coldStart();
+        node.runtime.guests.clear();
+        node.pause = _ -> {};
+        coldStart();
+        assertThat(node.runtime.calls).containsExactly("start 102", "start 101", "start 103", "start 100");
+    }
+
+    @Test
+    void leavesTheStartToProxmox() throws Exception {
+        reboot();
+        Files.createSymbolicLink(
+                Files.createDirectories(node.root.resolve("run/systemd/units"))
+                        .resolve("invocation:pve-guests.service"),
+                Path.of("id"));
+        coldStart();
+        assertThat(node.runtime.calls).isEmpty();
+    }
+
+    @Test
+    void aFailureDoesNotEndTheRun() throws Exception {
+        assertThat(node.await(node.manager.startAll(ROOT, Map.of("force", "1", "vms", "102,104"))))
+                .startsWith("VM 102 did not start");
+        assertThat(node.runtime.calls).containsExactly("start 104");
+    }
+
+    @Test
+    void continuesIfTheNodeStoppedItsStorageServiceFirst() throws Exception {
+        node.vm(100, "ide0: local:100/a.raw", "onboot: 1");
+        node.pause = _ -> node.hasStorage = false;
+        reboot();
+        coldStart();
+        assertThat(node.runtime.guests).doesNotContainKey(100L);
+        node.pause = _ -> {};
+        node.hasStorage = true;
+        coldStart();
+        assertThat(node.runtime.calls).containsExactly("start 102", "start 101", "start 103", "start 100");
+    }
+
+    @Test
+    void leavesTheLockOfAMigrationAlone() throws Exception {
+        node.vm(100, "lock: migrate", "onboot: 1");
+        reboot();
+        coldStart();
+        assertThat(node.runtime.guests).containsOnlyKeys(101L, 102L, 103L);
+        assertThat(node.config(100)).contains("lock: migrate");
+    }
+}

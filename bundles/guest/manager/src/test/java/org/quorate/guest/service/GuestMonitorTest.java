@@ -1,0 +1,96 @@
+package org.quorate.guest.service;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.health.Finding;
+import org.quorate.status.ClusterStatus;
+
+class GuestMonitorTest {
+    private final TestNode node;
+    private final GuestMonitor monitor;
+    private final Map<String, String> published = new TreeMap<>();
+
+    GuestMonitorTest(@TempDir Path root) throws IOException {
+        node = new TestNode(root);
+        node.vm(100, "ide0: local:100/a.raw", "memory: 1", "name: a:b");
+        var status = TestNode.fake(ClusterStatus.class, (method, arguments) -> {
+            if (method.equals("put")) {
+                published.put(
+                        ((String) arguments[0]).substring("rrd/".length()),
+                        new String((byte[]) arguments[1], UTF_8).replace("\0", ""));
+            }
+            return new TreeMap<>(published);
+        });
+        var clock = InstantSource.fixed(Instant.ofEpochSecond(5));
+        monitor = new GuestMonitor(node.host, new GuestMeasurements(() -> Optional.of(status), clock), Runnable::run);
+    }
+
+    @Test
+    void publishesAndCleansUpAfterAGuestThatHasExited() throws Exception {
+        node.power(100, "start");
+        monitor.poll(GuestId.of("qemu", 100));
+        assertThat(published.get("pve-vm-9.0/100")).startsWith("7:a_b:running:0:5:1:U:1048576:9:0:U:");
+        node.runtime.guests.clear();
+        monitor.pollAll();
+        monitor.pollAll();
+        assertThat(published.get("pve-vm-9.0/100")).startsWith("0:a_b:stopped:");
+        assertThat(node.volumes.active).isEmpty();
+        assertThat(node.events).containsExactly("guest.started 100 root@pam", "guest.exited 100 ");
+        assertThat(monitor.findings()).isEmpty();
+    }
+
+    @Test
+    void keepsTheMeasurementOfAnotherProgram() {
+        published.put("pve-vm-9.0/100", "1:a:running");
+        monitor.pollAll();
+        assertThat(published).containsEntry("pve-vm-9.0/100", "1:a:running");
+    }
+
+    @Test
+    void reportsAMissingProgramOnlyWithGuests() {
+        node.runtime.unavailable = Optional.of("install QEMU");
+        monitor.pollAll();
+        assertThat(monitor.findings()).extracting(Finding::message).containsExactly("this node cannot run VM 100");
+        node.tree.files.clear();
+        monitor.pollAll();
+        assertThat(monitor.findings()).isEmpty();
+    }
+
+    @Test
+    void reportsAProcessWhoseGuestHasMovedUntilItIsStopped() throws Exception {
+        node.power(100, "start");
+        node.tree.move("nodes/n1/qemu-server/100.conf", "nodes/n2/qemu-server/100.conf");
+        node.tree.files.put("ha/resources.cfg", "vm: 100\n");
+        monitor.pollAll();
+        assertThat(monitor.findings()).isEmpty();
+        monitor.pollAll();
+        assertThat(monitor.findings())
+                .extracting(Finding::message)
+                .containsExactly("VM 100 has a process on this node, but belongs to node n2");
+        assertThat(node.power(100, "stop")).isEqualTo("OK");
+        monitor.pollAll();
+        assertThat(monitor.findings()).isEmpty();
+    }
+
+    @Test
+    void deactivatesVolumesOnceTheStorageServiceIsBack() throws Exception {
+        node.power(100, "start");
+        node.hasStorage = false;
+        assertThat(node.power(100, "stop")).isEqualTo("OK");
+        monitor.pollAll();
+        assertThat(monitor.findings()).isEmpty();
+        node.hasStorage = true;
+        monitor.pollAll();
+        assertThat(node.volumes.active).isEmpty();
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package org.quorate.guest.service;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,94 @@
+package org.quorate.guest.migration;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.quorate.guest.GuestException;
+import org.quorate.pve.formats.StorageConfig;
+import org.quorate.pve.formats.VolumeId;
+import org.quorate.storage.StorageException;
+
+/** Creates the target's copies. It records each name before it creates the volume, and never uses an existing volume. */
+final class Allocator {
+    private final Services services;
+    private final Journal journal;
+    private final Entry.Subject subject;
+    private final List<String> originals;
+    private final Consumer<String> log;
+
+    /** Creates an allocator that gives no copy the ID of another one of the {@code originals}. */
+    Allocator(Services services, Journal journal, Entry.Subject subject, List<String> originals, Consumer<String> log) {
+        this.services = services;
+        this.journal = journal;
+        this.subject = subject;
+        this.originals = originals;
+        this.log = log;
+    }
+
+    /** Returns the ID of the new volume. */
+    String allocate(Message request) throws GuestException, StorageException, IOException, InterruptedException {
+        var original = VolumeId.parse(request.text("volume")).orElseThrow(() -> new IOException("invalid volume ID"));
+        var storage = request.text("storage");
+        var format = request.text("format");
+        var id = original;
+        if (!storage.equals(original.storage())) {
+            id = freeName(storage, format);
+        } else if (!isFree(original.toString())) {
+            if (request.flag("fixed")) {
+                throw new StorageException(original + " already exists, and a snapshot or a pending change needs that"
+                        + " name; rename or delete the volume on node " + services.self());
+            }
+            id = freeName(storage, format);
+            log.accept(original + " already exists and stays untouched");
+        }
+        var before = entry();
+        journal.save(before.withVolume(id.toString()));
+        try {
+            return services.volumes()
+                    .allocate(
+                            storage,
+                            subject.guest(),
+                            Optional.of(id.name()),
+                            Optional.of(format),
+                            request.number("bytes"))
+                    .id();
+        } catch (StorageException e) {
+            journal.save(before); // If the name exists now, the volume is not ours.
+            throw e;
+        }
+    }
+
+    private boolean isFree(String volume) throws StorageException, IOException, InterruptedException {
+        if (services.volumes().find(volume).isEmpty()) {
+            return true;
+        }
+        var replicas = services.replicas().get();
+        if (replicas.isEmpty()) {
+            return false;
+        }
+        journal.save(entry().withReplica(volume));
+        return replicas.get().setAside(subject.guest(), volume)
+                && services.volumes().find(volume).isEmpty();
+    }
+
+    private VolumeId freeName(String storage, String format)
+            throws GuestException, StorageException, InterruptedException {
+        boolean files = StorageConfig.parse(services.read(StorageConfig.FILE))
+                .find(storage)
+                .flatMap(definition -> definition.path())
+                .isPresent();
+        for (int number = 0; ; number++) {
+            var name = (format.equals("subvol") ? "subvol-" : "vm-") + subject.guest() + "-disk-" + number;
+            var id = new VolumeId(storage, files ? subject.guest() + "/" + name + "." + format : name);
+            if (!originals.contains(id.toString())
+                    && services.volumes().find(id.toString()).isEmpty()) {
+                return id;
+            }
+        }
+    }
+
+    private Entry entry() throws IOException {
+        return journal.find(subject.token()).orElseThrow(() -> new IOException("the journal entry was deleted"));
+    }
+}

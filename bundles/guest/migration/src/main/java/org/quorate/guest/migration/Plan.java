@@ -1,0 +1,258 @@
+package org.quorate.guest.migration;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import org.quorate.guest.GuestActivity;
+import org.quorate.guest.GuestException;
+import org.quorate.guest.GuestException.Kind;
+import org.quorate.inventory.ClusterNode;
+import org.quorate.pve.formats.FormatException;
+import org.quorate.pve.formats.GuestConfig;
+import org.quorate.pve.formats.GuestDisk;
+import org.quorate.pve.formats.GuestType;
+import org.quorate.pve.formats.ReplicationConfig;
+import org.quorate.pve.formats.StorageConfig;
+import org.quorate.pve.formats.VolumeId;
+import org.quorate.storage.StorageException;
+import org.quorate.storage.Volume;
+
+/** Checks on the source whether a guest can be migrated, and lists what must be copied. Changes nothing. */
+final class Plan {
+    /**
+     * A volume to copy.
+     *
+     * @param storage its storage on the target
+     * @param disk the first setting that names it
+     * @param mirrored whether the running guest can write to it
+     * @param fixed whether a snapshot or a pending change names it, so that its ID cannot change
+     * @param replicated whether the source keeps the original
+     */
+    record Copy(Volume volume, String storage, GuestDisk disk, boolean mirrored, boolean fixed, boolean replicated) {}
+
+    private final Services services;
+    private final Request request;
+    private final Map<String, Copy> copies = new LinkedHashMap<>();
+    private final Set<String> shared = new TreeSet<>();
+    private final boolean live;
+    private final boolean run;
+
+    /** Checks the nodes, the lock and the mode. Does not touch the storage. */
+    Plan(Services services, Request request) throws GuestException, InterruptedException {
+        this.services = services;
+        this.request = request;
+        checkNodes(services, request);
+        var lock = configuration().current().text("lock");
+        if (lock.isPresent()) {
+            throw refusal(Kind.CONFLICT, "it is locked (" + lock.get() + "); wait for that operation, or unlock it");
+        }
+        var state = services.guests()
+                .activity(request.type().id(), request.guest())
+                .map(GuestActivity::state)
+                .filter(_ -> !request.stop());
+        live = state.isPresent() && request.type() == GuestType.QEMU;
+        run = state.equals(Optional.of("running")) || state.isPresent() && !live;
+        if (live && !request.online()) {
+            throw refusal(Kind.CONFLICT, "it is running; use --online, or shut it down first");
+        }
+        if (live && !run && !state.get().equals("paused")) {
+            throw refusal(Kind.CONFLICT, "its state is " + state.get() + "; resume or stop it first");
+        }
+        if (run && !live && !request.restart()) {
+            throw refusal(Kind.CONFLICT, "a container cannot move while it runs; use --restart, or shut it down first");
+        }
+    }
+
+    /** Checks that this node has the guest and quorum, and that the target is another member. */
+    static void checkNodes(Services services, Request request) throws GuestException {
+        if (!services.tree().has(request.type().path(services.self(), request.guest()))) {
+            var remedy = services.nodes().nodes().stream()
+                    .map(ClusterNode::name)
+                    .filter(node -> services.tree().has(request.type().path(node, request.guest())))
+                    .findFirst()
+                    .map(node -> "repeat the request on node " + node)
+                    .orElse("check the ID");
+            throw new GuestException(
+                    Kind.NOT_FOUND, request.label() + " does not exist on node " + services.self() + "; " + remedy);
+        }
+        var target = services.nodes().find(request.target());
+        if (target.isEmpty()) {
+            throw refusal(request, Kind.INVALID, "the cluster has no such node; see 'pvecm nodes'");
+        }
+        if (request.target().equals(services.self())) {
+            throw refusal(request, Kind.INVALID, "it is already on that node");
+        }
+        if (!services.tree().status().quorate()) {
+            throw refusal(request, Kind.CONFLICT, "no quorum; run 'pvecm explain' to see why");
+        }
+        if (!target.get().online()) {
+            throw refusal(request, Kind.CONFLICT, "that node is offline; start it, or choose another");
+        }
+    }
+
+    boolean live() {
+        return live;
+    }
+
+    /** Returns whether the guest runs before and after the migration. */
+    boolean run() {
+        return run;
+    }
+
+    List<Copy> copies() {
+        return List.copyOf(copies.values());
+    }
+
+    /** Returns the volumes and host paths that the target must already have. */
+    List<String> shared() {
+        return List.copyOf(shared);
+    }
+
+    /** Examines every volume of the current settings, the pending changes and the snapshots. */
+    void findVolumes() throws GuestException, StorageException, FormatException, InterruptedException {
+        var config = configuration();
+        var current = GuestDisk.all(request.type(), config.current().values());
+        var fixed = new ArrayList<>(GuestDisk.all(request.type(), config.pending()));
+        for (var snapshot : config.snapshots().values()) {
+            fixed.addAll(GuestDisk.all(request.type(), snapshot.values()));
+        }
+        var fixedIds = fixed.stream().map(GuestDisk::volume).toList();
+        boolean hasJob = ReplicationConfig.parse(services.read(ReplicationConfig.FILE))
+                .find(request.guest(), request.target())
+                .isPresent();
+        for (var disk : current) {
+            boolean writable = live && !disk.isUnused() && !disk.key().equals("vmstate") && !disk.flag("ro", false);
+            add(disk, writable, fixedIds.contains(disk.volume()), hasJob);
+        }
+        for (var disk : fixed) {
+            if (!disk.isCdrom()
+                    && disk.volumeId().isPresent()
+                    && disk.requestedBytes().isEmpty()) {
+                add(disk, false, true, hasJob);
+            }
+        }
+        if (!copies.isEmpty()) {
+            requireNoOtherUser();
+        }
+    }
+
+    /** The originals are deleted or become replicas, so no guest that stays may depend on them. */
+    private void requireNoOtherUser() throws GuestException {
+        for (var type : GuestType.values()) {
+            for (long id : services.localGuests(type)) {
+                var path = type.path(services.self(), id);
+                if (id != request.guest()) {
+                    for (var disk : validDisks(GuestConfig.parse(path, type, services.read(path)))) {
+                        var copy = copies.get(disk.volume());
+                        if (copy != null) {
+                            throw refusal(copy.disk(), "is also used by guest " + id + "; detach it there first");
+                        }
+                    }
+                }
+            }
+        }
+    }
+
+    private static List<GuestDisk> validDisks(GuestConfig config) {
+        var sections = new ArrayList<>(List.of(config.current().values(), config.pending()));
+        config.snapshots().values().forEach(snapshot -> sections.add(snapshot.values()));
+        var disks = new ArrayList<GuestDisk>();
+        for (var section : sections) {
+            for (var setting : section.entrySet()) {
+                try {
+                    disks.addAll(GuestDisk.all(config.type(), Map.of(setting.getKey(), setting.getValue())));
+                } catch (FormatException _) {
+                    // An error in another guest's file must not prevent this migration.
+                }
+            }
+        }
+        return disks;
+    }
+
+    private void add(GuestDisk disk, boolean writable, boolean fixed, boolean hasJob)
+            throws GuestException, StorageException, InterruptedException {
+        if (disk.isEmpty() || copies.containsKey(disk.volume()) && !writable) {
+            return;
+        }
+        if (disk.flag("shared", false)) {
+            shared.add(disk.volume());
+            return;
+        }
+        var id = disk.volumeId()
+                .orElseThrow(() ->
+                        refusal(disk, "belongs to this machine; remove it, or set shared=1 if all nodes have it"));
+        var volume = services.volumes()
+                .find(disk.volume())
+                .orElseThrow(() -> refusal(disk, "does not exist; remove it from the configuration"));
+        if (volume.shared()) {
+            shared.add(disk.volume());
+            return;
+        }
+        var storage = request.targetStorage(id.storage());
+        checkLocal(disk, id, volume);
+        checkStorage(disk, storage);
+        if (fixed && !storage.equals(id.storage())) {
+            throw refusal(disk, "is part of a snapshot or a pending change, and cannot change its storage");
+        }
+        if (writable && fixed) {
+            throw refusal(disk, "is part of a snapshot or a pending change; migrate the guest while it is stopped");
+        }
+        if (writable && !request.withLocalDisks()) {
+            throw refusal(disk, "is on local storage; use --with-local-disks to copy it");
+        }
+        boolean replicated = hasJob && disk.flag("replicate", true) && storage.equals(id.storage());
+        copies.put(disk.volume(), new Copy(volume, storage, disk, writable, fixed, replicated));
+    }
+
+    private void checkLocal(GuestDisk disk, VolumeId id, Volume volume) throws GuestException {
+        if (disk.isCdrom()) {
+            throw refusal(disk, "is a CD image on local storage; eject it first");
+        }
+        if (!volume.owner().equals(OptionalLong.of(request.guest()))) {
+            throw refusal(disk, "is on local storage and does not belong to this guest; detach it first");
+        }
+        if (id.name().matches("(.*/)?base(vol)?-.*")) {
+            throw refusal(disk, "is a base image or a linked clone on local storage, which cannot be copied");
+        }
+    }
+
+    private void checkStorage(GuestDisk disk, String storage) throws GuestException {
+        var content = request.type() == GuestType.QEMU ? "images" : "rootdir";
+        var found = StorageConfig.parse(services.read(StorageConfig.FILE))
+                .find(storage)
+                .filter(definition -> definition.isOn(request.target()));
+        if (found.isEmpty()) {
+            throw refusal(
+                    disk,
+                    "needs storage " + storage
+                            + ", which the target lacks; name one of its storages with --targetstorage");
+        }
+        if (!found.get().content().contains(content)) {
+            throw refusal(
+                    disk, "needs content " + content + " on storage " + storage + "; add it, or use --targetstorage");
+        }
+    }
+
+    private GuestConfig configuration() throws GuestException {
+        var path = request.type().path(services.self(), request.guest());
+        return GuestConfig.parse(path, request.type(), services.read(path));
+    }
+
+    private GuestException refusal(GuestDisk disk, String problem) {
+        return refusal(Kind.CONFLICT, disk.key() + " (" + disk.volume() + ") " + problem);
+    }
+
+    private GuestException refusal(Kind kind, String problem) {
+        return refusal(request, kind, problem);
+    }
+
+    static GuestException refusal(Request request, Kind kind, String problem) {
+        return new GuestException(
+                kind, "cannot migrate " + request.label() + " to " + request.target() + ": " + problem);
+    }
+}

@@ -1,0 +1,70 @@
+package org.quorate.guest.migration;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.quorate.guest.GuestControl;
+import org.quorate.guest.GuestException;
+import org.quorate.inventory.NodeDirectory;
+import org.quorate.node.NodeHome;
+import org.quorate.peer.Peers;
+import org.quorate.pve.formats.GuestType;
+import org.quorate.spi.guest.LiveMigration;
+import org.quorate.spi.guest.Replicas;
+import org.quorate.storage.Volumes;
+import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TreeEntry;
+import org.quorate.tree.TreeError;
+import org.quorate.tree.TreeException;
+
+/** The services of one node that a migration uses. {@code self} is the node's name. */
+record Services(
+        String self,
+        NodeHome home,
+        ClusterTree tree,
+        NodeDirectory nodes,
+        GuestControl guests,
+        Volumes volumes,
+        Peers peers,
+        Function<GuestType, Optional<LiveMigration>> plugins,
+        Supplier<Optional<Replicas>> replicas) {
+
+    LiveMigration live(GuestType type) throws GuestException {
+        return plugins.apply(type)
+                .orElseThrow(() -> new GuestException(
+                        GuestException.Kind.UNSUPPORTED,
+                        "node " + self + " has no plugin for the live migration of " + type.id()
+                                + " guests; migrate the guest while it is stopped"));
+    }
+
+    /** Lists the IDs of this node's guests of one type. */
+    List<Long> localGuests(GuestType type) throws GuestException {
+        var sample = type.path(self, 0);
+        var directory = sample.substring(0, sample.lastIndexOf('/'));
+        try {
+            return tree.list(tree.entry(directory).inode()).stream()
+                    .map(TreeEntry::name)
+                    .filter(name -> name.matches("[0-9]{1,9}\\.conf"))
+                    .map(name -> Long.valueOf(name.replace(".conf", "")))
+                    .toList();
+        } catch (TreeException e) {
+            if (e.error() == TreeError.ENOENT) {
+                return List.of();
+            }
+            throw new GuestException(GuestException.Kind.FAILED, "cannot list " + directory + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Reads a file of the cluster file system; a missing file is empty. */
+    byte[] read(String path) throws GuestException {
+        try {
+            return tree.content(path);
+        } catch (TreeException e) {
+            if (e.error() == TreeError.ENOENT) {
+                return new byte[0];
+            }
+            throw new GuestException(GuestException.Kind.FAILED, "cannot read " + path + ": " + e.getMessage(), e);
+        }
+    }
+}

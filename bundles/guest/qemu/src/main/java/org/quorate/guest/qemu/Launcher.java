@@ -1,0 +1,115 @@
+package org.quorate.guest.qemu;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.quorate.guest.GuestSpec;
+import org.quorate.guest.qemu.config.CommandLine;
+import org.quorate.guest.qemu.config.Firmware;
+import org.quorate.guest.qemu.config.Host;
+import org.quorate.guest.qemu.config.VmConfig;
+
+/** Performs one launch in an empty directory. The guest executes nothing until its NICs are connected. The caller cleans up. */
+record Launcher(
+        GuestSpec guest,
+        VmConfig config,
+        Launch launch,
+        MachineFiles files,
+        Taps taps,
+        GuestFirewall firewall,
+        Consumer<String> log) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
+    private static final int MAX_SOCKET_PATH_BYTES = 106;
+
+    void run(Accelerator accelerator) throws IOException, InterruptedException {
+        var longest = files.monitor(Monitor.REPLICATION);
+        if (longest.toString().getBytes(UTF_8).length > MAX_SOCKET_PATH_BYTES) {
+            throw new IOException(longest + " is too long for a Unix socket; give the node a shorter home directory");
+        }
+        var host = new Host(
+                files.directory(),
+                launch.hardware().map(Hardware::machine),
+                accelerator == Accelerator.KVM,
+                Files.isWritable(Path.of("/dev/vhost-net")),
+                inspectVolumes(),
+                taps.choose(guest.id(), config.nics()));
+        firewall.attach(guest.id(), GuestFirewall.ports(config.nics(), host.taps()));
+        if (config.uefi()) {
+            prepareFirmware();
+        }
+        Files.createFile(files.incomplete());
+        try {
+            Program.QEMU.run(arguments(host), TIMEOUT).lines().forEach(log);
+        } catch (IOException e) {
+            throw new IOException((e.getMessage() + " " + files.lastMessages()).strip(), e);
+        }
+        files.lastMessages().lines().forEach(log);
+        var process = MachineProcess.find(files.pid())
+                .orElseThrow(() -> new IOException("QEMU exited at once. " + files.lastMessages()));
+        SystemdScope.adopt(guest.id(), process, log);
+        for (var nic : config.nics()) {
+            taps.connect(nic, Objects.requireNonNull(host.taps().get(nic.key())));
+        }
+        try (var qmp = Qmp.connect(files.monitor(Monitor.CONTROL), TIMEOUT)) {
+            for (var nic : config.nics()) {
+                if (nic.linkDown()) {
+                    qmp.execute("set_link", Map.of("name", nic.key(), "up", false));
+                }
+            }
+            Files.delete(files.incomplete());
+            if (launch.mode() == Launch.Mode.RUNNING && !config.frozen()) {
+                qmp.execute("cont");
+            }
+        }
+    }
+
+    private Map<String, Host.Backing> inspectVolumes() throws IOException {
+        var backings = new HashMap<String, Host.Backing>();
+        for (var key : config.volumeKeys()) {
+            var volume = guest.volumes().get(key);
+            if (volume == null) {
+                throw new IOException(key + ": the volume is not active; check its storage");
+            }
+            backings.put(key, Images.inspect(key, volume));
+        }
+        return backings;
+    }
+
+    private void prepareFirmware() throws IOException {
+        Images.requireFirmware(config.firmwareCode());
+        var disk = guest.volumes().get(Firmware.KEY);
+        if (disk != null) {
+            Images.requireSpace(config.firmware(), disk);
+            return;
+        }
+        log.accept("the VM has no efidisk0, so its UEFI variables are lost when it stops");
+        Images.requireFirmware(config.firmware().template());
+        Files.write(
+                files.directory().resolve(Host.VARIABLES),
+                Files.readAllBytes(config.firmware().template()));
+    }
+
+    private List<String> arguments(Host host) {
+        var arguments = new ArrayList<>(List.of("-pidfile", files.pid().toString(), "-daemonize", "-S"));
+        arguments.addAll(List.of("-D", files.log().toString()));
+        for (var monitor : Monitor.values()) {
+            var id = "qmp-" + files.monitor(monitor).getFileName();
+            arguments.addAll(List.of("-chardev", CommandLine.socket(id, files.monitor(monitor))));
+            arguments.addAll(List.of("-mon", "chardev=" + id + ",mode=control"));
+        }
+        if (launch.mode() == Launch.Mode.INCOMING) {
+            arguments.addAll(List.of("-incoming", "defer"));
+        }
+        arguments.addAll(CommandLine.build(config, host));
+        return arguments;
+    }
+}

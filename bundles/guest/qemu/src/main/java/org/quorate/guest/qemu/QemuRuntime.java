@@ -1,0 +1,186 @@
+package org.quorate.guest.qemu;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.quorate.guest.GuestActivity;
+import org.quorate.guest.GuestConsole;
+import org.quorate.guest.GuestException;
+import org.quorate.guest.GuestException.Kind;
+import org.quorate.guest.GuestSpec;
+import org.quorate.guest.qemu.config.Firmware;
+import org.quorate.guest.qemu.config.VmConfig;
+import org.quorate.spi.guest.GuestRuntime;
+
+/** Runs the guests of type {@code qemu}. Keeps no state of its own. */
+@Component(property = GuestRuntime.TYPE + "=qemu")
+public final class QemuRuntime implements GuestRuntime {
+    private static final List<String> SERIAL_PORTS = List.of("serial0", "serial1", "serial2", "serial3");
+    private static final Duration MIN_MONITOR_TIMEOUT = Duration.ofSeconds(1);
+
+    private final Machines machines;
+
+    /** Creates the component. */
+    @Activate
+    public QemuRuntime(@Reference Machines machines) {
+        this.machines = machines;
+    }
+
+    @Override
+    public Optional<String> unavailable() {
+        return Program.QEMU.locate().isPresent() ? Optional.empty() : Optional.of(Program.QEMU.missing());
+    }
+
+    @Override
+    public Map<String, String> check(GuestSpec guest) {
+        return new VmConfig(guest).problems();
+    }
+
+    @Override
+    public Set<Long> running() throws GuestException {
+        try {
+            var running = new TreeSet<Long>();
+            for (long id : machines.directories()) {
+                machines.launched(id).ifPresent(_ -> running.add(id));
+            }
+            return running;
+        } catch (IOException e) {
+            throw new GuestException(Kind.FAILED, "cannot list the running VMs: " + e, e);
+        }
+    }
+
+    @Override
+    public Optional<GuestActivity> activity(long id) throws GuestException, InterruptedException {
+        var process = process(id);
+        if (process.isEmpty()) {
+            return Optional.empty();
+        }
+        var activity = Counters.measure(process.get(), machines.files(id));
+        return activity.state().equals("unknown") && process(id).isEmpty() ? Optional.empty() : Optional.of(activity);
+    }
+
+    @Override
+    public void initialize(GuestSpec guest, String key, Consumer<String> log)
+            throws GuestException, InterruptedException {
+        var volume = guest.volumes().get(key);
+        if (!key.equals(Firmware.KEY) || volume == null) {
+            return;
+        }
+        var config = new VmConfig(guest);
+        if (config.problems().containsKey(key)) {
+            throw new GuestException(
+                    Kind.INVALID,
+                    "VM " + guest.id() + ": " + key + ": " + config.problems().get(key));
+        }
+        try {
+            Images.writeVariables(config.firmware(), volume);
+            log.accept(key + ": copied the UEFI variables from "
+                    + config.firmware().template());
+        } catch (IOException e) {
+            throw Machines.failed(guest.id(), "cannot initialize the EFI disk", e);
+        }
+    }
+
+    @Override
+    public void start(GuestSpec guest, Consumer<String> log) throws GuestException, InterruptedException {
+        machines.launch(guest, Launch.running(), log);
+    }
+
+    @Override
+    public boolean shutdown(long id, Duration timeout) throws GuestException, InterruptedException {
+        long start = System.nanoTime();
+        var process = process(id);
+        if (process.isPresent()) {
+            var limit = timeout.compareTo(MIN_MONITOR_TIMEOUT) < 0 ? MIN_MONITOR_TIMEOUT : timeout;
+            try (var qmp = Qmp.connect(machines.files(id).monitor(Monitor.CONTROL), limit)) {
+                if (!qmp.status().equals("running")) {
+                    // A paused guest cannot react, and resuming it could run the copy that a migration left behind.
+                    return false;
+                }
+                qmp.execute("system_powerdown");
+            } catch (IOException _) {
+                // QEMU is exiting or hangs; the wait distinguishes the two.
+            }
+            if (!process.get().awaitExit(timeout.minusNanos(System.nanoTime() - start))) {
+                return false;
+            }
+        }
+        machines.stop(id);
+        return true;
+    }
+
+    @Override
+    public void stop(long id) throws GuestException, InterruptedException {
+        machines.stop(id);
+    }
+
+    @Override
+    public void pause(long id, boolean paused) throws GuestException, InterruptedException {
+        requireRunning(id);
+        try (var qmp = machines.monitor(id)) {
+            var state = qmp.status();
+            if (state.contains("migrate")) {
+                throw new GuestException(
+                        Kind.CONFLICT, "VM " + id + " is in the state " + state + "; wait for its migration to end");
+            }
+            qmp.execute(paused ? "stop" : state.equals("suspended") ? "system_wakeup" : "cont");
+        } catch (IOException e) {
+            throw Machines.failed(id, paused ? "cannot suspend" : "cannot resume", e);
+        }
+    }
+
+    @Override
+    public void reset(long id) throws GuestException, InterruptedException {
+        requireRunning(id);
+        try (var qmp = machines.monitor(id)) {
+            qmp.execute("system_reset");
+        } catch (IOException e) {
+            throw Machines.failed(id, "cannot reset", e);
+        }
+    }
+
+    @Override
+    public GuestConsole console(long id, String kind, List<String> arguments) throws GuestException {
+        if (!kind.equals("terminal")) {
+            throw new GuestException(Kind.UNSUPPORTED, "VM " + id + " cannot be entered; use its serial terminal");
+        }
+        if (arguments.size() > 1 || !SERIAL_PORTS.containsAll(arguments)) {
+            throw new GuestException(Kind.INVALID, "VM " + id + ": the port must be one of serial0 to serial3");
+        }
+        requireRunning(id);
+        Stream<String> ports = arguments.isEmpty() ? SERIAL_PORTS.stream() : arguments.stream();
+        var wanted = arguments.isEmpty() ? "serial0" : arguments.getFirst();
+        return ports.map(machines.files(id)::serial)
+                .filter(Files::exists)
+                .findFirst()
+                .map(GuestConsole.Socket::new)
+                .orElseThrow(() -> new GuestException(
+                        Kind.CONFLICT,
+                        "VM " + id + " has no " + wanted + "; run 'qm set " + id + " --" + wanted
+                                + " socket', then stop and start the VM"));
+    }
+
+    private void requireRunning(long id) throws GuestException {
+        if (process(id).isEmpty()) {
+            throw new GuestException(Kind.CONFLICT, "VM " + id + " is not running; start it first");
+        }
+    }
+
+    private Optional<MachineProcess> process(long id) throws GuestException {
+        try {
+            return machines.launched(id);
+        } catch (IOException e) {
+            throw Machines.failed(id, "cannot find its process", e);
+        }
+    }
+}

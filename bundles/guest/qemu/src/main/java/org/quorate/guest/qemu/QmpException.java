@@ -1,0 +1,20 @@
+package org.quorate.guest.qemu;
+
+import java.io.IOException;
+
+/** Reports that QEMU refused a command. Unlike after other I/O errors, the outcome is known and the connection stays usable. */
+public final class QmpException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    private final String errorClass;
+
+    QmpException(String command, String errorClass, String description) {
+        super("QEMU refused " + command + ": " + description);
+        this.errorClass = errorClass;
+    }
+
+    /** Returns QMP's class of the error, such as {@code GenericError} or {@code DeviceNotFound}. */
+    public String errorClass() {
+        return errorClass;
+    }
+}

@@ -1,0 +1,64 @@
+package org.quorate.guest.qemu.config;
+
+import java.util.Optional;
+
+/**
+ * The chipset, the memory and the clock.
+ *
+ * @param machine QEMU's name of the machine type, with or without a version
+ * @param memory in MiB
+ */
+record Board(
+        String machine,
+        int memory,
+        boolean balloon,
+        boolean numa,
+        boolean mergePages,
+        boolean acpi,
+        boolean reboot,
+        boolean windows,
+        String clockBase) {
+    private static final int MAX_MEMORY = 64 << 20;
+
+    static Board read(Settings settings) {
+        int memory = settings.read(
+                        "memory",
+                        text -> Fields.integer("the size in MiB", text.replaceFirst("^current=", ""), 16, MAX_MEMORY))
+                .orElse(512);
+        boolean windows = settings.choice(
+                        "ostype", "other", "l24", "l26", "solaris", "wxp", "w2k", "w2k3", "w2k8", "wvista", "win7",
+                        "win8", "win10", "win11")
+                .orElse("other")
+                .startsWith("w");
+        var clock = settings.flag("localtime", windows) ? "localtime" : "utc";
+        var start = settings.matching(
+                "startdate",
+                "now|[0-9]{4}-[0-9]{2}-[0-9]{2}(T[0-9]{2}:[0-9]{2}:[0-9]{2})?",
+                "now, or a date such as 2026-01-31T12:00:00");
+        settings.choice("arch", "x86_64");
+        return new Board(
+                settings.read("machine", Board::machine).orElse("pc"),
+                memory,
+                settings.number("balloon", 0, memory, memory) > 0,
+                settings.flag("numa", false),
+                settings.flag("allow-ksm", true),
+                settings.flag("acpi", true),
+                settings.flag("reboot", true),
+                windows,
+                start.filter(date -> !date.equals("now")).orElse(clock));
+    }
+
+    private static String machine(String text) throws InvalidSetting {
+        var fields = new Fields(text, "type");
+        Optional<String> type = fields.matching(
+                "type",
+                "pc|q35|pc(-i440fx|-q35)?-[0-9]{1,2}(\\.[0-9]{1,2}){1,2}(\\+pve[0-9]+)?",
+                "pc, q35, or a version such as pc-q35-7.2");
+        fields.finish();
+        return type.orElse("pc").replaceFirst("\\+pve.*", "").replaceFirst("^pc-(?=[0-9])", "pc-i440fx-");
+    }
+
+    boolean q35() {
+        return machine.contains("q35");
+    }
+}

@@ -1,0 +1,142 @@
+package org.quorate.guest.qemu.migration;
+
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.quorate.guest.GuestException;
+import org.quorate.guest.GuestSpec;
+import org.quorate.guest.qemu.Accelerator;
+import org.quorate.guest.qemu.Hardware;
+import org.quorate.guest.qemu.Launch;
+import org.quorate.guest.qemu.Machines;
+import org.quorate.guest.qemu.Monitor;
+import org.quorate.guest.qemu.Qmp;
+import org.quorate.spi.guest.GuestRuntime;
+import org.quorate.spi.guest.LiveMigration;
+
+/** Migrates virtual machines through {@link Monitor#MIGRATION}. */
+@Component(property = GuestRuntime.TYPE + "=qemu")
+public final class QemuMigration implements LiveMigration {
+    private static final Set<String> IDLE = Set.of("none", "completed", "failed", "cancelled");
+    private static final Duration CANCEL_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL = Duration.ofMillis(20);
+
+    private final Machines machines;
+
+    /** Creates the plugin. */
+    @Activate
+    public QemuMigration(@Reference Machines machines) {
+        this.machines = machines;
+    }
+
+    @Override
+    public Map<String, String> describe(long id) throws GuestException, InterruptedException {
+        try {
+            var hardware = machines.hardware(id);
+            return Map.of(
+                    "machine",
+                    hardware.machine(),
+                    "accelerator",
+                    hardware.accelerator().name());
+        } catch (IOException e) {
+            throw failure(id, e);
+        }
+    }
+
+    @Override
+    public Incoming receive(GuestSpec guest, Map<String, String> description, Set<String> disks, Consumer<String> log)
+            throws GuestException, InterruptedException {
+        var machine = description.getOrDefault("machine", "");
+        var accelerator = Arrays.stream(Accelerator.values())
+                .filter(value -> value.name().equals(description.get("accelerator")))
+                .findFirst();
+        if (!machine.matches("[a-z][a-z0-9.+_-]*") || accelerator.isEmpty()) {
+            throw failure(guest.id(), new IOException("the source's machine type or accelerator is not supported"));
+        }
+        machines.launch(guest, Launch.incoming(new Hardware(machine, accelerator.get())), log);
+        try {
+            return IncomingMachine.listen(guest.id(), machines, disks);
+        } catch (IOException e) {
+            throw failure(guest.id(), e);
+        }
+    }
+
+    @Override
+    public Outgoing send(long id, Map<String, String> settings, long bytesPerSecond, Consumer<String> log)
+            throws GuestException, InterruptedException {
+        try {
+            return new OutgoingMachine(id, machines.monitor(id, Monitor.MIGRATION), settings, bytesPerSecond, log);
+        } catch (IOException e) {
+            throw failure(id, e);
+        }
+    }
+
+    @Override
+    public void keep(long id, boolean run) throws GuestException, InterruptedException {
+        try {
+            if (machines.pid(id).isEmpty()) {
+                return;
+            }
+            try (var qmp = machines.monitor(id, Monitor.MIGRATION)) {
+                if (qmp.status().equals("inmigrate")) {
+                    throw new IOException("its state has not arrived completely; stop it");
+                }
+                cancel(qmp);
+                // A mirror must not outlive its target, or the guest's writes could fail or wait for it.
+                Mirrors.abort(qmp);
+                if (run && !qmp.status().equals("running")) {
+                    qmp.execute("cont");
+                }
+            }
+        } catch (IOException e) {
+            throw failure(id, e);
+        }
+    }
+
+    @Override
+    public void discard(long id) throws GuestException, InterruptedException {
+        machines.stop(id);
+    }
+
+    private static void cancel(Qmp qmp) throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + CANCEL_TIMEOUT.toNanos();
+        while (!IDLE.contains(qmp.execute("query-migrate").asJsonObject().getString("status", "none"))
+                || qmp.status().equals("finish-migrate")) {
+            if (deadline - System.nanoTime() < 0) {
+                throw new IOException(
+                        "QEMU has not cancelled the migration within " + CANCEL_TIMEOUT.toSeconds() + " s");
+            }
+            qmp.execute("migrate_cancel");
+            qmp.awaitEvent("MIGRATION", POLL);
+        }
+    }
+
+    static void setCapabilities(Qmp qmp, Map<String, Boolean> capabilities) throws IOException, InterruptedException {
+        var list = capabilities.entrySet().stream()
+                .map(entry -> Map.of("capability", entry.getKey(), "state", entry.getValue()))
+                .toList();
+        qmp.execute("migrate-set-capabilities", Map.of("capabilities", list));
+    }
+
+    /** Omits the description of the state, about 100 KiB for debugging that QEMU would send during the pause. Both sides must agree. */
+    static void omitDescription(Qmp qmp) throws IOException, InterruptedException {
+        qmp.execute("qom-set", Map.of("path", "/machine", "property", "suppress-vmdesc", "value", true));
+    }
+
+    static Instant time(JsonObject event) {
+        var stamp = event.getJsonObject("timestamp");
+        return Instant.ofEpochSecond(stamp.getJsonNumber("seconds").longValue(), 1000L * stamp.getInt("microseconds"));
+    }
+
+    static GuestException failure(long id, IOException cause) {
+        return new GuestException(GuestException.Kind.FAILED, "VM " + id + ": " + cause.getMessage(), cause);
+    }
+}

@@ -1,0 +1,245 @@
+package org.quorate.guest.qemu;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.quorate.guest.qemu.TinyGuest.ID;
+import static org.quorate.guest.qemu.TinyGuest.TIMEOUT;
+import static org.quorate.guest.qemu.TinyGuest.spec;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.guest.GuestConsole;
+import org.quorate.guest.GuestException;
+import org.quorate.guest.GuestSpec;
+import org.quorate.storage.Volume;
+
+/** Runs the real QEMU with TCG. */
+@Tag("system")
+class QemuRuntimeTest {
+    private final Path directory;
+    private final Machines machines;
+    private final Machines other;
+    private final QemuRuntime runtime;
+    private final List<String> log = new ArrayList<>();
+
+    QemuRuntimeTest(@TempDir Path directory) {
+        this.directory = directory;
+        machines = machines("a,b");
+        other = machines("other");
+        runtime = new QemuRuntime(machines);
+    }
+
+    private Machines machines(String node) {
+        return new Machines(directory.resolve(node), Optional.of(Accelerator.TCG));
+    }
+
+    @BeforeAll
+    static void requireQemu() {
+        TinyGuest.requireQemu();
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        machines.stop(ID);
+        other.stop(ID);
+    }
+
+    private GuestSpec counter(String lines) throws Exception {
+        return spec("ide0: test:disk\n" + lines, Map.of("ide0", TinyGuest.disk(directory.resolve("disk"))));
+    }
+
+    @Test
+    void aNewRuntimeFindsPausesAndShutsDownTheGuest() throws Exception {
+        var guest = counter("");
+        runtime.start(guest, log::add);
+        assertThat(log).singleElement().asString().contains("TCG");
+
+        var successor = new QemuRuntime(machines("a,b"));
+        assertThat(successor.running()).containsExactly(ID);
+        assertThat(new QemuRuntime(other).running()).isEmpty();
+        assertThatThrownBy(() -> successor.start(guest, log::add)).hasMessageContaining("already running");
+        TinyGuest.awaitLine(((GuestConsole.Socket) successor.console(ID, "terminal", List.of())).path(), "");
+        var activity = successor.activity(ID).orElseThrow();
+        assertThat(activity.state()).isEqualTo("running");
+        assertThat(activity.counters()).containsKeys("uptime", "cputime", "netin", "netout", "diskwrite");
+        assertThat(activity.counters().get("diskread")).isPositive();
+        assertThat(activity.counters().get("mem")).isPositive();
+        assertThat(ProcessHandle.current().descendants()).noneMatch(child -> child.pid() == activity.pid());
+
+        successor.pause(ID, true);
+        assertThat(successor.activity(ID).orElseThrow().state()).isEqualTo("paused");
+        assertThat(TinyGuest.count(machines)).isPositive();
+        assertThat(successor.shutdown(ID, TIMEOUT)).isFalse();
+        successor.pause(ID, false);
+
+        assertThat(successor.shutdown(ID, TIMEOUT)).isTrue();
+        assertThat(successor.activity(ID)).isEmpty();
+        assertThat(machines.files(ID).directory()).doesNotExist();
+    }
+
+    @Test
+    void aMigratedGuestKeepsItsMemoryAndMachineType() throws Exception {
+        var guest = counter("machine: pc-i440fx-6.2+pve0\ncpu: x86-64-v2-AES\nvmgenid: 1");
+        runtime.start(guest, log::add);
+        TinyGuest.awaitTick(machines);
+        assertThat(machines.hardware(ID)).isEqualTo(new Hardware("pc-i440fx-6.2", Accelerator.TCG));
+        var unversioned = new HashMap<>(guest.settings());
+        unversioned.remove("machine");
+        other.launch(
+                new GuestSpec(ID, unversioned, List.of(), guest.volumes()),
+                Launch.incoming(machines.hardware(ID)),
+                log::add);
+
+        var uri = Map.of("uri", "unix:" + other.files(ID).directory().resolve("incoming"));
+        try (var source = machines.monitor(ID, Monitor.MIGRATION);
+                var target = other.monitor(ID, Monitor.MIGRATION)) {
+            var events = Map.of("capabilities", List.of(Map.of("capability", "events", "state", true)));
+            target.execute("migrate-set-capabilities", events);
+            target.execute("migrate-incoming", uri);
+            source.execute("migrate", uri);
+            assertThat(target.awaitEvent(event -> event.toString().contains("completed"), TIMEOUT))
+                    .isPresent();
+        }
+        assertThat(TinyGuest.count(other)).isPositive().isEqualTo(TinyGuest.count(machines));
+        assertThatThrownBy(() -> runtime.pause(ID, false)).hasMessageContaining("migrate");
+        new QemuRuntime(other).pause(ID, false);
+        TinyGuest.awaitTick(other);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "pc,virtio-scsi-single,scsi30",
+        "q35,virtio-scsi-pci,virtio15",
+        "pc,lsi,scsi0",
+        "q35,pvscsi,ide3",
+        "pc,megasas,sata5"
+    })
+    void bootsFromEachBus(String machine, String controller, String boot) throws Exception {
+        var volumes = new HashMap<String, Volume>();
+        for (var key : List.of("ide3", "sata5", "scsi0", "scsi30", "virtio15")) {
+            var file = directory.resolve(key + ",file=x:\"y");
+            volumes.put(key, key.equals(boot) ? TinyGuest.disk(file) : TinyGuest.image(file, "qcow2"));
+        }
+        volumes.put("sata0", TinyGuest.volume(Files.write(directory.resolve("cd"), new byte[4096]), "iso"));
+        volumes.put("ide0", TinyGuest.image(directory.resolve("vmdk"), "vmdk"));
+        runtime.start(spec("""
+                machine: %s
+                scsihw: %s
+                boot: order=%s;ide2;net0
+                agent: 1
+                name: a,process=b
+                cores: 2
+                sockets: 2
+                vcpus: 3
+                numa: 1
+                cpu: host,flags=+aes
+                ostype: win10
+                keyboard: de
+                vga: std,memory=32
+                smbios1: uuid=5b0f1c1e-8c5d-4b7e-9a55-0d6c3f1f2a10,base64=1,serial=YSxmaWxlPS94
+                ide0: test:d
+                ide2: none,media=cdrom
+                ide3: test:d,ssd=1,cache=writethrough,serial=one
+                sata0: test:d,media=cdrom
+                sata5: test:d,discard=on,wwn=0x5000000000000001
+                scsi0: test:d,iothread=1,discard=on,ssd=1,size=1M,werror=stop
+                scsi30: test:d,cache=unsafe,aio=threads,ro=1
+                virtio15: test:d,iothread=1,cache=writeback""".formatted(machine, controller, boot), volumes), log::add);
+        TinyGuest.awaitTick(machines);
+
+        assertThat(TinyGuest.human(machines, "info name").strip()).isEqualTo("a,process=b");
+        assertThat(machines.files(ID).agent()).exists();
+        assertThat(machines.files(ID).display()).exists();
+        var qcow2 = Machines.blockNode(boot.equals("ide3") ? "sata5" : "ide3");
+        try (var qmp = machines.monitor(ID, Monitor.REPLICATION)) {
+            qmp.execute("block-dirty-bitmap-add", Map.of("node", qcow2, "name", "changes", "persistent", true));
+        }
+    }
+
+    @Test
+    void startsUefiWithAnInitializedDisk() throws Exception {
+        var guest = uefi("pc", "qcow2", "");
+        runtime.start(guest, log::add);
+        assertThat(TinyGuest.human(machines, "info mtree -f")).containsPattern("ffc00000-0*ffc83fff.*flash1");
+    }
+
+    /** {@link #startsUefiWithAnInitializedDisk} does not wait for the firmware. */
+    @Tag("extended")
+    @ParameterizedTest
+    @CsvSource({"pc,qcow2,0", "q35,raw,1"})
+    void uefiReachesItsBootManager(String machine, String format, String keys) throws Exception {
+        runtime.start(uefi(machine, format, ",pre-enrolled-keys=" + keys), log::add);
+        TinyGuest.awaitLine(machines.files(ID).serial("serial0"), "BdsDxe");
+        assertThat(runtime.activity(ID).orElseThrow().counters().get("diskwrite"))
+                .isPositive();
+    }
+
+    private GuestSpec uefi(String machine, String format, String options) throws Exception {
+        assumeTrue(Files.exists(Path.of("/usr/share/OVMF/OVMF_CODE_4M.fd")), "the package ovmf");
+        var guest = spec(
+                "memory: 256\nbios: ovmf\nmachine: " + machine + "\nefidisk0: test:efi,efitype=4m" + options,
+                Map.of("efidisk0", TinyGuest.image(directory.resolve("efi"), format)));
+        runtime.initialize(guest, "efidisk0", log::add);
+        assertThat(new String(Files.readAllBytes(directory.resolve("efi")), ISO_8859_1))
+                .contains("_FVH");
+        return guest;
+    }
+
+    @Test
+    void aFailedStartReportsQemusMessageAndLeavesNothing() throws Exception {
+        var guest = counter("cpu: Nonesuch");
+        assertThatThrownBy(() -> runtime.start(guest, log::add))
+                .isInstanceOf(GuestException.class)
+                .hasMessageContainingAll("VM 100", "unable to find CPU model 'Nonesuch'");
+        assertThat(machines.files(ID).directory()).doesNotExist();
+    }
+
+    @Test
+    void anImageCannotNameAnotherFile() throws Exception {
+        var secret = TinyGuest.disk(directory.resolve("secret")).path().toString();
+        var overlay = TinyGuest.image(directory.resolve("overlay"), "qcow2", "-b", secret, "-F", "raw");
+        for (var image : List.of(
+                overlay,
+                TinyGuest.image(directory.resolve("data"), "qcow2", "-o", "data_file=" + secret),
+                TinyGuest.image(directory.resolve("flat.vmdk"), "vmdk", "-o", "subformat=monolithicFlat"))) {
+            assertThatThrownBy(() -> runtime.start(spec("ide0: test:d", Map.of("ide0", image)), log::add))
+                    .hasMessageContainingAll("ide0", "not a self-contained");
+        }
+
+        machines.launch(
+                spec("ide0: test:d", Map.of("ide0", TinyGuest.volume(overlay.path(), "raw"))),
+                Launch.paused(),
+                log::add);
+        assertThat(TinyGuest.human(machines, "info block")).contains("(raw)").doesNotContain("secret");
+    }
+
+    @Test
+    void aLaunchThatEndedWithTheNodeIsReplaced() throws Exception {
+        var guest = counter("");
+        machines.launch(guest, Launch.paused(), log::add);
+        Files.createFile(machines.files(ID).incomplete());
+        assertThat(runtime.running()).isEmpty();
+
+        runtime.start(guest, log::add);
+        assertThat(runtime.activity(ID).orElseThrow().state()).isEqualTo("running");
+    }
+
+    @Test
+    void theProbeRecognizesAWorkingAccelerator() throws Exception {
+        assertThat(KvmProbe.boots(Accelerator.TCG)).isTrue();
+    }
+}

@@ -1,0 +1,41 @@
+package org.quorate.ha.manager;
+
+import java.util.Map;
+
+/**
+ * Where a guest is, and where it can go.
+ *
+ * @param node the node that has its configuration; empty if the guest does not exist
+ * @param obstacles by node: why the guest cannot go there, or why its own node cannot manage it
+ * @param outcomes by node: the last order that the node has completed
+ */
+public record Site(String node, Standing standing, Map<String, String> obstacles, Map<String, Outcome> outcomes) {
+    /** Copies the maps. */
+    public Site {
+        obstacles = Map.copyOf(obstacles);
+        outcomes = Map.copyOf(outcomes);
+    }
+
+    /** Whether the guest may be taken from its node. */
+    public enum Standing {
+        /** The node may be running it. */
+        HELD,
+        /** The node was shut down with {@code shutdown_policy=freeze}, and the guest waits for it without a time limit. */
+        FROZEN,
+        /** The node was fenced, or has stopped the guest before it shut down. */
+        VACATED
+    }
+
+    /**
+     * The result of an {@link Order}.
+     *
+     * @param problem why it failed; empty if it succeeded
+     */
+    public record Outcome(long id, String problem) {}
+
+    /** Returns whether a node has completed its part of an order. */
+    public boolean hasCompleted(String name, Order order) {
+        var outcome = outcomes.get(name);
+        return outcome != null && outcome.id() == order.id();
+    }
+}

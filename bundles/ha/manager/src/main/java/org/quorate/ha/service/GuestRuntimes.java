@@ -1,0 +1,147 @@
+package org.quorate.ha.service;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.quorate.containment.PluginFaultException;
+import org.quorate.ha.control.Ports;
+import org.quorate.spi.ha.ResourceAnswer;
+import org.quorate.spi.ha.ResourceAnswer.Remedy;
+
+/** Passes the operations on guests to the runtime of their type. Thread safe. */
+final class GuestRuntimes implements Ports.Guests {
+    private final Providers<GuardedRuntime> runtimes;
+    private final Calls calls;
+    private final Duration timeout;
+    private final LongSupplier treeVersion;
+    private final Map<String, Snapshot> snapshots = new ConcurrentHashMap<>();
+
+    /**
+     * What a runtime has returned for one version of the cluster file system.
+     *
+     * @param locations empty if the runtime has failed
+     */
+    private record Snapshot(
+            GuardedRuntime runtime,
+            long version,
+            Optional<Map<String, String>> locations,
+            Map<String, Optional<String>> obstacles) {}
+
+    private interface Call<T> {
+        T on(GuardedRuntime runtime) throws InterruptedException;
+    }
+
+    GuestRuntimes(Providers<GuardedRuntime> runtimes, Calls calls, Duration timeout, LongSupplier treeVersion) {
+        this.runtimes = runtimes;
+        this.calls = calls;
+        this.timeout = timeout;
+        this.treeVersion = treeVersion;
+    }
+
+    /** Drops the references to runtimes that may have been removed. */
+    void clear() {
+        snapshots.clear();
+    }
+
+    @Override
+    public Set<String> types() {
+        return runtimes.types().stream()
+                .filter(type ->
+                        runtimes.of(type).filter(GuardedRuntime::isMovable).isPresent())
+                .collect(Collectors.toSet());
+    }
+
+    private Optional<Snapshot> snapshot(String service) {
+        var type = Runtimes.type(service);
+        var runtime = runtimes.of(type).filter(GuardedRuntime::isMovable).orElse(null);
+        if (runtime == null) {
+            return Optional.empty();
+        }
+        long version = treeVersion.getAsLong();
+        var known = snapshots.get(type);
+        if (known == null || known.version() != version || !known.runtime().equals(runtime)) {
+            known = new Snapshot(runtime, version, locations(runtime), new ConcurrentHashMap<>());
+            snapshots.put(type, known);
+        }
+        return Optional.of(known);
+    }
+
+    private static Optional<Map<String, String>> locations(GuardedRuntime runtime) {
+        try {
+            return Optional.of(runtime.locations());
+        } catch (PluginFaultException _) {
+            return Optional.empty(); // it has been reported
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public Optional<String> location(String service) {
+        return snapshot(service)
+                .flatMap(Snapshot::locations)
+                .map(locations -> locations.getOrDefault(Runtimes.name(service), ""));
+    }
+
+    @Override
+    public Optional<String> recoveryObstacle(String service, String node) {
+        return snapshot(service)
+                .map(known -> known.obstacles()
+                        .computeIfAbsent(service + " " + node, _ -> obstacle(known.runtime(), service, node)))
+                .orElse(Optional.of(Runtimes.noPlugin(service)));
+    }
+
+    private static Optional<String> obstacle(GuardedRuntime runtime, String service, String node) {
+        try {
+            return runtime.recoveryObstacle(Runtimes.name(service), node);
+        } catch (PluginFaultException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return Optional.of(Calls.ABORTED);
+        }
+    }
+
+    @Override
+    public void move(String service, String target, boolean live, Consumer<String> done) {
+        begin(service, runtime -> runtime.move(service, target, live, timeout), reason -> reason, done);
+    }
+
+    @Override
+    public void recover(String service, String source, Consumer<String> done) {
+        begin(service, runtime -> runtime.recover(service, source, timeout), reason -> reason, done);
+    }
+
+    /** A missing runtime is no proof that a guest has stopped. */
+    @Override
+    public void stop(String service, Duration grace, Consumer<ResourceAnswer> done) {
+        begin(
+                service,
+                runtime -> runtime.shutdown(service, grace, timeout),
+                reason -> new ResourceAnswer.Failed(reason, Remedy.HERE),
+                done);
+    }
+
+    private <T> void begin(String service, Call<T> call, Function<String, T> failure, Consumer<T> done) {
+        calls.begin(
+                service,
+                () -> {
+                    var runtime = runtimes.await(Runtimes.type(service)).filter(GuardedRuntime::isMovable);
+                    return runtime.isEmpty() ? failure.apply(Runtimes.noPlugin(service)) : call.on(runtime.get());
+                },
+                failure.apply(Calls.ABORTED),
+                done);
+    }
+
+    @Override
+    public void abort(String service) {
+        calls.abort(service);
+    }
+}

@@ -1,0 +1,86 @@
+package org.quorate.ha.service;
+
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.quorate.ha.control.Controller;
+import org.quorate.ha.control.Departure;
+
+/** Applies {@code shutdown_policy} when the process exits because its machine shuts down. Thread safe. */
+final class Shutdown {
+    private static final System.Logger LOG = System.getLogger(ResourceManager.class.getName());
+
+    /** Asks the launcher for more time than its usual 100 seconds. */
+    private static final String POSTPONED = "quorate.stop.postponed";
+
+    private final Controller controller;
+    private final HaFiles files;
+    private final String self;
+    private final Duration migration;
+    private final Duration stop;
+    private final AtomicBoolean begun = new AtomicBoolean();
+    private final CompletableFuture<Boolean> evacuated = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> departed = new CompletableFuture<>();
+
+    private volatile boolean evacuating;
+
+    /**
+     * Creates the procedure.
+     *
+     * @param migration how long guests may take to migrate
+     * @param stop how long the remaining services may take to stop
+     */
+    Shutdown(Controller controller, HaFiles files, String self, Duration migration, Duration stop) {
+        this.controller = controller;
+        this.files = files;
+        this.self = self;
+        this.migration = migration;
+        this.stop = stop;
+    }
+
+    /** Takes in the progress after a poll. */
+    void polled() {
+        if (evacuating && !evacuated.isDone()) {
+            System.setProperty(POSTPONED, "true");
+        }
+        if (controller.isDeparting() || controller.hasDeparted()) {
+            evacuated.complete(true);
+        }
+        if (controller.hasDeparted()) {
+            departed.complete(true);
+        }
+    }
+
+    /** Waits until the services have left or stopped, if the machine shuts down. Only the first call does anything. */
+    void run() {
+        var end = begun.compareAndSet(false, true) && files.areUsed() ? MachineEnd.now() : MachineEnd.NONE;
+        if (end == MachineEnd.NONE) {
+            return;
+        }
+        var datacenter = files.datacenter();
+        datacenter.problems().forEach(problem -> LOG.log(Level.WARNING, "ha: {0}", problem));
+        var departure = Departure.of(datacenter.shutdownPolicy(), end == MachineEnd.REBOOT);
+        evacuating = departure == Departure.MIGRATE;
+        controller.shutDown(departure);
+        if (departure == Departure.MIGRATE && !await(evacuated, migration)) {
+            LOG.log(
+                    Level.WARNING,
+                    "ha: not all guests have migrated within {0} s; the others are shut down and started elsewhere",
+                    migration.toSeconds());
+            controller.depart();
+        }
+        if (!await(departed, stop)) {
+            LOG.log(
+                    Level.ERROR,
+                    "ha: not all services have stopped; they wait until this machine is back, or until ''fence:ack {0}''",
+                    self);
+        }
+    }
+
+    private static boolean await(CompletableFuture<Boolean> step, Duration timeout) {
+        return step.completeOnTimeout(false, timeout.toSeconds(), TimeUnit.SECONDS)
+                .join();
+    }
+}

@@ -1,0 +1,43 @@
+package org.quorate.pve.formats;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Optional;
+
+/** Reads whether a file of Proxmox VE's firewall enables it. A guest is filtered only if its own file and that of the cluster do. */
+public final class FirewallFile {
+    /** The path of the cluster's file. */
+    public static final String CLUSTER = "firewall/cluster.fw";
+
+    private FirewallFile() {}
+
+    /** Returns the path of a guest's file. */
+    public static String ofGuest(long guest) {
+        return "firewall/" + guest + ".fw";
+    }
+
+    /** Returns the path of a node's file. */
+    public static String ofNode(String node) {
+        return "nodes/" + node + "/host.fw";
+    }
+
+    /** Returns the guest to which a path belongs; empty for any other file. */
+    public static Optional<Long> guestOf(String path) {
+        return Optional.of(path)
+                .filter(name -> name.matches("firewall/[1-9][0-9]{0,17}\\.fw"))
+                .map(name -> Long.valueOf(name.replaceAll("\\D", "")));
+    }
+
+    /** Returns whether a file enables the firewall, or is {@linkplain FirewallDocument#damage damaged} and may be meant to. */
+    public static boolean mayEnable(byte[] content) {
+        return isEnabled(content)
+                || !FirewallDocument.parse(new String(content, UTF_8)).damage().isEmpty();
+    }
+
+    /** Returns whether the options have {@code enable} with a value other than 0, even an invalid one. */
+    public static boolean isEnabled(byte[] content) {
+        return FirewallDocument.parse(new String(content, UTF_8)).options().stream()
+                .anyMatch(option ->
+                        option.name().equals("enable") && !option.value().matches("0+"));
+    }
+}

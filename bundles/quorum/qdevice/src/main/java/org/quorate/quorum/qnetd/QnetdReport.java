@@ -1,0 +1,100 @@
+package org.quorate.quorum.qnetd;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Component;
+import org.quorate.quorum.QuorumExplanation.Proof;
+import org.quorate.spi.quorum.DeviceVotes.Opinion;
+import org.quorate.spi.quorum.Heuristics.Outcome;
+import org.quorate.spi.quorum.Heuristics.Result;
+import org.quorate.spi.quorum.QuorumDevice;
+
+/** Holds what {@link QnetdDevice} knows about its server. It needs no other service, so that it forms no cycle with the explainer. */
+@Component(service = {QnetdReport.class, QuorumDevice.class})
+public final class QnetdReport implements QuorumDevice {
+    private static final String CONNECTING = "the connection is being opened";
+
+    private @Nullable QnetdSettings server;
+    private Opinion opinion = Opinion.SILENT;
+    private int members;
+    private String problem = CONNECTING;
+    private Result heuristics = Result.UNDEFINED;
+    private Optional<Proof> proof = Optional.empty();
+
+    /** Sets the server; null if none is configured. */
+    synchronized void configured(@Nullable QnetdSettings next) {
+        if (next == null || server == null || !server.isSame(next)) {
+            disconnected(CONNECTING);
+            proof = Optional.empty();
+        }
+        server = next;
+    }
+
+    synchronized void connected() {
+        opinion = Opinion.UNDECIDED;
+    }
+
+    synchronized void disconnected(String why) {
+        opinion = Opinion.SILENT;
+        heuristics = Result.UNDEFINED;
+        problem = why;
+    }
+
+    synchronized void replied() {
+        proof = Optional.of(new Proof(Instant.now(), "a message from the QNetd server"));
+    }
+
+    /** Records the decision about a ring with this number of members. */
+    synchronized void decided(Opinion next, int ringMembers) {
+        opinion = next;
+        members = ringMembers;
+    }
+
+    synchronized void checked(Result result) {
+        heuristics = result;
+    }
+
+    @Override
+    public synchronized Optional<Report> report() {
+        var settings = server;
+        if (settings == null) {
+            return Optional.empty();
+        }
+        // ffsplit rejects a minority even if no other node runs, so that rejection proves nothing about the others.
+        boolean minority = settings.net().algorithm().equals("ffsplit")
+                && 2 * members < settings.nodes().size();
+        boolean elsewhere = opinion == Opinion.AGAINST && !minority;
+        var reason = switch (opinion) {
+            case SILENT -> "the QNetd server is unreachable (" + problem + ")";
+            case UNDECIDED -> "the QNetd server has not decided yet";
+            case FOR -> "the QNetd server votes for this partition";
+            case AGAINST ->
+                elsewhere
+                        ? "the QNetd server votes for another partition"
+                        : "the QNetd server does not vote for less than half of the nodes (ffsplit)";
+        };
+        return Optional.of(new Report(
+                "QDevice",
+                settings.toString(),
+                proof,
+                reason + (heuristics.outcome() == Outcome.FAIL ? "; " + heuristics.describe() : ""),
+                elsewhere ? Optional.of(Set.of()) : Optional.empty(),
+                remedies(settings)));
+    }
+
+    private List<String> remedies(QnetdSettings settings) {
+        var remedies = new ArrayList<String>();
+        if (opinion == Opinion.SILENT) {
+            remedies.add("check that corosync-qnetd runs at " + settings + " and that this node reaches that TCP port");
+        } else if (opinion == Opinion.AGAINST) {
+            heuristics
+                    .failedCommand()
+                    .ifPresent(name -> remedies.add("repair what the heuristic exec_" + name + " tests on this node"));
+        }
+        return remedies;
+    }
+}

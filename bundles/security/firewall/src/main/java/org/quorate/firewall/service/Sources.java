@@ -1,0 +1,152 @@
+package org.quorate.firewall.service;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.quorate.config.ActiveConfiguration;
+import org.quorate.config.KnownNodes;
+import org.quorate.firewall.rules.Addresses;
+import org.quorate.firewall.rules.Site;
+import org.quorate.pve.formats.FirewallFile;
+import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TreeError;
+import org.quorate.tree.TreeException;
+
+/** Collects the inputs of the compiler from the cluster file system, corosync.conf and the machine. Thread safe. */
+final class Sources {
+    private static final Pattern MIGRATION_NETWORK =
+            Pattern.compile("(?m)^\\s*(?:migration|replication)\\s*:.*\\bnetwork=([^,\\s]+)");
+
+    private final ClusterTree tree;
+    private final KnownNodes nodes;
+    private final List<Integer> apiPorts;
+    private final List<Integer> shellPorts;
+    private volatile @Nullable Map<String, Integer> services;
+
+    /** Takes the node's {@code --rest} and {@code --ssh}, each {@code [ADDRESS:]PORT}. */
+    Sources(ClusterTree tree, KnownNodes nodes, @Nullable String rest, @Nullable String ssh) {
+        this.tree = tree;
+        this.nodes = nodes;
+        apiPorts = port(rest);
+        shellPorts = port(ssh);
+    }
+
+    private static List<Integer> port(@Nullable String listen) {
+        var port = listen == null ? "" : listen.substring(listen.lastIndexOf(':') + 1);
+        return port.matches("[1-9][0-9]{0,4}") ? List.of(Integer.valueOf(port)) : List.of();
+    }
+
+    /** Returns the content of a file; empty if it does not exist. */
+    String text(String path) throws IOException {
+        try {
+            return new String(tree.content(path), UTF_8);
+        } catch (TreeException e) {
+            if (e.error() == TreeError.ENOENT || e.error() == TreeError.ENOTDIR) {
+                return "";
+            }
+            throw new IOException("cannot read " + path + ": " + e.getMessage(), e);
+        }
+    }
+
+    boolean enables(String path) throws IOException {
+        return FirewallFile.isEnabled(text(path).getBytes(UTF_8));
+    }
+
+    boolean mayEnable(String path) throws IOException {
+        return FirewallFile.mayEnable(text(path).getBytes(UTF_8));
+    }
+
+    String hostFile() {
+        return FirewallFile.ofNode(node());
+    }
+
+    private String node() {
+        return nodes.members().local().name().split("\\.", 2)[0];
+    }
+
+    HostFiles hostFiles() throws IOException {
+        return new HostFiles(text(FirewallFile.CLUSTER), text(hostFile()));
+    }
+
+    Map<Long, String> guestFiles(Collection<Long> guests) throws IOException {
+        var files = new HashMap<Long, String>();
+        for (long guest : guests) {
+            files.put(guest, text(FirewallFile.ofGuest(guest)));
+        }
+        return files;
+    }
+
+    /** Returns all guests that have a file. */
+    List<Long> guests() throws IOException {
+        try {
+            return !tree.has("firewall")
+                    ? List.of()
+                    : tree.list(tree.entry("firewall").inode()).stream()
+                            .flatMap(entry -> FirewallFile.guestOf("firewall/" + entry.name()).stream())
+                            .toList();
+        } catch (TreeException e) {
+            throw new IOException("cannot list the directory firewall: " + e.getMessage(), e);
+        }
+    }
+
+    Site site() throws IOException {
+        var members = nodes.members();
+        var config = nodes instanceof ActiveConfiguration active ? active.cluster() : null;
+        var networks = Machine.networks();
+        Function<InetAddress, Addresses> networkOf = address -> networks.getOrDefault(address, Addresses.of(address));
+        var own = members.local().addresses();
+        var links = new ArrayList<Site.Link>();
+        if (config != null) {
+            own.forEach((number, local) -> links.add(new Site.Link(
+                    local.getAddress(),
+                    local.getPort(),
+                    // Without a nodelist, any machine in the network can be a node.
+                    config.nodes().isEmpty()
+                            ? networkOf.apply(local.getAddress())
+                            : Addresses.union(members.nodes().stream()
+                                    .flatMap(node ->
+                                            Stream.ofNullable(node.addresses().get(number)))
+                                    .map(address -> Addresses.of(address.getAddress()))
+                                    .toList()))));
+        }
+        var attached = Addresses.union(networks.values());
+        var local = own.values().stream()
+                .map(InetSocketAddress::getAddress)
+                .findFirst()
+                .filter(address -> config != null || !address.isLoopbackAddress());
+        var known = services;
+        if (known == null) {
+            known = Machine.services();
+            services = known;
+        }
+        return new Site(
+                node(),
+                links,
+                local.map(networkOf).orElse(attached),
+                attached,
+                MIGRATION_NETWORK
+                        .matcher(text("datacenter.cfg"))
+                        .results()
+                        .map(match -> match.group(1))
+                        .toList(),
+                Optional.ofNullable(config).flatMap(cluster -> cluster.quorum().device()).stream()
+                        .flatMap(device -> device.net().stream())
+                        .map(net -> net.port())
+                        .toList(),
+                apiPorts,
+                shellPorts,
+                known);
+    }
+}

@@ -1,0 +1,6 @@
+r0 role:Secondary suspended:no
+  volume:0 minor:0 disk:UpToDate blocked:no
+  peer connection:Connected role:Primary congested:no
+    volume:0 replication:Established peer-disk:UpToDate resync-suspended:no
+
+18E6FDE7F708E33E:0000000000000000:510576047895C96E:510476047895C96F:1:1:0:1:0:0:0

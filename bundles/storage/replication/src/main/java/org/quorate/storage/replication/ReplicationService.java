@@ -1,0 +1,167 @@
+package org.quorate.storage.replication;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.FrameworkUtil;
+import org.osgi.framework.ServiceRegistration;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicyOption;
+import org.quorate.events.EventLog;
+import org.quorate.guest.GuestControl;
+import org.quorate.health.Finding;
+import org.quorate.health.Severity;
+import org.quorate.inventory.ClusterNode;
+import org.quorate.inventory.NodeDirectory;
+import org.quorate.node.NodeIdentity;
+import org.quorate.peer.PeerService;
+import org.quorate.peer.Peers;
+import org.quorate.pve.formats.ReplicationConfig;
+import org.quorate.spi.health.HealthCheck;
+import org.quorate.spi.metrics.MetricSink;
+import org.quorate.spi.metrics.MetricSource;
+import org.quorate.storage.ReplicationStatus;
+import org.quorate.storage.Replications;
+import org.quorate.storage.StorageException;
+import org.quorate.threads.Supervised;
+import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TreeException;
+
+/** Connects replication to the framework. The peer service is registered by hand, because a component for it would form a cycle. */
+@Component(immediate = true, property = HealthCheck.NAME + "=replication")
+public final class ReplicationService implements Replications, HealthCheck, MetricSource {
+    private static final System.Logger LOG = System.getLogger(ReplicationService.class.getName());
+    private static final long START_DELAY_SECONDS = 10;
+    private static final long TICK_SECONDS = 3;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
+    volatile @Nullable EventLog events;
+
+    private final Site site;
+    private final Scheduler scheduler;
+    private final ServiceRegistration<PeerService> registration;
+    private final ScheduledExecutorService timer =
+            Supervised.executor(Thread.ofVirtual().name("quorate-replication").factory());
+
+    /** Starts the scheduler, whose first round waits for the other nodes and for the guests that start at boot. */
+    @Activate
+    public ReplicationService(
+            BundleContext context,
+            @Reference NodeIdentity self,
+            @Reference ClusterTree tree,
+            @Reference NodeDirectory nodes,
+            @Reference GuestControl guests,
+            @Reference Peers peers,
+            @Reference ReplicaStore store) {
+        site = new Site(self.name(), tree, guests, peers, store);
+        scheduler = new Scheduler(
+                site,
+                InstantSource.system(),
+                node -> nodes.find(node).filter(ClusterNode::online).isPresent(),
+                event -> Optional.ofNullable(events).ifPresent(log -> log.record(event)));
+        registration = context.registerService(
+                PeerService.class,
+                new Receiver(site),
+                FrameworkUtil.asDictionary(Map.of(PeerService.NAME, Wire.SERVICE)));
+        var _ = timer.scheduleWithFixedDelay(this::tick, START_DELAY_SECONDS, TICK_SECONDS, TimeUnit.SECONDS);
+    }
+
+    @Deactivate
+    void close() throws InterruptedException {
+        timer.shutdownNow();
+        registration.unregister();
+        timer.awaitTermination(TICK_SECONDS, TimeUnit.SECONDS);
+        scheduler.stop();
+    }
+
+    private void tick() {
+        try {
+            scheduler.tick();
+            new Orphans(site).forget();
+        } catch (IOException | TreeException | StorageException e) {
+            LOG.log(System.Logger.Level.DEBUG, "replication: the next round tries again", e);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public List<ReplicationStatus> status() throws StorageException {
+        refresh();
+        return scheduler.jobs().stream().map(LocalJob::status).toList();
+    }
+
+    @Override
+    public List<String> log(String job) {
+        return scheduler.find(job).map(LocalJob::log).orElse(List.of());
+    }
+
+    @Override
+    public void scheduleNow(String job) throws StorageException {
+        refresh();
+        scheduler
+                .find(job)
+                .orElseThrow(() -> new StorageException(
+                        "node " + site.self() + " has no replication job " + job + "; ask the node that has its guest"))
+                .request();
+        timer.execute(this::tick);
+    }
+
+    private void refresh() throws StorageException {
+        try {
+            scheduler.refresh();
+        } catch (TreeException e) {
+            throw new StorageException("cannot read " + ReplicationConfig.FILE + ": " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public List<Finding> check() {
+        var findings = new ArrayList<Finding>();
+        for (var job : scheduler.jobs()) {
+            var id = job.definition().id();
+            job.problem()
+                    .ifPresent(problem -> findings.add(Finding.ofNode(
+                            Severity.WARNING,
+                            "replication job " + id + " to " + job.definition().target() + " " + problem,
+                            "check 'pvesr status', remove the cause, and run 'pvesr schedule-now " + id + "'")));
+        }
+        return findings;
+    }
+
+    @Override
+    public void collect(MetricSink sink) {
+        for (var job : scheduler.jobs()) {
+            var status = job.status();
+            String[] labels = {"id", status.id(), "target", status.target()};
+            sink.gauge(
+                    "quorate_replication_last_sync_timestamp_seconds",
+                    "The point in time that the last copy shows, or 0",
+                    (double) status.lastSync().orElse(Instant.EPOCH).getEpochSecond(),
+                    labels);
+            sink.gauge("quorate_replication_failures", "Failed runs since the last success", status.failures(), labels);
+            sink.gauge(
+                    "quorate_replication_duration_seconds",
+                    "Duration of the last run",
+                    status.duration().toMillis() / 1e3,
+                    labels);
+            sink.gauge(
+                    "quorate_replication_sent_bytes",
+                    "Disk data that the last successful run sent",
+                    (double) status.bytes(),
+                    labels);
+        }
+    }
+}

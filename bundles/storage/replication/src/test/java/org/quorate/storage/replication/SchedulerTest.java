@@ -1,0 +1,125 @@
+package org.quorate.storage.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.inventory.Inventory;
+import org.quorate.inventory.NodeDirectory;
+import org.quorate.pve.formats.GuestType;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.storage.Replications;
+
+class SchedulerTest {
+    private final TestCluster cluster;
+    private final TestCluster.Node node;
+
+    SchedulerTest(@TempDir Path root) {
+        cluster = new TestCluster(root);
+        node = cluster.node("a");
+    }
+
+    @Test
+    void failuresAreRetriedWithGrowingDelaysAcrossRestarts() throws Exception {
+        int failures = 0;
+        for (int minutes : List.of(5, 10, 15, 30, 30)) {
+            var status = node.tick();
+            assertThat(status.failures()).isEqualTo(++failures);
+            assertThat(status.error().orElseThrow()).contains("no disk to replicate");
+            var next = status.nextSync().orElseThrow();
+            assertThat(next)
+                    .isEqualTo(cluster.now
+                            .truncatedTo(ChronoUnit.SECONDS)
+                            .plus(status.duration())
+                            .plus(Duration.ofMinutes(minutes)));
+            node.restart();
+            cluster.now = next.minusSeconds(1);
+            assertThat(node.tick().failures()).isEqualTo(failures);
+            cluster.now = next;
+        }
+        assertThat(node.job().log().getLast()).contains("no disk to replicate");
+    }
+
+    @Test
+    void aFailedRunIsRepeatedOnceSoonAfterTheTargetReturns() throws Exception {
+        cluster.online = false;
+        assertThat(node.tick().failures()).isOne();
+        cluster.online = true;
+        assertThat(node.tick().nextSync()).contains(cluster.now.plusSeconds(30));
+        cluster.now = cluster.now.plusSeconds(30);
+        assertThat(node.tick().failures()).isEqualTo(2);
+        cluster.now = cluster.now.plusSeconds(60);
+        assertThat(node.tick().failures()).isEqualTo(2);
+    }
+
+    @Test
+    void aCopyIsOverdueHalfAnHourAfterItsTime() throws Exception {
+        long time = cluster.now.getEpochSecond();
+        new JobState("b", time, time, 0, 0, 0, "", false)
+                .write(new StateFile(node.root.resolve("state/replication/jobs/100-0")));
+        assertThat(node.tick().nextSync()).contains(Instant.parse("2026-01-05T10:15:00Z"));
+        cluster.now = Instant.parse("2026-01-05T10:45:00Z");
+        assertThat(node.job().problem()).isEmpty();
+        cluster.now = cluster.now.plusSeconds(1);
+        assertThat(node.job().problem().orElseThrow()).contains("overdue");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"disable, disabled", "schedule often, calendar event", "rate fast, number"})
+    void aDisabledOrInvalidJobDoesNotRun(String line, String reason) throws Exception {
+        cluster.files.merge("replication.cfg", "\t" + line + "\n", String::concat);
+        assertThat(node.tick().lastTry()).isEmpty();
+        assertThatThrownBy(node.job()::request).hasMessageContaining(reason);
+    }
+
+    @Test
+    void aContainerIsReported() throws Exception {
+        cluster.owner = "other";
+        cluster.files.put(GuestType.LXC.path("a", 100), "");
+        assertThat(node.tick().error().orElseThrow()).contains("containers are not replicated");
+    }
+
+    @Test
+    void aJobOnZfsIsNeitherRunNorReversedNorRemoved() throws Exception {
+        var job = "local: 100-0\n\tsource b\n\ttarget a\n\tremove_job full\n";
+        cluster.files.putAll(Map.of("replication.cfg", job, "storage.cfg", "zfspool: tank\n\tpool tank\n"));
+        cluster.settings.put("scsi0", "tank:vm-100-disk-0");
+        assertThat(node.tick().lastTry()).isEmpty();
+        assertThat(cluster.files).containsEntry("replication.cfg", job);
+    }
+
+    @Test
+    void commandsEditTheJobAndRefuseBadInput() throws Exception {
+        var commands = new ReplicationCommands(
+                TestCluster.fake(Replications.class, (_, _) -> List.of()),
+                cluster.tree,
+                TestCluster.fake(NodeDirectory.class, (_, _) -> Optional.empty()),
+                TestCluster.fake(Inventory.class, (_, _) -> Optional.empty()));
+        commands.update("100-0 --disable --rate=2.5 -comment a:b".split(" "));
+        var edited = "local: 100-0\n\tsource a\n\ttarget b\n\tcomment a%3Ab\n\tdisable 1\n\trate 2.5\n";
+        for (var line : List.of(
+                "100-0 --schedule 61",
+                "100-0 --target c",
+                "100-0 --delete target",
+                "101-0 --rate 1",
+                "x",
+                "100-0 --rate 1 --digest 0")) {
+            assertThatThrownBy(() -> commands.update(line.split(" ")))
+                    .as(line)
+                    .isInstanceOf(CommandFailedException.class);
+        }
+        assertThat(cluster.files).containsEntry("replication.cfg", edited);
+        commands.update("100-0 --disable 0 --delete rate,comment".split(" "));
+        assertThat(cluster.files).containsEntry("replication.cfg", "local: 100-0\n\tsource a\n\ttarget b\n");
+    }
+}

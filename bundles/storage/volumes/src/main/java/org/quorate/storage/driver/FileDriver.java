@@ -1,0 +1,221 @@
+package org.quorate.storage.driver;
+
+import java.io.IOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.quorate.spi.storage.Allocation;
+import org.quorate.spi.storage.StorageDriver;
+import org.quorate.spi.storage.StorageLock;
+import org.quorate.spi.storage.StorageSettings;
+import org.quorate.storage.ListedVolume;
+import org.quorate.storage.StorageException;
+import org.quorate.storage.StorageUsage;
+import org.quorate.storage.Volume;
+
+/**
+ * Keeps volumes as files, for the types {@code dir}, {@code nfs} and {@code cifs}. Also reads the other file types of Proxmox VE, such as
+ * {@code cephfs}, if they are mounted.
+ */
+public final class FileDriver implements StorageDriver {
+    /** The types that this driver supports fully. */
+    public static final Set<String> TYPES = Set.of("dir", "nfs", "cifs");
+
+    private final LocalPaths paths;
+    private final Programs programs;
+    private final Mounts mounts;
+    private final NetworkMounts network;
+
+    /** Creates the driver. {@code paths} applies to unshared storage. */
+    public FileDriver(LocalPaths paths, Programs programs, Mounts mounts, NetworkMounts.Passwords passwords) {
+        this.paths = paths;
+        this.programs = programs;
+        this.mounts = mounts;
+        this.network = new NetworkMounts(programs, mounts, passwords);
+    }
+
+    /** Returns the directory of a storage on this node. */
+    public Path directory(StorageSettings storage) throws StorageException {
+        return StorageDirectory.of(storage, paths).base();
+    }
+
+    @Override
+    public void connect(StorageSettings storage) throws StorageException, InterruptedException {
+        var directory = StorageDirectory.of(storage, paths);
+        if (NetworkMounts.supports(storage)) {
+            network.mount(storage, directory.base());
+        }
+        try {
+            requireAccessible(directory);
+        } catch (IOException e) {
+            throw Failures.cannot("access " + directory.base(), e);
+        }
+    }
+
+    /** Accepts a missing directory that the first allocation will create. */
+    private void requireAccessible(StorageDirectory directory) throws IOException, StorageException {
+        var point = directory.mountPoint();
+        if (point.isPresent() && !mounts.isMounted(point.get())) {
+            throw new StorageException(
+                    mounts.lists(point.get())
+                            ? "the mount on " + point.get() + " cannot be accessed; check the server, or unmount it"
+                            : "nothing is mounted on " + point.get() + "; mount it");
+        }
+        var base = directory.base();
+        if (!Files.isDirectory(base)
+                && !(Files.notExists(base) && StorageDirectory.mayCreateBase(directory.storage()))) {
+            throw StorageDirectory.inaccessible(base);
+        }
+    }
+
+    @Override
+    public Optional<StorageUsage> usage(StorageSettings storage) throws StorageException {
+        var directory = StorageDirectory.of(storage, paths);
+        var base = directory.base();
+        try {
+            if (NetworkMounts.supports(storage) && !mounts.lists(base) && !mounts.isMounted(base)) {
+                return Optional.empty();
+            }
+            requireAccessible(directory);
+            if (!Files.isDirectory(base)) {
+                return Optional.empty();
+            }
+            var store = Files.getFileStore(base);
+            long total = store.getTotalSpace();
+            return Optional.of(new StorageUsage(total, total - store.getUnallocatedSpace(), store.getUsableSpace()));
+        } catch (IOException e) {
+            throw Failures.cannot("measure " + base, e);
+        }
+    }
+
+    @Override
+    public List<ListedVolume> list(StorageSettings storage) throws StorageException {
+        var directory = StorageDirectory.of(storage, paths);
+        try {
+            return new VolumeFiles(directory).list(storage.content());
+        } catch (IOException e) {
+            throw Failures.cannot("read " + directory.base(), e);
+        }
+    }
+
+    @Override
+    public Optional<Volume> find(StorageSettings storage, String name) throws StorageException {
+        try {
+            return new VolumeFiles(StorageDirectory.of(storage, paths)).find(name);
+        } catch (IOException e) {
+            throw Failures.cannot("read volume " + name, e);
+        }
+    }
+
+    @Override
+    public Volume allocate(StorageSettings storage, Allocation request, StorageLock lock)
+            throws StorageException, InterruptedException {
+        var directory = writable(storage);
+        var image = NewImage.of(storage, request);
+        var parent = directory.directory(StorageDirectory.IMAGES).orElseThrow().resolve(Long.toString(request.guest()));
+        try (var held = lock.acquire()) {
+            var name = request.guest() + "/" + image.fileName(VolumeFiles.children(parent));
+            held.check();
+            try {
+                Files.createDirectories(parent);
+                image.create(directory.path(name), programs);
+            } finally {
+                removeIfEmpty(parent);
+            }
+            return find(storage, name)
+                    .orElseThrow(() ->
+                            new StorageException("volume " + name + " was deleted during its creation; try again"));
+        } catch (IOException e) {
+            throw Failures.cannot("create a volume in " + parent, e);
+        }
+    }
+
+    @Override
+    public void free(StorageSettings storage, String name, StorageLock lock)
+            throws StorageException, InterruptedException {
+        var directory = writable(storage);
+        var path = directory.path(name);
+        try {
+            requireNoClones(directory, name);
+            if (name.startsWith("backup/") && Files.exists(Path.of(path + ".protected"))) {
+                throw new StorageException("the backup is protected; delete " + path + ".protected first");
+            }
+            if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+                lock.acquire().close(); // fails without quorum, before any data is destroyed
+                empty(path);
+            }
+            try (var held = lock.acquire()) {
+                held.check();
+                Files.deleteIfExists(path);
+                if (StorageDirectory.content(name).equals(StorageDirectory.IMAGES)) {
+                    removeIfEmpty(Objects.requireNonNull(path.getParent()));
+                }
+            }
+        } catch (IOException e) {
+            throw Failures.cannot("delete " + path, e);
+        }
+    }
+
+    private StorageDirectory writable(StorageSettings storage) throws StorageException {
+        if (!TYPES.contains(storage.type())) {
+            throw new StorageException("Quorate can only read storage of type " + storage.type()
+                    + "; install a plugin for it, or define its directory as storage of type dir");
+        }
+        return StorageDirectory.of(storage, paths);
+    }
+
+    private static void requireNoClones(StorageDirectory directory, String name) throws IOException, StorageException {
+        var file = name.replaceFirst("^[0-9]+/base-[^/]+/", "");
+        if (!file.matches("[0-9]+/base-.*")) {
+            return;
+        }
+        for (var listed : new VolumeFiles(directory).list(List.of(StorageDirectory.IMAGES))) {
+            if (listed.volume().id().startsWith(directory.storage().id() + ":" + file + "/")) {
+                throw new StorageException(
+                        "volume " + name + " is the base of " + listed.volume().id() + "; delete that clone first");
+            }
+        }
+    }
+
+    /** Deletes the content of a directory without following links. */
+    private void empty(Path subvol) throws IOException, StorageException {
+        if (mounts.isMountedWithin(subvol)) {
+            throw new StorageException("a file system is mounted within " + subvol + "; unmount it first");
+        }
+        Files.walkFileTree(subvol, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                Files.delete(file);
+                return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult postVisitDirectory(Path visited, @Nullable IOException e) throws IOException {
+                if (e != null) {
+                    throw e;
+                }
+                if (!visited.equals(subvol)) {
+                    Files.delete(visited);
+                }
+                return FileVisitResult.CONTINUE;
+            }
+        });
+    }
+
+    private static void removeIfEmpty(Path directory) {
+        try {
+            if (Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+                Files.delete(directory);
+            }
+        } catch (IOException _) { // it has other volumes, or is a mount point
+        }
+    }
+}

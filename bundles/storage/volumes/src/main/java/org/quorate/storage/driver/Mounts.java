@@ -1,0 +1,49 @@
+package org.quorate.storage.driver;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Reads the mount table.
+ *
+ * @param table a file in the format of {@code /proc/self/mounts}
+ */
+public record Mounts(Path table) {
+    /** The mounts of this process. */
+    public static final Mounts SYSTEM = new Mounts(Path.of("/proc/self/mounts"));
+
+    /** Returns whether a directory is a mount point. Blocks on a dead mount. */
+    boolean isMounted(Path directory) throws IOException {
+        return Files.exists(directory) && points().contains(escaped(directory));
+    }
+
+    /** Returns whether anything is mounted on a directory or below it. */
+    boolean isMountedWithin(Path directory) throws IOException {
+        var prefix = escaped(directory) + "/";
+        return points().stream().anyMatch(point -> (point + "/").startsWith(prefix));
+    }
+
+    /** Returns whether the table lists a path, without accessing the path. */
+    boolean lists(Path directory) throws IOException {
+        return points().contains(escape(directory.normalize()));
+    }
+
+    private List<String> points() throws IOException {
+        return new String(Files.readAllBytes(table), UTF_8)
+                .lines()
+                .map(line -> line.split(" ", -1)[1])
+                .toList();
+    }
+
+    private static String escaped(Path directory) throws IOException {
+        return escape(directory.toRealPath());
+    }
+
+    private static String escape(Path directory) {
+        return directory.toString().replace("\\", "\\134").replace(" ", "\\040").replace("\t", "\\011");
+    }
+}

@@ -1,0 +1,93 @@
+package org.quorate.storage.driver;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.quorate.pve.formats.VolumeId;
+import org.quorate.storage.ListedVolume;
+import org.quorate.storage.StorageException;
+import org.quorate.storage.Volume;
+
+/** Reads the volumes of a file storage. Blocks on a dead mount. */
+record VolumeFiles(StorageDirectory directory) {
+    /** Lists the volumes of the given content types. */
+    List<ListedVolume> list(List<String> contents) throws IOException, StorageException {
+        var names = new ArrayList<String>();
+        var types = contents.stream().map(content -> content.equals("rootdir") ? StorageDirectory.IMAGES : content);
+        for (var content : types.distinct().toList()) {
+            var parent = directory.directory(content);
+            if (parent.isEmpty()) {
+                continue;
+            }
+            for (var child : children(parent.get())) {
+                if (!content.equals(StorageDirectory.IMAGES)) {
+                    names.add(content + "/" + child);
+                } else if (child.matches("[0-9]{1,9}")) {
+                    children(parent.get().resolve(child)).forEach(disk -> names.add(child + "/" + disk));
+                }
+            }
+        }
+        var volumes = new ArrayList<ListedVolume>();
+        for (var name : names) {
+            if (directory.isValid(name)) {
+                read(name, true).ifPresent(volumes::add);
+            }
+        }
+        return volumes;
+    }
+
+    /** Describes a volume under the name that the caller used. */
+    Optional<Volume> find(String name) throws IOException, StorageException {
+        return read(name, false).map(ListedVolume::volume);
+    }
+
+    /** Returns the file names in a directory, without those that this node's locale cannot represent. */
+    static List<String> children(Path parent) throws IOException {
+        try (var children = Files.list(parent)) {
+            return children.map(child -> child.getFileName().toString())
+                    .filter(name -> name.indexOf('\uFFFD') < 0)
+                    .toList();
+        } catch (NoSuchFileException | NotDirectoryException _) {
+            return List.of();
+        } catch (UncheckedIOException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private Optional<ListedVolume> read(String name, boolean nameBase) throws IOException, StorageException {
+        var file = directory.path(name);
+        var storage = directory.storage();
+        var id = new VolumeId(storage.id(), name);
+        var format = id.format().orElseThrow();
+        try {
+            var attributes = Files.readAttributes(file, BasicFileAttributes.class);
+            boolean subvol = format.equals("subvol");
+            if (subvol ? !attributes.isDirectory() : !attributes.isRegularFile()) {
+                return Optional.empty();
+            }
+            var header = ImageHeader.read(file, format, subvol ? 0 : attributes.size());
+            var content = StorageDirectory.content(name);
+            var base = header.base().filter(_ -> nameBase && content.equals(StorageDirectory.IMAGES));
+            var volume = new Volume(
+                    storage.id() + ":" + base.map(image -> image + "/").orElse("") + name,
+                    file,
+                    format,
+                    subvol ? "rootdir" : content,
+                    header.bytes(),
+                    id.owner().map(OptionalLong::of).orElseGet(OptionalLong::empty),
+                    storage.shared());
+            return Optional.of(
+                    new ListedVolume(volume, attributes.lastModifiedTime().toInstant()));
+        } catch (NoSuchFileException _) { // also a dangling link
+            return Optional.empty();
+        }
+    }
+}

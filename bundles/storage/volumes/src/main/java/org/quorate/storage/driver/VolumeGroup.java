@@ -1,0 +1,137 @@
+package org.quorate.storage.driver;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.quorate.spi.storage.StorageSettings;
+import org.quorate.storage.StorageException;
+import org.quorate.storage.StorageUsage;
+import org.quorate.storage.driver.Programs.Program;
+
+/** Runs LVM's commands on one volume group. Callers pass only validated volume names. */
+record VolumeGroup(String name, Programs programs) {
+    private static final Program LVM = new Program("lvm", "lvm2");
+    private static final Program BLKDISCARD = new Program("blkdiscard", "util-linux");
+
+    /** Short enough for a listing and a change to finish before the cluster lock expires. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(45);
+
+    /** The caller's own timeout, which depends on the size, expires earlier. */
+    private static final Duration ZERO_TIMEOUT = Duration.ofDays(365);
+
+    private static final int SECTOR_BYTES = 512;
+
+    /** One row of {@code lvs}. */
+    record LogicalVolume(String name, long bytes, String attributes, List<String> tags, Instant created) {
+        boolean isThin() {
+            return attributes.startsWith("V") || attributes.startsWith("t");
+        }
+
+        boolean isOpen() {
+            return attributes.startsWith("o", 5);
+        }
+    }
+
+    static VolumeGroup of(StorageSettings storage, Programs programs) throws StorageException {
+        return new VolumeGroup(
+                Keys.required(storage, "vgname", "[A-Za-z0-9_+][A-Za-z0-9_.+-]*", "the name of a volume group"),
+                programs);
+    }
+
+    Path device(String volume) {
+        return Path.of("/dev", name, volume);
+    }
+
+    StorageUsage usage() throws StorageException, InterruptedException {
+        var rows = report("vgs", "vg_size,vg_free", "[0-9]{1,18};[0-9]{1,18}");
+        if (rows.size() != 1) {
+            throw new StorageException("LVM reports " + rows.size() + " volume groups named " + name + "; check vgs");
+        }
+        long total = Long.parseLong(rows.getFirst().get(0));
+        long free = Long.parseLong(rows.getFirst().get(1));
+        return new StorageUsage(total, total - free, free);
+    }
+
+    List<LogicalVolume> volumes() throws StorageException, InterruptedException {
+        return report("lvs", "lv_name,lv_size,lv_attr,lv_tags,lv_time", "[^;]+;[0-9]{1,18};[^;]+;[^;]*;[0-9]{0,12}")
+                .stream()
+                .map(row -> new LogicalVolume(
+                        row.get(0),
+                        Long.parseLong(row.get(1)),
+                        row.get(2),
+                        List.of(row.get(3).split(",")),
+                        Instant.ofEpochSecond(Long.parseLong("0" + row.get(4)))))
+                .toList();
+    }
+
+    private List<List<String>> report(String command, String columns, String rowPattern)
+            throws StorageException, InterruptedException {
+        var output = lvm(
+                command,
+                "--noheadings",
+                "--nosuffix",
+                "--units=b",
+                "--separator=;",
+                "--config=report/time_format=\"%s\"",
+                "--options=" + columns,
+                name);
+        var rows = new ArrayList<List<String>>();
+        for (var line : output.lines()
+                .map(String::strip)
+                .filter(text -> !text.isEmpty())
+                .toList()) {
+            if (!line.matches(rowPattern)) {
+                throw new StorageException(command + " printed the unexpected line '" + line + "'; check lvm.conf");
+            }
+            rows.add(List.of(line.split(";", -1)));
+        }
+        return rows;
+    }
+
+    /** Creates an inactive volume that no node activates when it boots. */
+    void create(String volume, long bytes, List<String> tags) throws StorageException, InterruptedException {
+        var arguments = new ArrayList<>(List.of(
+                "lvcreate",
+                "--activate=n",
+                "--setautoactivation=n",
+                "--zero=n",
+                "--wipesignatures=n",
+                "--size=" + Math.ceilDiv(bytes, SECTOR_BYTES) + "s",
+                "--name=" + volume));
+        tags.forEach(tag -> arguments.add("--addtag=" + tag));
+        arguments.add(name);
+        programs.run(LVM, TIMEOUT, arguments);
+    }
+
+    void change(String volume, String option) throws StorageException, InterruptedException {
+        lvm("lvchange", option, name + "/" + volume);
+    }
+
+    /** Activates a volume. If it was active, reloads its extents, which another node may have changed. */
+    void activate(String volume) throws StorageException, InterruptedException {
+        change(volume, "--activate=y");
+        change(volume, "--refresh");
+    }
+
+    void deactivate(String volume) throws StorageException, InterruptedException {
+        change(volume, "--activate=n");
+    }
+
+    /** Overwrites an active volume. The kernel offloads this to a device that supports it. */
+    void zero(String volume) throws StorageException, InterruptedException {
+        programs.run(
+                BLKDISCARD,
+                ZERO_TIMEOUT,
+                List.of("--zeroout", "--force", device(volume).toString()));
+    }
+
+    void remove(String volume) throws StorageException, InterruptedException {
+        lvm("lvremove", "--yes", name + "/" + volume);
+    }
+
+    private String lvm(String... arguments) throws StorageException, InterruptedException {
+        return programs.run(LVM, TIMEOUT, List.of(arguments));
+    }
+}

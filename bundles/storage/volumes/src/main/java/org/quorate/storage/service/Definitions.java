@@ -1,0 +1,48 @@
+package org.quorate.storage.service;
+
+import java.util.List;
+import org.quorate.pve.formats.StorageConfig;
+import org.quorate.pve.formats.StorageDefinition;
+import org.quorate.spi.storage.StorageSettings;
+import org.quorate.storage.StorageException;
+import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TreeError;
+import org.quorate.tree.TreeException;
+
+/** Reads {@code storage.cfg} for one node. */
+record Definitions(ClusterTree tree, String node) {
+    /** Returns the content of a file of the cluster file system, which is empty if the file does not exist. */
+    byte[] read(String path) throws StorageException {
+        try {
+            return tree.content(path);
+        } catch (TreeException e) {
+            if (e.error() == TreeError.ENOENT) {
+                return new byte[0];
+            }
+            throw new StorageException("cannot read " + path + ": " + e.getMessage(), e);
+        }
+    }
+
+    StorageConfig config() throws StorageException {
+        return StorageConfig.parse(read(StorageConfig.FILE));
+    }
+
+    /** Returns a storage that is enabled on this node. */
+    StorageSettings enabled(String id) throws StorageException {
+        var storage = config().find(id)
+                .orElseThrow(
+                        () -> new StorageException("storage '" + id + "' does not exist; define it in storage.cfg"));
+        if (!storage.isOn(node)) {
+            throw new StorageException(
+                    "storage '" + id + "' is not enabled on " + node + "; check its keys disable and nodes");
+        }
+        return settings(storage);
+    }
+
+    static StorageSettings settings(StorageDefinition storage) {
+        // The default content of a plugin's type is not known here.
+        var content = storage.content().isEmpty() ? List.of("images") : storage.content();
+        return new StorageSettings(
+                storage.id(), storage.type(), storage.section().properties(), content, storage.isShared());
+    }
+}

@@ -1,0 +1,137 @@
+package org.quorate.storage.service;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.quorate.pve.formats.StorageType;
+import org.quorate.spi.storage.StorageDriver;
+import org.quorate.spi.storage.StorageSettings;
+import org.quorate.storage.StorageException;
+import org.quorate.storage.StorageUsage;
+import org.quorate.storage.Volume;
+import org.quorate.storage.driver.FileDriver;
+import org.quorate.storage.driver.HostPaths;
+import org.quorate.storage.driver.LvmDriver;
+import org.quorate.storage.service.StorageCalls.Call;
+import org.quorate.storage.service.StorageCalls.Limits;
+
+/** Selects the driver of a storage, and calls it with a timeout. Thread safe. */
+final class Drivers {
+    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration CHANGE_TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration DIRECTORY_TIMEOUT = Duration.ofHours(1);
+    private static final long MIN_BYTES_PER_SECOND = 10 << 20;
+    private static final Duration MAX_TIMEOUT = Duration.ofDays(30);
+
+    /** A call of one driver. */
+    @FunctionalInterface
+    interface Operation<T> {
+        T apply(StorageDriver driver) throws StorageException, InterruptedException;
+    }
+
+    private record Plugin(String type, StorageDriver driver) {}
+
+    private final FileDriver files;
+    private final LvmDriver lvm;
+    private final StorageCalls calls = new StorageCalls();
+    private final List<Plugin> plugins = new ArrayList<>();
+    private final Map<String, Failure> connectFailures = new ConcurrentHashMap<>();
+
+    private record Failure(StorageSettings storage, String message) {}
+
+    Drivers(FileDriver files, LvmDriver lvm) {
+        this.files = files;
+        this.lvm = lvm;
+    }
+
+    synchronized void add(String type, StorageDriver driver) {
+        plugins.add(new Plugin(type, driver));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // equals would call the plugin
+    synchronized void remove(StorageDriver driver) {
+        plugins.removeIf(plugin -> plugin.driver() == driver);
+    }
+
+    synchronized Optional<StorageDriver> of(String type) {
+        if (FileDriver.TYPES.contains(type)) {
+            return Optional.of(files);
+        }
+        if (type.equals("lvm")) {
+            return Optional.of(lvm);
+        }
+        return plugins.stream()
+                .filter(plugin -> plugin.type().equals(type))
+                .map(Plugin::driver)
+                .findFirst()
+                .or(() -> StorageType.of(type).files() ? Optional.of(files) : Optional.empty());
+    }
+
+    /** Measures a storage. If it is not connected because the last attempt failed, throws that failure. */
+    Optional<StorageUsage> usage(StorageSettings storage, boolean connect)
+            throws StorageException, InterruptedException {
+        var usage = call(
+                storage, "usage", new Limits(storage, false, QUERY_TIMEOUT), connect, driver -> driver.usage(storage));
+        var failure = connectFailures.get(storage.id());
+        if (usage.isEmpty() && failure != null && failure.storage().equals(storage)) {
+            throw new StorageException(failure.message());
+        }
+        return usage;
+    }
+
+    /** Connects a storage and performs a short operation. */
+    <T> T query(StorageSettings storage, String name, Operation<T> operation)
+            throws StorageException, InterruptedException {
+        return call(storage, name, new Limits(storage, false, QUERY_TIMEOUT), true, operation);
+    }
+
+    /** Connects a storage and changes a volume, which may include overwriting it or deleting a directory tree. */
+    <T> T change(StorageSettings storage, String name, long bytes, Operation<T> operation)
+            throws StorageException, InterruptedException {
+        query(storage, "connect", _ -> true); // detects a dead mount within the short timeout
+        var timeout = bytes == 0
+                ? DIRECTORY_TIMEOUT
+                : CHANGE_TIMEOUT.plusSeconds(Math.min(bytes / MIN_BYTES_PER_SECOND, MAX_TIMEOUT.toSeconds()));
+        return call(storage, name, new Limits(storage, true, timeout), false, operation);
+    }
+
+    Optional<Volume> hostPath(String path) throws StorageException, InterruptedException {
+        return calls.builtIn(new Limits(path, false, QUERY_TIMEOUT), () -> HostPaths.find(path));
+    }
+
+    /** Explains why a connected storage has no usage. */
+    String whyInactive(StorageSettings storage) throws StorageException {
+        return of(storage.type()).orElse(null) instanceof FileDriver
+                ? "cannot access the directory " + files.directory(storage) + "; create it, or allocate a volume"
+                : "it is not active; allocate a volume first";
+    }
+
+    private <T> T call(StorageSettings storage, String name, Limits limits, boolean connect, Operation<T> operation)
+            throws StorageException, InterruptedException {
+        var driver = of(storage.type())
+                .orElseThrow(() -> new StorageException(
+                        "Quorate cannot read storage of type " + storage.type() + "; install a plugin for it"));
+        Call<T> call = () -> {
+            if (connect) {
+                connect(driver, storage);
+            }
+            return operation.apply(driver);
+        };
+        return driver instanceof FileDriver || driver instanceof LvmDriver
+                ? calls.builtIn(limits, call)
+                : calls.plugin(driver, name, limits, call);
+    }
+
+    private void connect(StorageDriver driver, StorageSettings storage) throws StorageException, InterruptedException {
+        try {
+            driver.connect(storage);
+            connectFailures.remove(storage.id());
+        } catch (StorageException e) {
+            connectFailures.put(storage.id(), new Failure(storage, String.valueOf(e.getMessage())));
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,302 @@
+package org.quorate.storage.service;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.ConfigurationPolicy;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+import org.osgi.service.metatype.annotations.AttributeDefinition;
+import org.osgi.service.metatype.annotations.Designate;
+import org.osgi.service.metatype.annotations.ObjectClassDefinition;
+import org.quorate.node.NodeHome;
+import org.quorate.node.NodeIdentity;
+import org.quorate.pve.formats.VolumeId;
+import org.quorate.spi.storage.Allocation;
+import org.quorate.spi.storage.StorageDriver;
+import org.quorate.spi.storage.StorageSettings;
+import org.quorate.storage.ListedVolume;
+import org.quorate.storage.StorageException;
+import org.quorate.storage.StorageStatus;
+import org.quorate.storage.Storages;
+import org.quorate.storage.Volume;
+import org.quorate.storage.Volumes;
+import org.quorate.storage.driver.FileDriver;
+import org.quorate.storage.driver.LocalPaths;
+import org.quorate.storage.driver.LvmDriver;
+import org.quorate.storage.driver.Mounts;
+import org.quorate.storage.driver.Programs;
+import org.quorate.storage.service.StorageCalls.Call;
+import org.quorate.tree.ClusterTree;
+
+/** Applies the rules of {@code storage.cfg} that are common to all types, and passes each operation to the driver. */
+@Component(configurationPid = NodeStorage.PID, configurationPolicy = ConfigurationPolicy.REQUIRE)
+@Designate(ocd = NodeStorage.Config.class)
+public final class NodeStorage implements Volumes, Storages {
+    static final String PID = "org.quorate.storage";
+
+    private static final System.Logger LOG = System.getLogger(NodeStorage.class.getName());
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration MOUNT_TIMEOUT = Duration.ofSeconds(20);
+    private static final long MIN_GUEST = 100;
+    private static final long MAX_GUEST = 999_999_999;
+    private static final Set<String> DISKS = Set.of("images", "rootdir");
+
+    @ObjectClassDefinition(name = "Storage")
+    @interface Config {
+        @AttributeDefinition(
+                name = "Root of local storage",
+                description = "Prefix for the paths of storage that is not shared, for several nodes on one machine."
+                        + " A relative path starts at the home directory.")
+        String local_root() default "/";
+
+        @AttributeDefinition(
+                name = "Local path",
+                required = false,
+                description = "Directory that replaces " + LocalPaths.STANDARD
+                        + " on this node. A relative path starts at the home directory.")
+        String local_path() default "";
+    }
+
+    private final Definitions definitions;
+    private final Drivers drivers;
+    private final StorageLocks locks;
+    private final StatusProbes probes;
+
+    /** Creates the service without accessing any storage. */
+    @Activate
+    public NodeStorage(
+            @Reference ClusterTree tree, @Reference NodeIdentity self, @Reference NodeHome home, Config config) {
+        this(tree, self.name(), paths(home.root().toAbsolutePath(), config), Programs.installed(), Mounts.SYSTEM);
+    }
+
+    private static LocalPaths paths(Path home, Config config) {
+        var root = home.resolve(config.local_root());
+        return config.local_path().isEmpty()
+                ? LocalPaths.below(root)
+                : new LocalPaths(root, home.resolve(config.local_path()));
+    }
+
+    NodeStorage(ClusterTree tree, String node, LocalPaths paths, Programs programs, Mounts mounts) {
+        var files = new Definitions(tree, node);
+        definitions = files;
+        drivers = new Drivers(
+                new FileDriver(
+                        paths, programs, mounts, id -> new String(files.read("priv/storage/" + id + ".pw"), UTF_8)),
+                new LvmDriver(programs, node));
+        locks = new StorageLocks(tree);
+        probes = new StatusProbes(drivers);
+    }
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    void addDriver(StorageDriver driver, Map<String, Object> properties) {
+        if (properties.get(StorageDriver.TYPE) instanceof String type
+                && !FileDriver.TYPES.contains(type)
+                && !type.equals("lvm")) {
+            drivers.add(type, driver);
+        } else {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "storage driver " + driver.getClass().getName() + " is ignored; set its property "
+                            + StorageDriver.TYPE + " to a type that is not built in");
+        }
+    }
+
+    void removeDriver(StorageDriver driver) {
+        drivers.remove(driver);
+    }
+
+    @Override
+    public List<StorageStatus> status(Predicate<String> selected, boolean mount)
+            throws StorageException, InterruptedException {
+        var storages = definitions.config().storages().stream()
+                .filter(storage -> selected.test(storage.id()))
+                .toList();
+        return probes.measure(storages, definitions.node(), mount, mount ? MOUNT_TIMEOUT : STATUS_TIMEOUT);
+    }
+
+    @Override
+    public List<ListedVolume> content(String id) throws StorageException, InterruptedException {
+        var storage = definitions.enabled(id);
+        return explained("cannot list storage '" + id + "'", () -> {
+            if (drivers.usage(storage, true).isEmpty()) {
+                throw new StorageException(drivers.whyInactive(storage));
+            }
+            return listed(storage);
+        });
+    }
+
+    @Override
+    public List<Volume> list(String id) throws StorageException, InterruptedException {
+        var storage = definitions.enabled(id);
+        return explained("cannot list storage '" + id + "'", () -> listed(storage)).stream()
+                .map(ListedVolume::volume)
+                .toList();
+    }
+
+    private List<ListedVolume> listed(StorageSettings storage) throws StorageException, InterruptedException {
+        return drivers.query(
+                storage,
+                "list",
+                driver -> driver.list(storage).stream()
+                        .sorted(Comparator.comparing(listed -> listed.volume().id()))
+                        .toList());
+    }
+
+    @Override
+    public Optional<Volume> find(String volume) throws StorageException, InterruptedException {
+        if (isHostPath(volume)) {
+            return explained("cannot use " + volume, () -> drivers.hostPath(volume));
+        }
+        var id = parse(volume);
+        var storage = definitions.enabled(id.storage());
+        return explained(
+                "cannot use storage '" + id.storage() + "'",
+                () -> drivers.query(storage, "find", driver -> driver.find(storage, id.name())));
+    }
+
+    @Override
+    public Volume allocate(String id, long guest, Optional<String> name, Optional<String> format, long bytes)
+            throws StorageException, InterruptedException {
+        var storage = definitions.enabled(id);
+        return explained("cannot allocate a volume on storage '" + id + "'", () -> {
+            if (guest < MIN_GUEST || guest > MAX_GUEST) {
+                throw new StorageException("the guest ID must be from " + MIN_GUEST + " to " + MAX_GUEST);
+            }
+            boolean directory =
+                    format.map("subvol"::equals).orElseGet(() -> name.orElse("").endsWith(".subvol"));
+            if (bytes < 0 || (bytes == 0 && !directory)) {
+                throw new StorageException("the size must be greater than 0");
+            }
+            requireContent(storage, "images");
+            var request = new Allocation(guest, name, format, bytes);
+            return drivers.change(
+                    storage, "allocate", bytes, driver -> driver.allocate(storage, request, locks.of(storage)));
+        });
+    }
+
+    @Override
+    public Volume activate(String volume) throws StorageException, InterruptedException {
+        var found = require(volume);
+        if (isHostPath(volume)) {
+            return found;
+        }
+        var id = parse(volume);
+        var storage = definitions.enabled(id.storage());
+        return explained("cannot activate volume " + volume, () -> {
+            requireContent(storage, found.content());
+            return drivers.query(storage, "activate", driver -> {
+                driver.activate(storage, id.name());
+                return found;
+            });
+        });
+    }
+
+    @Override
+    public void deactivate(String volume) throws StorageException, InterruptedException {
+        if (isHostPath(volume)) {
+            return;
+        }
+        var id = parse(volume);
+        // A storage may have been disabled or removed while a guest used it. Files need no release, and so no mount.
+        var storage = definitions
+                .config()
+                .find(id.storage())
+                .filter(definition -> !(drivers.of(definition.type()).orElse(null) instanceof FileDriver))
+                .map(Definitions::settings);
+        if (storage.isPresent()) {
+            explained(
+                    "cannot deactivate volume " + volume,
+                    () -> drivers.query(storage.get(), "deactivate", driver -> {
+                        if (driver.find(storage.get(), id.name()).isPresent()) {
+                            driver.deactivate(storage.get(), id.name());
+                        }
+                        return true;
+                    }));
+        }
+    }
+
+    @Override
+    public void free(String volume) throws StorageException, InterruptedException {
+        var id = deletable(volume);
+        var found = find(volume);
+        if (found.isPresent()) {
+            delete(id, found.get());
+        }
+    }
+
+    @Override
+    public void requireUnused(String volume) throws StorageException, InterruptedException {
+        new VolumeUsers(definitions).requireUnused(require(volume));
+    }
+
+    @Override
+    public void freeUnused(String volume) throws StorageException, InterruptedException {
+        var id = deletable(volume);
+        var found = require(volume);
+        new VolumeUsers(definitions).requireUnused(found);
+        delete(id, found);
+    }
+
+    private void delete(VolumeId id, Volume volume) throws StorageException, InterruptedException {
+        var storage = definitions.enabled(id.storage());
+        explained(
+                "cannot delete volume " + id,
+                () -> drivers.change(storage, "free", volume.bytes(), driver -> {
+                    driver.free(storage, id.name(), locks.of(storage));
+                    return true;
+                }));
+    }
+
+    private Volume require(String volume) throws StorageException, InterruptedException {
+        return find(volume)
+                .orElseThrow(() -> new StorageException(
+                        "volume " + volume + " does not exist on " + definitions.node() + "; check its name"));
+    }
+
+    /** The name of a disk does not show whether a virtual machine or a container uses it, so either content type allows it. */
+    private static void requireContent(StorageSettings storage, String content) throws StorageException {
+        boolean allowed = DISKS.contains(content)
+                ? storage.content().stream().anyMatch(DISKS::contains)
+                : storage.content().contains(content);
+        if (!allowed) {
+            throw new StorageException(
+                    "the storage does not allow the content type " + content + "; add that to its key content");
+        }
+    }
+
+    private static boolean isHostPath(String volume) {
+        return volume.startsWith("/");
+    }
+
+    private static VolumeId deletable(String volume) throws StorageException {
+        if (isHostPath(volume)) {
+            throw new StorageException(volume + " is a host path, not a volume of a storage; delete it on the host");
+        }
+        return parse(volume);
+    }
+
+    private static VolumeId parse(String volume) throws StorageException {
+        return VolumeId.parse(volume)
+                .orElseThrow(() -> new StorageException("'" + volume + "' is not a volume ID; use STORAGE:NAME"));
+    }
+
+    /** Adds the operation and the node to the message of a failure. */
+    private <T> T explained(String operation, Call<T> call) throws StorageException, InterruptedException {
+        try {
+            return call.call();
+        } catch (StorageException e) {
+            throw new StorageException(operation + " on " + definitions.node() + ": " + e.getMessage(), e);
+        }
+    }
+}

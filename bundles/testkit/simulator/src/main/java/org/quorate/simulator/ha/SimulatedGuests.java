@@ -1,0 +1,148 @@
+package org.quorate.simulator.ha;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.quorate.ha.control.Ports;
+import org.quorate.ha.manager.Duty;
+import org.quorate.simulator.ha.Machine.Extent;
+import org.quorate.spi.ha.ResourceAnswer;
+import org.quorate.spi.ha.ResourceAnswer.Remedy;
+
+/** Adds guests to the agents of a process. A migration commits by changing the guest's location in the cluster file system. */
+final class SimulatedGuests implements Ports.Agents, Ports.Guests {
+    private final HaWorld world;
+    private final NodeProcess process;
+    private final Machine machine;
+    private final Ports.Agents others;
+    private final SimulatedAgents model;
+
+    /** By guest: ends the move that is under way. */
+    private final Map<String, Consumer<String>> moves = new HashMap<>();
+
+    SimulatedGuests(HaWorld world, NodeProcess process, Ports.Agents others) {
+        this.world = world;
+        this.process = process;
+        this.machine = process.machine;
+        this.others = others;
+        this.model = new SimulatedAgents(world, process);
+    }
+
+    private Ports.Agents agents(String service) {
+        return HaWorld.GUESTS.contains(service) ? model : others;
+    }
+
+    @Override
+    public boolean isMissing(String service) {
+        return agents(service).isMissing(service);
+    }
+
+    @Override
+    public boolean isAwaited(String service) {
+        return agents(service).isAwaited(service);
+    }
+
+    @Override
+    public void begin(Duty duty, String service, Map<String, String> options, Consumer<ResourceAnswer> done) {
+        if (duty == Duty.START && HaWorld.GUESTS.contains(service) && !isHere(service)) {
+            process.after(10, () -> done.accept(new ResourceAnswer.Failed("it is on another node", Remedy.HERE)));
+        } else {
+            agents(service).begin(duty, service, options, done);
+        }
+    }
+
+    private boolean isHere(String service) {
+        return machine.name.equals(machine.files.locations.get(service));
+    }
+
+    @Override
+    public Ports.Guests guests() {
+        return this;
+    }
+
+    @Override
+    public Set<String> types() {
+        return Set.of("vm");
+    }
+
+    @Override
+    public Optional<String> location(String service) {
+        return process.store.location(service);
+    }
+
+    @Override
+    public Optional<String> recoveryObstacle(String service, String node) {
+        return Optional.empty();
+    }
+
+    @Override
+    public void move(String service, String target, boolean live, Consumer<String> done) {
+        var receiver = world.machine(target);
+        world.note(machine + " begins to move " + service + " to " + target);
+        if (live && receiver.isOn()) {
+            receiver.incoming.add(service);
+        } else if (!live) {
+            machine.services.remove(service);
+        }
+        begin(service, 8000, done, () -> commit(service, receiver));
+    }
+
+    private void begin(String service, long maxMillis, Consumer<String> done, Supplier<String> result) {
+        Consumer<String> end = done::accept;
+        moves.put(service, end);
+        process.after(world.chance.between(50, maxMillis), () -> {
+            if (moves.remove(service, end)) {
+                end.accept(result.get());
+            }
+        });
+    }
+
+    /** The source pauses before the rename and does not resume while its outcome is unknown. */
+    private String commit(String service, Machine receiver) {
+        boolean runs = machine.services.containsKey(service);
+        boolean received = receiver.incoming.remove(service);
+        if (runs && !received || !machine.ring.members.contains(receiver) || world.chance.oneIn(6)) {
+            return "the transfer failed";
+        }
+        machine.services.remove(service);
+        if (!rename(service, machine.name, receiver.name)) {
+            return "the rename failed";
+        }
+        if (runs) {
+            world.note(receiver + " resumes " + service);
+            receiver.services.put(service, Extent.WHOLE);
+            world.checks.started(receiver, service);
+        }
+        return "";
+    }
+
+    private boolean rename(String service, String from, String to) {
+        return NodeProcess.attempt(() -> process.store.change(files -> files.locations.replace(service, from, to)))
+                && to.equals(machine.files.locations.get(service));
+    }
+
+    @Override
+    public void recover(String service, String source, Consumer<String> done) {
+        world.note(machine + " recovers " + service + " from " + source);
+        begin(service, 1000, done, () -> rename(service, source, machine.name) ? "" : "the rename failed");
+    }
+
+    @Override
+    public void stop(String service, Duration timeout, Consumer<ResourceAnswer> done) {
+        machine.incoming.remove(service);
+        model.begin(Duty.STOP, service, Map.of(), done);
+    }
+
+    /** Starts and stops end within seconds anyway. */
+    @Override
+    public void abort(String service) {
+        var end = moves.remove(service);
+        if (end != null) {
+            process.after(10, () -> end.accept("aborted"));
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package org.quorate.tools.hasim;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.quorate.ha.control.Ports;
+
+/** The fence devices. They always work, and never switch a machine on again. */
+record PowerSwitches(Cluster cluster, String self) implements Ports.Devices {
+    @Override
+    public void begin(String node, boolean reboot, Consumer<String> done) {
+        cluster.clock.after(0, () -> {
+            cluster.machine(node).powerOff("is switched off by its fence device");
+            prove(node, new Ports.Proof(self, cluster.files.version));
+            done.accept("");
+        });
+    }
+
+    @Override
+    public Set<String> nodes() {
+        return cluster.machines.keySet();
+    }
+
+    @Override
+    public Optional<Ports.Proof> proof(String node) {
+        return Optional.ofNullable(cluster.files.proofs.get(node));
+    }
+
+    @Override
+    public void selfFenced(String node, long version) {
+        prove(node, new Ports.Proof(self, version, true));
+    }
+
+    private void prove(String node, Ports.Proof proof) {
+        cluster.files.version++;
+        cluster.files.proofs.put(node, proof);
+        cluster.clock.note(self, "has fenced " + node);
+    }
+}

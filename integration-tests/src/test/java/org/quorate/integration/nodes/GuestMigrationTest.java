@@ -1,0 +1,337 @@
+package org.quorate.integration.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.integration.nodes.QemuMonitor.find;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToDoubleFunction;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Migrates real guests between node processes. The migration bundle's {@code FaultTest} covers the same behavior with fakes. */
+@Tag("extended")
+class GuestMigrationTest {
+    /** A boot sector that counts timer ticks at address 0x500: {@code ds = 0; sti; loop: hlt; inc dword [0x500]; jmp loop}. */
+    private static final String COUNTER = "31c08ed8fbf466ff060005ebf8";
+
+    private static final int MEMORY_MIB = Integer.getInteger("quorate.migration.memory", 32);
+    private static final String TYPE = System.getProperty("quorate.migration.type", "secure");
+    private static final int WARM_UP = 2;
+    private static final int SAMPLES = 5;
+
+    @TempDir
+    private static Path directory = Path.of("");
+
+    @SuppressWarnings("NullAway.Init")
+    private static TestCluster cluster;
+
+    private record Downtime(double pauseMillis, double qemuMillis) {}
+
+    @BeforeAll
+    static void startCluster() throws Exception {
+        Requires.programs("qemu-system-x86_64", "qemu-img", "qemu-io");
+        for (int node = 1; node <= 3; node++) {
+            var etc = Files.createDirectories(directory.resolve("n" + node + "/etc"));
+            Files.writeString(etc.resolve("quorate.json"), "{\"org.quorate.storage\": {\"local.root\": \"disks\"}}");
+        }
+        cluster = TestCluster.start(directory, 5000);
+        Files.writeString(
+                cluster.file(1, "storage.cfg"), """
+                dir: local
+                \tpath /var/lib/vz
+                \tcontent images,rootdir,vztmpl
+
+                dir: second
+                \tpath /second
+                \tcontent images,rootdir
+
+                dir: common
+                \tpath %s
+                \tcontent images
+                \tshared 1
+                """.formatted(Files.createDirectory(directory.resolve("common"))));
+    }
+
+    /** Guests outlive their nodes. Only this test's processes have its directory among their arguments. */
+    @AfterEach
+    void stopMachines() {
+        machines("").forEach(process -> {
+            process.destroyForcibly();
+            process.onExit().join();
+        });
+    }
+
+    @AfterAll
+    static void stopCluster() throws IOException {
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    @Test
+    void movesLocalDisksOfflineAndLive() throws Exception {
+        var boot = Files.readAllBytes(create(101, "local", local(1)));
+        run(1, "qm", "set 101 --virtio1 local:0.01,format=qcow2");
+        var data = local(1).resolve("images/101/vm-101-disk-1.qcow2").toString();
+        var written = new Program(Path.of("qemu-io")).run("-c", "write -P 7 0 1M", data);
+        assertThat(written.output()).contains("wrote 1048576");
+        run(1, "qm", "migrate 101 n2");
+        assertThat(local(2).resolve("images/101/vm-101-disk-0.raw")).hasBinaryContent(boot);
+        assertThat(local(1).resolve("images/101/vm-101-disk-0.raw")).doesNotExist();
+        run(2, "qm", "start 101");
+        long count = awaitCounting(2, 101, 0);
+        run(2, "qm", "migrate 101 n3 --online --with-local-disks --targetstorage second --migration_type insecure");
+        assertThat(count(3, 101)).isGreaterThanOrEqualTo(count);
+        awaitClean(3, 101, count);
+        var images = cluster.home(3).resolve("disks/second/images/101");
+        assertThat(images.resolve("vm-101-disk-0.raw")).hasBinaryContent(boot);
+        assertThat(local(2).resolve("images/101/vm-101-disk-1.qcow2")).doesNotExist();
+        run(3, "qm", "stop 101");
+        var raw = directory.resolve("data.raw");
+        new Program(Path.of("qemu-img"))
+                .run("convert", images.resolve("vm-101-disk-0.qcow2").toString(), raw.toString());
+        assertThat(Arrays.copyOf(Files.readAllBytes(raw), 1 << 20)).containsOnly(7);
+    }
+
+    @Test
+    void guestSurvivesTheKillOfEitherNode() throws Exception {
+        create(102, "local", local(1));
+        run(1, "qm", "start 102");
+        long count = awaitCounting(1, 102, 0);
+        for (int victim : List.of(1, 2)) {
+            var output = directory.resolve("killed-" + victim);
+            var command = Program.ofDistribution()
+                    .start(output, words(1, "qm", "migrate 102 n2 --online --with-local-disks --bwlimit 100"));
+            try {
+                Await.match(victim == 1 ? "sending the memory" : "mirrored", () -> Files.readString(output));
+                cluster.kill(victim);
+                assertThat(command.waitFor()).isNotZero();
+            } finally {
+                command.destroyForcibly();
+            }
+            System.out.println(Files.readString(output));
+            cluster.restart(victim);
+            count = awaitClean(1, 102, count);
+            assertThat(local(2).resolve("images/102/vm-102-disk-0.raw")).doesNotExist();
+        }
+        run(1, "qm", "migrate 102 n2 --online --with-local-disks");
+        awaitClean(2, 102, count);
+    }
+
+    @Test
+    void restartsAContainerOnTheTarget() throws Exception {
+        Requires.programs("lxc-start", "busybox");
+        var template =
+                Files.createDirectories(local(1).resolve("template/cache")).resolve("tiny.tar.gz");
+        var built = new Program(Path.of("sh"))
+                .run(
+                        "-ec",
+                        """
+                cd "$0"; mkdir bin sbin etc proc sys dev
+                cp "$(command -v busybox)" bin; ln -s busybox bin/sh; ln -s ../bin/busybox sbin/init
+                echo '::sysinit:/bin/sh -c "echo boot >> /boots"' > etc/inittab
+                tar -czf "$1" .
+                """,
+                        Files.createDirectory(directory.resolve("root")).toString(),
+                        template.toString());
+        assertThat(built.exitCode()).as(built.toString()).isZero();
+        run(
+                1,
+                "pct",
+                "create 103 local:vztmpl/tiny.tar.gz --rootfs local:0 --mp0 local:0.02,mp=/data --unprivileged 0 --ostype unmanaged");
+        var boots = "images/103/subvol-103-disk-1.subvol/boots";
+        try {
+            run(1, "pct", "start 103");
+            Await.until("the container has booted", () -> Files.exists(local(1).resolve(boots)));
+            run(1, "pct", "migrate 103 n2 --restart --timeout 5");
+            Await.match("^boot\nboot\n$", () -> Files.readString(local(2).resolve(boots)));
+            assertThat(local(1).resolve(boots)).doesNotExist();
+            assertThat(run(2, "pct", "status 103")).contains("running");
+        } finally {
+            for (int node : List.of(1, 2)) {
+                Program.ofDistribution().run(words(node, "pct", "stop 103 --skiplock"));
+            }
+        }
+    }
+
+    /** Both figures come from QEMU's own time stamps, and both sides run the same command line, in turns. */
+    @Test
+    void printsTheDowntimeAlongsideThatOfBareQemu() throws Exception {
+        var disk = create(100, "common", directory.resolve("common"));
+        run(1, "qm", "start 100");
+        long count = awaitCounting(1, 100, 0);
+        var commandLine = Files.readString(
+                        Path.of("/proc/" + machines("/qemu/100/").getFirst().pid() + "/cmdline"))
+                .replace(
+                        disk.toString(),
+                        Files.copy(disk, directory.resolve("bare.raw")).toString());
+        startBare(commandLine, 0);
+        Await.until("the bare guest counts", () -> count(directory.resolve("bare0/control")) > 0);
+        var ours = new ArrayList<Downtime>();
+        var bare = new ArrayList<Downtime>();
+        for (int round = 0; round < WARM_UP + SAMPLES; round++) {
+            int target = 2 - round % 2;
+            var log = run(3 - target, "qm", "migrate 100 n" + target + " --online --migration_type " + TYPE);
+            ours.add(new Downtime(
+                    millis(
+                            Instant.parse(find("paused at (\\S+),", log)),
+                            Instant.parse(find("resumed at (\\S+) ", log))),
+                    Long.parseLong(find("QEMU's own downtime: (\\d+)", log))));
+            assertThat(count(target, 100)).isGreaterThanOrEqualTo(count);
+            count = awaitClean(target, 100, count);
+            bare.add(migrateBare(commandLine, round));
+        }
+        System.out.println("Quorate: " + ours + "\nbare QEMU: " + bare);
+        print("STOP to RESUME", ours, bare, Downtime::pauseMillis);
+        print("QEMU's own figure", ours, bare, Downtime::qemuMillis);
+    }
+
+    private static void print(
+            String name, List<Downtime> ours, List<Downtime> bare, ToDoubleFunction<Downtime> figure) {
+        double first = median(ours, figure);
+        double second = median(bare, figure);
+        System.out.printf(
+                Locale.ROOT,
+                "downtime, %s: Quorate %.1f ms, bare QEMU %.1f ms, ratio %.2f%n",
+                name,
+                first,
+                second,
+                first / second);
+    }
+
+    private static double median(List<Downtime> all, ToDoubleFunction<Downtime> figure) {
+        return all.stream()
+                .skip(all.size() - SAMPLES)
+                .mapToDouble(figure)
+                .sorted()
+                .toArray()[SAMPLES / 2];
+    }
+
+    private static Path startBare(String commandLine, int number) throws IOException, InterruptedException {
+        var files = Files.createDirectory(directory.resolve("bare" + number));
+        var words = new ArrayList<>(List.of(commandLine
+                .replace(cluster.home(1) + "/run/qemu/100", files.toString())
+                .split("\0")));
+        words.removeIf("-S"::equals);
+        words.addAll(number == 0 ? List.of() : List.of("-incoming", "unix:" + files.resolve("incoming")));
+        var result = new Program(Path.of(words.removeFirst())).run(words.toArray(String[]::new));
+        assertThat(result.exitCode()).as(result.toString()).isZero();
+        return files;
+    }
+
+    private static Downtime migrateBare(String commandLine, int round) throws IOException, InterruptedException {
+        var files = startBare(commandLine, round + 1);
+        try (var source = new QemuMonitor(directory.resolve("bare" + round + "/control"));
+                var target = new QemuMonitor(files.resolve("control"))) {
+            source.execute("migrate-set-capabilities", "{'capabilities':[{'capability':'events','state':true}]}");
+            source.execute("migrate-set-parameters", "{'max-bandwidth':" + (16L << 30) + ",'downtime-limit':100}");
+            source.execute("migrate", "{'uri':'unix:" + files.resolve("incoming") + "'}");
+            var resumed = target.awaitEvent("RESUME");
+            source.await("\"completed\"");
+            var result = new Downtime(
+                    millis(source.awaitEvent("STOP"), resumed),
+                    Long.parseLong(find("\"downtime\": (\\d+)", source.execute("query-migrate", "{}"))));
+            machines("/bare" + round + "/").forEach(ProcessHandle::destroyForcibly);
+            return result;
+        }
+    }
+
+    private static double millis(Instant from, Instant to) {
+        return Duration.between(from, to).toNanos() / 1e6;
+    }
+
+    /** Creates a counting VM on the first node, and returns its disk. */
+    private static Path create(int id, String storage, Path root) throws IOException, InterruptedException {
+        var image = Arrays.copyOf(HexFormat.of().parseHex(COUNTER), 1 << 20);
+        image[510] = 0x55;
+        image[511] = (byte) 0xaa;
+        var name = id + "/vm-" + id + "-disk-0.raw";
+        Files.createDirectories(root.resolve("images/" + id));
+        var disk = Files.write(root.resolve("images/" + name), image);
+        run(1, "qm", "create " + id + " --memory " + MEMORY_MIB + " --kvm 0 --ide0 " + storage + ":" + name);
+        return disk;
+    }
+
+    /** Waits until the guest counts on one node, and no process, lock or journal entry is left. */
+    private static long awaitClean(int owner, int id, long count) throws Exception {
+        Await.within(Duration.ofMinutes(3), "the migration has ended on all nodes", () -> {
+            for (int node = 1; node <= 3; node++) {
+                var entries = cluster.home(node)
+                        .resolve("state/migrations")
+                        .toFile()
+                        .list((_, name) -> name.startsWith(id + "-"));
+                if (entries != null && entries.length > 0) {
+                    return false;
+                }
+            }
+            return true;
+        });
+        Await.until(
+                "the lock is removed",
+                () -> !Files.readString(cluster.file(owner, "nodes/n" + owner + "/qemu-server/" + id + ".conf"))
+                        .contains("lock:"));
+        assertThat(machines("/qemu/" + id + "/")).hasSize(1);
+        return awaitCounting(owner, id, Math.max(count, count(owner, id)));
+    }
+
+    private static long awaitCounting(int node, int id, long above) throws IOException {
+        Await.until("VM " + id + " counts on n" + node, () -> count(node, id) > above);
+        return count(node, id);
+    }
+
+    private static long count(int node, int id) throws IOException {
+        return count(socket(node, id));
+    }
+
+    private static long count(Path socket) throws IOException {
+        try (var monitor = new QemuMonitor(socket)) {
+            return Long.parseLong(
+                    find("500: +(\\d+)", monitor.execute("human-monitor-command", "{'command-line':'xp /1wu 0x500'}")));
+        }
+    }
+
+    private static Path socket(int node, int id) {
+        return cluster.home(node).resolve("run/qemu/" + id + "/control");
+    }
+
+    private static List<ProcessHandle> machines(String part) {
+        return ProcessHandle.allProcesses()
+                .filter(process -> process.info().command().orElse("").contains("qemu-system"))
+                .filter(process -> {
+                    var line = process.info().commandLine().orElse("");
+                    return line.contains(directory + "/") && line.contains(part);
+                })
+                .toList();
+    }
+
+    private static Path local(int node) {
+        return cluster.home(node).resolve("disks/var/lib/vz");
+    }
+
+    private static String run(int node, String program, String arguments) throws IOException, InterruptedException {
+        var result = Program.ofDistribution().run(words(node, program, arguments));
+        System.out.print("n" + node + "$ " + program + " " + arguments + "\n" + result.output());
+        assertThat(result.exitCode()).as(result.toString()).isZero();
+        return result.output();
+    }
+
+    private static String[] words(int node, String program, String arguments) {
+        var words =
+                new ArrayList<>(List.of(program, "--home", cluster.home(node).toString()));
+        words.addAll(List.of(arguments.split(" ")));
+        return words.toArray(String[]::new);
+    }
+}
