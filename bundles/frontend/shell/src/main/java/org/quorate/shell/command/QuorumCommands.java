@@ -60,6 +60,9 @@ public final class QuorumCommands {
             throw new CommandFailedException("impact: found \"" + String.join(" ", action)
                     + "\", must be stop, expected VOTES, or delnode NODE");
         }
+        if (!impact.refusal().isEmpty()) {
+            throw new CommandFailedException("that action would be refused: " + impact.refusal());
+        }
         var text = impact.lines().isEmpty()
                 ? "The quorum would not change.\n"
                 : QuorumGuard.lines(impact).stream().collect(Collectors.joining("\n", "", "\n"));

@@ -25,8 +25,9 @@ record Forecast(QuorumStatus status, ActiveConfiguration configuration, VoteRule
         int present = status.totalVotes();
         int expected = Math.max(votes, nodeVotes() + rules.deviceVotes());
         int needed = VoteArithmetic.quorum(rules.twoNode(), status.nodes().size(), expected, present, 0);
-        if (VoteArithmetic.refusal(votes, present, status.quorate(), needed).isPresent()) {
-            return Impact.NONE;
+        var refusal = VoteArithmetic.refusal(votes, present, status.quorate(), needed);
+        if (refusal.isPresent()) {
+            return Impact.refused(refusal.get());
         }
         var lines = new ArrayList<>(otherPartition(device));
         boolean dangerous = !lines.isEmpty();
@@ -98,18 +99,24 @@ record Forecast(QuorumStatus status, ActiveConfiguration configuration, VoteRule
     }
 
     Impact removing(String name) {
-        var node = configuration.members().nodes().stream()
-                .filter(one -> one.name().equals(name) && one.nodeId() != status.localNodeId())
-                .findFirst();
-        if (node.isEmpty() || !status.quorate()) {
-            return Impact.NONE;
+        var known = configuration.members().nodes();
+        var node = known.stream().filter(one -> one.name().equals(name)).findFirst();
+        if (node.isEmpty()) {
+            return Impact.refused("unknown node " + name + "; known nodes: "
+                    + known.stream().map(ResolvedNode::name).collect(Collectors.joining(", ")));
         }
         int id = node.get().nodeId();
+        if (id == status.localNodeId()) {
+            return Impact.refused("a node cannot remove itself; run the command on another node");
+        }
+        if (!status.quorate()) {
+            return Impact.refused("this partition has no quorum");
+        }
         VoteRules next;
         try {
             next = ConfiguredRules.without(configuration, Set.of(id));
-        } catch (UnusableRulesException _) {
-            return Impact.NONE; // the removal is refused
+        } catch (UnusableRulesException e) {
+            return Impact.refused(String.valueOf(e.getMessage()));
         }
         var rest =
                 status.nodes().stream().filter(member -> member.nodeId() != id).toList();

@@ -99,10 +99,12 @@ class AdvisorTest {
     }
 
     @Test
-    void aRefusedValueHasNoImpact() throws Exception {
+    void aRefusedActionHasAReasonAndNoImpact() throws Exception {
         start(3, 3);
-        assertThat(advisor.ofExpecting(2)).isEqualTo(Impact.NONE);
-        assertThat(advisor.ofExpecting(9)).isEqualTo(Impact.NONE);
+        assertThat(advisor.ofExpecting(2)).isEqualTo(Impact.refused("expected votes 2: less than the 3 votes present"));
+        assertThat(advisor.ofExpecting(9).refusal()).contains("the partition would lose it");
+        assertThat(advisor.ofRemoving("n9")).isEqualTo(Impact.refused("unknown node n9; known nodes: n1, n2, n3"));
+        assertThat(advisor.ofRemoving("n1").refusal()).contains("cannot remove itself");
     }
 
     @Test

@@ -114,8 +114,16 @@ public final class DiskSetup {
         }
         long votes = cluster.nodes().stream().mapToLong(NodeEntry::votes).sum();
         if (votes % 2 != 0) {
-            throw new QuorumRefusedException("the nodes have " + votes
-                    + " votes, so there is no tie to break; a quorum disk needs an even number of votes");
+            var joining = cluster.nodes().stream()
+                    .filter(node -> node.votes() == 0)
+                    .map(NodeEntry::name)
+                    .collect(Collectors.joining(", "));
+            throw new QuorumRefusedException("the nodes' votes add up to " + votes
+                    + ", so there is no tie to break; a quorum disk needs an even number of votes"
+                    + (joining.isEmpty()
+                            ? ""
+                            : ". There is no vote for " + joining
+                                    + "; a node gets its vote a few seconds after it joins, so try again"));
         }
         var absent = cluster.nodes().stream()
                 .filter(node -> members().stream().noneMatch(member -> member.nodeId() == node.nodeId()))
