@@ -1,6 +1,6 @@
 package org.quorate.fence.service;
 
-import java.util.stream.Collectors;
+import java.util.List;
 import org.quorate.config.ClusterMembers.ResolvedNode;
 import org.quorate.config.KnownNodes;
 import org.quorate.fence.FenceRefusedException;
@@ -10,13 +10,16 @@ import org.quorate.node.NodeIdentity;
 record KnownNames(KnownNodes nodes) {
     /** Unsigned. */
     int id(String node) throws FenceRefusedException {
-        var known = nodes.members().nodes();
-        return known.stream()
+        return nodes.members().nodes().stream()
                 .filter(candidate -> name(candidate).equals(node))
                 .findFirst()
-                .orElseThrow(() -> new FenceRefusedException("unknown node " + node + "; known nodes: "
-                        + known.stream().map(KnownNames::name).collect(Collectors.joining(", "))))
+                .orElseThrow(() -> new FenceRefusedException(
+                        "unknown node " + node + "; known nodes: " + String.join(", ", all())))
                 .nodeId();
+    }
+
+    List<String> all() {
+        return nodes.members().nodes().stream().map(KnownNames::name).toList();
     }
 
     private static String name(ResolvedNode node) {

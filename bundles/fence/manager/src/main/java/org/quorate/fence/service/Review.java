@@ -42,7 +42,7 @@ final class Review {
     }
 
     /** Contacts the devices only if the file is valid. */
-    void run(String active, String staged, Tests tests) throws InterruptedException {
+    void run(String staged, Tests tests) throws InterruptedException {
         FenceConfig config;
         try {
             config = FenceConfig.parse(staged, Staging.PATH);
@@ -51,7 +51,7 @@ final class Review {
             return;
         }
         config.warnings().forEach((line, warning) -> warnings.add(at(line) + warning));
-        warnOfLostDevices(active, config);
+        warnOfNodesWithoutDevice(config);
         for (var node : config.nodes().entrySet()) {
             var levels = node.getValue();
             for (int level = 0; level < levels.size(); level++) {
@@ -71,15 +71,10 @@ final class Review {
         return new FenceChange(staged, revision, difference, List.copyOf(problems), List.copyOf(warnings), results);
     }
 
-    private void warnOfLostDevices(String active, FenceConfig next) {
-        try {
-            var kept = next.nodes().keySet();
-            FenceConfig.parse(active).nodes().keySet().stream()
-                    .filter(node -> !kept.contains(node))
-                    .forEach(node -> warnings.add(node + " has no fence device after this change"));
-        } catch (FenceConfigException _) {
-            // No device of an invalid file is in use.
-        }
+    private void warnOfNodesWithoutDevice(FenceConfig next) {
+        names.all().stream()
+                .filter(node -> !next.nodes().containsKey(node))
+                .forEach(node -> warnings.add(node + " has no fence device after this change"));
     }
 
     private void validate(String node, int level, Step step) throws InterruptedException {
@@ -126,8 +121,8 @@ final class Review {
         results.add(new FencePath(candidate.node(), candidate.level(), step.device(), step.agent(), Optional.of(look)));
         if (!look.problem().isEmpty()) {
             failures.add(at(step) + "device " + step.device() + " failed the status test for " + candidate.node() + ": "
-                    + look.problem() + "; check its address, user name and password (on these lines or in "
-                    + FenceFile.passwordPath(step.device()) + ")"
+                    + look.problem() + ". Its address and login are on these lines or in "
+                    + FenceFile.passwordPath(step.device())
                     + (candidate.node().equals(self)
                             ? ". A node often cannot reach its own BMC; try another node"
                             : ""));

@@ -128,7 +128,7 @@ final class Staging {
         if (!files.staged().exists()) {
             return review.result(false, files.revision(), List.of());
         }
-        review.run(files.active().text(), files.staged().text(), tests);
+        review.run(files.staged().text(), tests);
         var before = new ConfigText(files.active().text());
         var after = new ConfigText(files.staged().text());
         return review.result(true, files.revision(), before.differenceTo(after, publicKeys(before, after)));
