@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -144,8 +145,9 @@ class TwoNodeHaTest {
 
         Await.match("ocf:b was removed from HA and is stopped", () -> machines.shell(2, "ha:remove ocf:b"));
         order(2, "ha:adopt");
+        // The adopted plan already says "started", so the status does not show when the service has been started again.
+        Await.until("the service runs on n2", () -> services.runsOn("a").equals(List.of(2)));
         awaitStatus(2, "ocf:a +started +n2 ");
-        assertThat(services.runsOn("a")).containsExactly(2);
         assertThat(machines.shell(2, "ha:adopt")).contains("there is nothing to adopt");
     }
 }
