@@ -5,8 +5,6 @@ import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.net.URL;
-import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import org.osgi.framework.BundleContext;
@@ -14,36 +12,38 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardServletPattern;
 
-/** Hands out the files in {@code page} of this bundle. They are read once, so no path of a request is ever one of a file system. */
+/** Serves the directory {@code page} of this bundle. The files are read once, so a request's path never reaches a file system. */
 @Component(service = Servlet.class)
 @HttpWhiteboardServletPattern("/*")
 public final class Console extends HttpServlet {
     private static final long serialVersionUID = 1;
-    private static final String FOLDER = "/page";
+    private static final String DIRECTORY = "/page";
 
-    private final transient Map<String, byte[]> files;
+    private final transient PageFiles page;
 
-    /** With the files of its bundle. */
+    /** Reads the files of the bundle. */
     @Activate
     public Console(BundleContext context) throws IOException {
-        var found = new TreeMap<String, byte[]>();
-        for (URL file : Collections.list(context.getBundle().findEntries(FOLDER, "*.*", true))) {
+        var files = new TreeMap<String, byte[]>();
+        var entries = context.getBundle().findEntries(DIRECTORY, "*.*", true);
+        while (entries != null && entries.hasMoreElements()) {
+            var file = entries.nextElement();
             try (var in = file.openStream()) {
-                found.put(file.getPath().substring(FOLDER.length()), in.readAllBytes());
+                files.put(file.getPath().substring(DIRECTORY.length()), in.readAllBytes());
             }
         }
-        files = Collections.unmodifiableMap(found);
+        page = new PageFiles(Map.copyOf(files));
     }
 
     @Override
-    protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
+    protected void service(HttpServletRequest request, HttpServletResponse out) throws IOException {
         var path = request.getPathInfo();
-        var answer = Answer.to(request.getMethod(), path == null ? "/" : path, files);
-        response.setStatus(answer.status());
-        answer.headers().forEach(response::setHeader);
-        response.setContentLength(answer.body().length);
+        var response = page.respond(request.getMethod(), path == null ? "/" : path);
+        out.setStatus(response.status());
+        response.headers().forEach(out::setHeader);
+        out.setContentLength(response.body().length);
         if (!request.getMethod().equals("HEAD")) {
-            response.getOutputStream().write(answer.body());
+            out.getOutputStream().write(response.body());
         }
     }
 }

@@ -1,0 +1,50 @@
+/** Tasks, which are identified by a UPID: `UPID:NODE:PID:PSTART:START:TYPE:ID:USER:`. */
+
+export interface Task {
+  upid: string;
+  node: string;
+  type: string;
+  id?: string;
+  user: string;
+  starttime: number;
+  endtime?: number;
+  status?: string;
+}
+
+const ACTIONS: Record<string, string> = {
+  start: 'Start',
+  stop: 'Stop',
+  shutdown: 'Shut down',
+  reboot: 'Reboot',
+  reset: 'Reset',
+  suspend: 'Pause',
+  resume: 'Resume',
+  create: 'Create',
+  destroy: 'Destroy',
+  config: 'Configure',
+  migrate: 'Migrate',
+  igrate: 'Migrate',
+};
+
+export function isUpid(value: unknown): value is string {
+  return typeof value === 'string' && value.startsWith('UPID:');
+}
+
+export function nodeOfTask(upid: string): string {
+  return upid.split(':')[1] ?? '';
+}
+
+/** Names what a task does, such as "Migrate VM 100". */
+export function describeTask({ type, id }: Pick<Task, 'type' | 'id'>): string {
+  const [, program, action = ''] = /^(qm|vz|ha)(.+)$/.exec(type) ?? [];
+  const kind = { qm: 'VM', vz: 'container', ha: 'HA resource' }[program ?? ''];
+  return (Object.hasOwn(ACTIONS, action) ? `${ACTIONS[action]} ${kind} ${id ?? ''}` : `${type} ${id ?? ''}`).trim();
+}
+
+/** Returns the progress that the last line of a log reports, in percent. */
+export function progressOf(lines: string[]): number | undefined {
+  const last = lines.at(-1) ?? '';
+  const memory = /([\d.]+) MiB of ([\d.]+) MiB remain/.exec(last);
+  const percent = memory ? 100 * (1 - Number(memory[1]) / Number(memory[2])) : Number(/([\d.]+) ?%/.exec(last)?.[1]);
+  return Number.isFinite(percent) ? Math.max(0, Math.min(100, percent)) : undefined;
+}

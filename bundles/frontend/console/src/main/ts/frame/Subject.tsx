@@ -1,0 +1,57 @@
+import type { VNode } from 'preact';
+import { isGuest, nameOf, TYPE_NAMES, useResources, type Resource } from '../api/resources';
+import { CreateGuest } from '../pages/guest/CreateGuest';
+import { GuestActions } from '../pages/guest/GuestActions';
+import { GUEST_PAGES, NODE_PAGES, POOL_PAGES, STORAGE_PAGES, useDatacenterPages } from '../pages/index';
+import { Loaded } from '../ui/Layout';
+import { Notice, Status, toneOf } from '../ui/Status';
+import { Pages } from './Pages';
+import { DATACENTER, link, subjectOf } from './links';
+import { address } from './router';
+
+function Datacenter(): VNode {
+  return <Pages icon="datacenter" title="Datacenter" actions={<CreateGuest />} pages={useDatacenterPages()} props={{}} />;
+}
+
+function Selected({ resource }: { resource: Resource }): VNode {
+  const head = {
+    icon: resource.type,
+    title: `${TYPE_NAMES[resource.type]} ${nameOf(resource)}${isGuest(resource) ? ` on ${resource.node}` : ''}`,
+    status: resource.type !== 'pool' && <Status tone={toneOf(resource.status)}>{resource.status}</Status>,
+  };
+  switch (resource.type) {
+    case 'node':
+      return <Pages {...head} actions={<CreateGuest node={resource.node} />} pages={NODE_PAGES} props={{ node: resource }} />;
+    case 'storage':
+      return <Pages {...head} pages={STORAGE_PAGES} props={{ storage: resource }} />;
+    case 'pool':
+      return <Pages {...head} pages={POOL_PAGES} props={{ pool: resource }} />;
+    default:
+      return <Pages {...head} actions={<GuestActions guest={resource} />} pages={GUEST_PAGES} props={{ guest: resource }} />;
+  }
+}
+
+/** Shows the object that the address names. */
+export function Subject(): VNode {
+  const query = useResources();
+  const { subject } = address.value;
+  if (subject === DATACENTER) {
+    return <Datacenter />;
+  }
+  const resource = query.data?.find((one) => subjectOf(one).every((part, index) => part === subject[index]));
+  return resource ? (
+    <Selected resource={resource} />
+  ) : (
+    <div id="page" class="page alone" tabIndex={0}>
+      <h1>{subject.join(' ')}</h1>
+      <Loaded query={query}>
+        {() => (
+          <Notice tone="warn">
+            This object does not exist, or you have no privilege to see it.{' '}
+            <a href={link(DATACENTER, 'resources')}>List all resources</a>
+          </Notice>
+        )}
+      </Loaded>
+    </div>
+  );
+}

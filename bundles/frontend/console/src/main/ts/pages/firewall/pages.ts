@@ -1,0 +1,8 @@
+import type { GuestResource, NodeResource } from '../../api/resources';
+import type { Page } from '../../frame/page';
+
+export const datacenter: Page[] = [];
+
+export const node: Page<{ node: NodeResource }>[] = [];
+
+export const guest: Page<{ guest: GuestResource }>[] = [];

@@ -1,0 +1,59 @@
+import type { VNode } from 'preact';
+import { useQuery } from '../../api/query';
+import type { GuestResource } from '../../api/resources';
+import { DATACENTER, link } from '../../frame/links';
+import { Command } from '../../ui/Copy';
+import { History, type HistoryChart } from '../../ui/History';
+import { Columns, Facts, Section } from '../../ui/Layout';
+import { Notice, shareOf, Usage } from '../../ui/Status';
+import { bytes, duration, percent, rate } from '../../ui/format';
+import { guestCommand, pathOf } from './guest';
+
+const CHARTS: HistoryChart[] = [
+  { title: 'CPU', format: percent, columns: { cpu: 'Usage' } },
+  { title: 'Memory', format: bytes, columns: { mem: 'Used', maxmem: 'Configured' } },
+  { title: 'Network', format: rate, columns: { netin: 'Received', netout: 'Sent' } },
+  { title: 'Disk I/O', format: rate, columns: { diskread: 'Read', diskwrite: 'Written' } },
+];
+
+export default function GuestSummary({ guest }: { guest: GuestResource }): VNode {
+  const known = guest.status !== 'unknown';
+  const active = known && guest.status !== 'stopped';
+  const notes = useQuery<{ description?: string }>(known ? `${pathOf(guest)}/config` : null, { seconds: 0 }).data?.description;
+  return (
+    <>
+      <Section title="Status">
+        {!known && <Notice tone="warn">{guest.node} reports no status for this guest. The node may be offline.</Notice>}
+        {guest.lock && <Notice tone="info">The guest is locked ({guest.lock}), so most actions are refused.</Notice>}
+        <Columns>
+          <Facts
+            items={{
+              Node: <a href={link(['node', guest.node])}>{guest.node}</a>,
+              Uptime: active && duration(guest.uptime),
+              HA: guest.hastate ? <a href={link(DATACENTER, 'ha')}>{guest.hastate}</a> : 'Not managed',
+              Pool: guest.pool && <a href={link(['pool', guest.pool])}>{guest.pool}</a>,
+              Tags: guest.tags?.replaceAll(';', ', '),
+            }}
+          />
+          <Facts
+            items={{
+              Cores: guest.maxcpu,
+              CPU: active && guest.cpu !== undefined && <Usage share={guest.cpu} />,
+              Memory: guest.maxmem !== undefined && (
+                <Usage share={active ? shareOf(guest.mem, guest.maxmem) : undefined} total={guest.maxmem} />
+              ),
+              'Boot disk': bytes(guest.maxdisk || undefined),
+            }}
+          />
+        </Columns>
+        <Command text={guestCommand(guest, 'status')} />
+      </Section>
+      {notes && (
+        <Section title="Notes">
+          <p class="lines">{notes}</p>
+        </Section>
+      )}
+      {known && <History path={pathOf(guest)} charts={CHARTS} />}
+    </>
+  );
+}

@@ -1,0 +1,7 @@
+import type { Page } from '../../frame/page';
+
+export const datacenter: Page[] = [];
+
+export function usePanels(): Page[] {
+  return [];
+}

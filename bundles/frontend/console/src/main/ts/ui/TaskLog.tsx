@@ -1,0 +1,97 @@
+import type { VNode } from 'preact';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { ApiError, route } from '../api/http';
+import { refreshAll } from '../api/query';
+import { get } from '../api/session';
+import { nodeOfTask, progressOf } from '../api/tasks';
+import { Notice, Status } from './Status';
+
+const POLL_MS = 700;
+const BATCH_LINES = 1000;
+
+interface TaskState {
+  lines: string[];
+  /** `OK` or the reason for the failure; undefined while the task runs. */
+  exit?: string;
+  error?: ApiError;
+}
+
+/** Follows a task until it ends. Continues after errors, because a task can outlast a restart of its node. */
+function useTask(upid: string): TaskState {
+  const [state, setState] = useState<TaskState>({ lines: [] });
+  useEffect(() => {
+    const path = route`nodes/${nodeOfTask(upid)}/tasks/${upid}`;
+    let lines: string[] = [];
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    let stopped = false;
+    const poll = async () => {
+      let next: TaskState;
+      try {
+        const { exitstatus } = await get<{ exitstatus?: string }>(`${path}/status`);
+        const added = await get<{ t: string }[]>(`${path}/log`, { start: lines.length, limit: BATCH_LINES });
+        lines = [...lines, ...added.map(({ t }) => t)];
+        next = { lines, exit: added.length < BATCH_LINES ? exitstatus : undefined };
+      } catch (thrown) {
+        next = { lines, error: ApiError.of(thrown) };
+      }
+      if (stopped) {
+        return;
+      }
+      setState(next);
+      if (next.exit === undefined) {
+        timer = setTimeout(() => void poll(), next.error ? 4 * POLL_MS : POLL_MS);
+      } else {
+        refreshAll('change');
+      }
+    };
+    void poll();
+    return () => {
+      stopped = true;
+      clearTimeout(timer);
+    };
+  }, [upid]);
+  return state;
+}
+
+/** The progress, the log and the result of a task. */
+export function TaskLog({ upid }: { upid: string }): VNode {
+  const { lines, exit, error } = useTask(upid);
+  const log = useRef<HTMLPreElement>(null);
+  const following = useRef(true);
+  useLayoutEffect(() => {
+    if (following.current) {
+      log.current?.scrollTo(0, log.current.scrollHeight);
+    }
+  }, [lines.length]);
+  const progress = progressOf(lines);
+  return (
+    <>
+      <div role="status">
+        {exit === undefined && <Status tone="info">The task is running. It continues if you close this dialog.</Status>}
+        {exit === 'OK' && <Status tone="good">The task succeeded.</Status>}
+        {exit !== undefined && exit !== 'OK' && (
+          <Status tone={exit.startsWith('WARNINGS') ? 'warn' : 'bad'}>
+            {exit.startsWith('WARNINGS') ? 'The task ended with warnings.' : `The task failed: ${exit}`}
+          </Status>
+        )}
+      </div>
+      {exit === undefined &&
+        (progress === undefined ? (
+          <progress key="unknown" aria-label="Progress" />
+        ) : (
+          <progress aria-label="Progress" max={100} value={progress} />
+        ))}
+      {error && <Notice tone="warn">The task's log cannot be read at the moment: {error.message}</Notice>}
+      <pre
+        ref={log}
+        class="log"
+        role="log"
+        aria-label="Task log"
+        tabIndex={0}
+        onScroll={({ currentTarget: box }) => (following.current = box.scrollHeight - box.scrollTop - box.clientHeight < 8)}
+      >
+        {lines.join('\n')}
+      </pre>
+    </>
+  );
+}

@@ -1,0 +1,15 @@
+import { defineConfig } from 'vitest/config';
+
+export default defineConfig({
+  cacheDir: 'target/vite',
+  test: {
+    include: ['src/test/browser/**/*.test.ts'],
+    globalSetup: 'src/test/browser/support/setup.ts',
+    // The files share one cluster.
+    fileParallelism: false,
+    testTimeout: 240_000,
+    hookTimeout: 240_000,
+    expect: { poll: { timeout: 60_000, interval: 200 } },
+    reporters: ['verbose', ['junit', { outputFile: 'target/test-reports/TEST-browser.xml' }]],
+  },
+});
