@@ -1,18 +1,20 @@
 import type { VNode } from 'preact';
 import { NO_RESPONSE } from '../api/http';
 import { useQuery } from '../api/query';
-import { useClusterStatus, useResources } from '../api/resources';
+import { denial } from '../api/rights';
 import { Notice } from '../ui/Status';
 import { sentence } from '../ui/format';
 import { DATACENTER, link } from './links';
 
 /** Explains, above every page, why the cluster cannot be changed or the data is stale. */
 export function Banner(): VNode {
-  const resources = useResources();
-  const status = useClusterStatus();
-  const inquorate = status.data?.some(({ type, quorate }) => type === 'cluster' && !quorate);
-  const reason = useQuery<{ quorate: boolean; reason: string }>(inquorate ? 'cluster/quorum/explain' : null).data;
-  const silent = resources.error?.status === NO_RESPONSE;
+  const { data: tally, error } = useQuery<{ quorate: number; present: number; required: number }>('cluster/quorate', {
+    seconds: 5,
+  });
+  const inquorate = tally?.quorate === 0;
+  const mayAudit = !denial(['Sys.Audit', '/']);
+  const explained = useQuery<{ quorate: boolean; reason: string }>(inquorate && mayAudit ? 'cluster/quorum/explain' : null).data;
+  const silent = error?.status === NO_RESPONSE;
   return (
     <aside class="banner" aria-label="Cluster alerts">
       {silent && (
@@ -20,8 +22,12 @@ export function Banner(): VNode {
       )}
       {!silent && inquorate && (
         <Notice tone="bad">
-          <strong>No quorum.</strong> {reason?.quorate === false && sentence(reason.reason)} The cluster is read-only from this
-          node, and the state of other nodes may be out of date. <a href={link(DATACENTER, 'quorum')}>Show the remedies</a>
+          <strong>No quorum.</strong>{' '}
+          {explained?.quorate === false
+            ? sentence(explained.reason)
+            : `Votes present: ${tally.present}; needed: ${tally.required}.`}{' '}
+          The cluster is read-only from this node, and the state of other nodes may be out of date.{' '}
+          {mayAudit && <a href={link(DATACENTER, 'quorum')}>Show the remedies</a>}
         </Notice>
       )}
     </aside>
