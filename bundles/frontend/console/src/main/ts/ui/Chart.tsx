@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import uPlot from 'uplot';
 import 'uplot/dist/uPlot.min.css';
-import { time } from './format';
+import { bytes, rate, time } from './format';
 import { isDark, themeColor } from './preferences';
 
 export interface Series {
@@ -22,8 +22,10 @@ export interface ChartProps {
 
 const HEIGHT = 170;
 const COLORS = 8;
+const POWERS_OF_TWO = Array.from({ length: 60 }, (_, power) => 2 ** power);
 
 function options(labels: string[], format: ChartProps['format'], width: number): uPlot.Options {
+  const isBytes = format === bytes || format === rate;
   const grid = { stroke: themeColor('line'), width: 1 };
   const axis = { stroke: themeColor('quiet'), grid, ticks: grid };
   const tick = (seconds: number, step: number) => (step >= 86_400 ? time(seconds).slice(5, 10) : time(seconds).slice(11, 16));
@@ -31,10 +33,10 @@ function options(labels: string[], format: ChartProps['format'], width: number):
     width,
     height: HEIGHT,
     cursor: { drag: { x: false } },
-    scales: { y: { range: (_, __, max) => [0, max > 0 ? max * 1.1 : 1] } },
+    scales: { y: { range: (_, __, max) => [0, Math.max(max > 0 ? max * 1.1 : 1, isBytes ? 1024 : 0)] } },
     axes: [
       { ...axis, size: 30, values: (_, ticks, __, ___, step) => ticks.map((seconds) => tick(seconds, step)) },
-      { ...axis, size: 76, values: (_, ticks) => ticks.map(format) },
+      { ...axis, ...(isBytes && { incrs: POWERS_OF_TWO }), size: 76, values: (_, ticks) => ticks.map(format) },
     ],
     series: [
       { label: 'Time', value: (_, seconds: number | null) => (seconds === null ? 'latest' : time(seconds).slice(5, 16)) },

@@ -115,7 +115,7 @@ export function Table<T>({ label, rows, columns, id, empty = 'None.', filter, ac
       {ordered.length === 0 ? (
         <p class="quiet">{rows.length === 0 ? empty : 'No row matches the filter.'}</p>
       ) : (
-        <div class="table" role="group" aria-label={label} tabIndex={0}>
+        <div class={actions ? 'table with-actions' : 'table'} role="group" aria-label={label} tabIndex={0}>
           <table aria-label={label}>
             <thead>
               <tr>
@@ -129,8 +129,8 @@ export function Table<T>({ label, rows, columns, id, empty = 'None.', filter, ac
               {ordered.slice(page * PAGE_ROWS, (page + 1) * PAGE_ROWS).map((row) => (
                 <tr key={id(row)}>
                   {columns.map(({ title, value, cell, wrap }) => (
-                    <td key={title} class={wrap ? 'wrap' : undefined}>
-                      {cell ? cell(row) : value?.(row)}
+                    <td key={title} data-title={title} class={wrap ? 'wrap' : undefined}>
+                      {cell ? cell(row) : value?.(row) === '' ? null : value?.(row)}
                     </td>
                   ))}
                   {actions && (

@@ -32,7 +32,7 @@ const COLUMNS: Column<Setting>[] = [
   { title: 'Key', value: (setting) => setting.key },
   { title: 'Value', wrap: true, value: (setting) => setting.value },
   {
-    title: 'After the next start',
+    title: 'Pending',
     wrap: true,
     cell: (setting) =>
       (setting.delete || setting.pending !== undefined) && (

@@ -1,7 +1,7 @@
 import type { NodeResource, PoolResource } from '../../api/resources';
 import type { Page } from '../../frame/page';
 
-const load = () => import('./Resources');
+const load = (): Promise<typeof import('./Resources')> => import('./Resources');
 
 export const datacenter: Page[] = [{ id: 'resources', title: 'Resources', load }];
 
