@@ -39,6 +39,7 @@ class ConsoleTest {
     @Test
     @Timeout(120)
     void thePageAndItsFilesComeFromTheServerOfTheApi() throws Exception {
+        Requires.programs("npm");
         var address = "127.93." + ProcessHandle.current().pid() % 250 + ".9";
         var home = folder.resolve("n1").toString();
         node = program.start(
@@ -49,14 +50,14 @@ class ConsoleTest {
             Await.until("the page is there", () -> api.file("GET", "/").statusCode() == 200);
             var page = api.file("GET", "/");
             assertThat(page.headers().firstValue("Content-Security-Policy").orElseThrow())
-                    .startsWith("default-src 'none'; script-src 'self'; style-src 'self';");
+                    .startsWith("default-src 'none'; script-src 'self'; style-src 'self' 'nonce-");
             assertThat(page.headers().firstValue("X-Content-Type-Options")).hasValue("nosniff");
-            assertThat(LINK.matcher(page.body()).results().map(link -> "/" + link.group(1)))
-                    .contains("/console.mjs", "/console.css")
+            assertThat(LINK.matcher(page.body()).results().map(link -> link.group(1)))
+                    .anyMatch(path -> path.endsWith(".js"))
+                    .anyMatch(path -> path.endsWith(".css"))
                     .allSatisfy(path ->
                             assertThat(api.file("GET", path).statusCode()).isEqualTo(200));
-            assertThat(api.file("GET", "/console.mjs").headers().firstValue("Content-Type"))
-                    .hasValue("text/javascript;charset=UTF-8");
+            assertThat(api.file("GET", "/licenses.txt").body()).contains("preact");
             refuseAllElse(api);
 
             Await.until(
@@ -69,7 +70,7 @@ class ConsoleTest {
 
     private static void refuseAllElse(ApiClient api) throws IOException, InterruptedException {
         for (var path :
-                new String[] {"/../pom.xml", "/%2e%2e/bnd.bnd", "/..%2fMETA-INF/MANIFEST.MF", "/views/", "/page/"}) {
+                new String[] {"/../pom.xml", "/%2e%2e/bnd.bnd", "/..%2fMETA-INF/MANIFEST.MF", "/assets/", "/page/"}) {
             assertThat(api.file("GET", path).statusCode()).as(path).isBetween(400, 404);
         }
         assertThat(api.file("HEAD", "/").body()).isEmpty();

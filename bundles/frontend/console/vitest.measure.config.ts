@@ -1,0 +1,6 @@
+import { defineConfig } from 'vitest/config';
+
+export default defineConfig({
+  cacheDir: 'target/vite',
+  test: { include: ['src/test/browser/*.measure.ts'], testTimeout: 1_800_000, hookTimeout: 300_000, reporters: 'verbose' },
+});
