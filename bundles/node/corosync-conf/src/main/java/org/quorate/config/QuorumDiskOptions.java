@@ -63,6 +63,10 @@ public record QuorumDiskOptions(
         var model = device.text("model");
         boolean votes = model.equals(Optional.of(MODEL));
         if (!votes && (model.isPresent() || disk.line() == 0)) {
+            if (disk.line() != 0) {
+                device.warning(
+                        "model", "so the section disk has no effect", "set \"model: disk\", or remove the section");
+            }
             return Optional.empty();
         }
         if (votes && !device.text("votes").equals(Optional.of("1"))) {
@@ -109,11 +113,15 @@ public record QuorumDiskOptions(
                 disk.line(disk.has("device") ? "device" : "label")));
     }
 
+    private static String slotKey(NodeEntry node) {
+        return "slot_" + Integer.toUnsignedString(node.nodeId());
+    }
+
     private static Map<Integer, Integer> slots(Keys disk, List<NodeEntry> nodes) {
         var slots = new HashMap<Integer, Integer>();
         var owners = new HashMap<Integer, String>();
         for (var node : nodes) {
-            var key = "slot_" + Integer.toUnsignedString(node.nodeId());
+            var key = slotKey(node);
             int slot = disk.has(key) ? disk.number(key, 1, MAX_SLOT).orElse(0) : node.nodeId();
             if (slot < 1 || slot > MAX_SLOT) {
                 if (!disk.has(key)) {
@@ -138,6 +146,9 @@ public record QuorumDiskOptions(
             if (!List.of("device", "label", "id", "start_alone").contains(entry.key())
                     && !SLOT_KEY.matcher(entry.key()).matches()) {
                 disk.problem(entry.key(), "is an unknown key", "use device, label, id, start_alone or slot_NODEID");
+            } else if (SLOT_KEY.matcher(entry.key()).matches()
+                    && nodes.stream().noneMatch(node -> entry.key().equals(slotKey(node)))) {
+                disk.warning(entry.key(), "belongs to no node", "correct the node id, or remove the line");
             }
         }
         return slots;

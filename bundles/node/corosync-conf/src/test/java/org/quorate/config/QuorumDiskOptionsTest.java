@@ -56,6 +56,16 @@ class QuorumDiskOptionsTest {
         assertThat(cluster.warnings()).noneMatch(warning -> warning.toString().contains("quorum.device"));
     }
 
+    @Test
+    void aMisspelledModelAndASlotWithoutANodeCauseWarnings() throws Exception {
+        assertThat(ClusterConfig.parse(FILE.replace("model: disk", "model: dsik"), "c")
+                        .warnings())
+                .anyMatch(warning -> warning.toString().contains("the section disk has no effect"));
+        assertThat(ClusterConfig.parse(FILE.replace("slot_40: 2", "slot_40: 2\nslot_7: 9"), "c")
+                        .warnings())
+                .anyMatch(warning -> warning.toString().contains("belongs to no node"));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             slot_40: 2          | slot_40: 1    | :9: quorum.device.disk.slot_40: found "1", overlaps the slot of node 1; choose a free

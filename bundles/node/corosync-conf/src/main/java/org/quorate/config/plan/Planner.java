@@ -12,12 +12,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.quorate.config.ClusterMembers.ResolvedNode;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.HeuristicsOptions;
+import org.quorate.config.QuorumDiskOptions;
 import org.quorate.config.QuorumOptions;
 
 /**
@@ -217,11 +219,31 @@ public final class Planner {
         if (recount && from.provider().equals(to.provider())) {
             step(AT_ONCE, "count votes by the new quorum section", "", "");
         }
+        QuorumDiskOptions.of(before.cluster())
+                .ifPresent(old -> QuorumDiskOptions.of(after.cluster()).ifPresent(next -> disk(old, next)));
         var heuristics = HeuristicsOptions.of(after.cluster());
         var previous = HeuristicsOptions.of(before.cluster());
         if ((heuristics.enabled() || previous.enabled()) && !heuristics.equals(previous)) {
             step(AT_ONCE, heuristics.enabled() ? "run the new heuristics" : "stop running heuristics", "", "");
         }
+    }
+
+    private void disk(QuorumDiskOptions from, QuorumDiskOptions to) {
+        var prefix = QuorumDiskOptions.SECTION + ".";
+        set(
+                AT_ONCE,
+                prefix + "device",
+                from.device().orElse("none"),
+                to.device().orElse("none"));
+        set(AT_ONCE, prefix + "label", from.label().orElse("none"), to.label().orElse("none"));
+        set(AT_ONCE, prefix + "id", from.id().orElse("none"), to.id().orElse("none"));
+        set(AT_ONCE, prefix + "start_alone", from.startAlone() ? "yes" : "no", to.startAlone() ? "yes" : "no");
+        new TreeMap<>(to.slots())
+                .forEach((node, slot) -> set(
+                        AT_ONCE,
+                        prefix + "slot_" + Integer.toUnsignedString(node),
+                        from.slots().getOrDefault(node, slot),
+                        slot));
     }
 
     private void restart() {

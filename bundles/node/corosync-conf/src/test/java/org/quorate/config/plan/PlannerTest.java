@@ -80,6 +80,16 @@ class PlannerTest {
     }
 
     @Test
+    void changesOfTheQuorumDiskAreListed() throws Exception {
+        var disk = TWO_LINKS
+                + "quorum {\nprovider: corosync_votequorum\ndevice {\nmodel: disk\nvotes: 1\ndisk {\ndevice: /dev/a\n}\n}\n}\n";
+        assertThat(String.join("\n", plan(disk, disk.replace("/dev/a", "/dev/b\nstart_alone: yes\nslot_2: 7"))))
+                .containsPattern("at once: set quorum.device.disk.start_alone: no.*yes")
+                .containsPattern("at once: set quorum.device.disk.slot_2: 2.*7")
+                .containsPattern("at once: set quorum.device.disk.device: /dev/a.*/dev/b");
+    }
+
+    @Test
     void aSecondLinkIsAddedAtOnce() throws Exception {
         assertThat(plan(ONE_LINK, TWO_LINKS)).containsExactly("at once: add link 1: 10.1.0.1,5406 10.1.0.2,5406");
     }
