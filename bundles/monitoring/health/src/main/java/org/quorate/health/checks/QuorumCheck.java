@@ -86,7 +86,7 @@ public final class QuorumCheck implements HealthCheck {
                     "votes are not counted, so every partition accepts writes",
                     "set quorum.provider to corosync_votequorum in corosync.conf"));
         } else if (explanation.tolerated() == 0) {
-            findings.add(intolerant(explanation, remedy));
+            findings.add(intolerant(explanation, remedy, status.device().isPresent()));
         }
         described
                 .filter(device -> !device.voting())
@@ -109,7 +109,7 @@ public final class QuorumCheck implements HealthCheck {
         return findings;
     }
 
-    private static Finding intolerant(QuorumExplanation explanation, String remedy) {
+    private static Finding intolerant(QuorumExplanation explanation, String remedy, boolean hasDevice) {
         if (explanation.fatal().isEmpty() && !explanation.blocked().isEmpty()) {
             return Finding.ofCluster(
                     Severity.CRITICAL, "too few members can store changes: " + explanation.reason(), remedy);
@@ -129,7 +129,18 @@ public final class QuorumCheck implements HealthCheck {
                 !explanation.remedies().isEmpty()
                         ? remedy
                         : missing.isEmpty()
-                                ? "add a node, or a QDevice with 'pvecm qdevice setup'"
+                                ? remedyWithAllVotes(explanation, hasDevice)
                                 : "start or reconnect " + String.join(", ", missing));
+    }
+
+    /** Votes that were raised by hand during a recovery stay in effect, and so do the expected votes that they caused. */
+    private static String remedyWithAllVotes(QuorumExplanation explanation, boolean hasDevice) {
+        if (explanation.expected() > explanation.present()) {
+            return "more votes are expected than exist; run 'pvecm expected " + explanation.present() + "'";
+        }
+        return hasDevice
+                ? "if you raised a node's votes, restore them with 'corosync-quorumtool -v VOTES' and 'pvecm expected VOTES';"
+                        + " otherwise give the nodes equal votes in corosync.conf"
+                : "add a node, or a QDevice with 'pvecm qdevice setup'";
     }
 }

@@ -135,6 +135,19 @@ class ChecksTest {
     }
 
     @Test
+    void expectedVotesThatARecoveryLeftBehindAreNamed() {
+        var status = new QuorumStatus("corosync_votequorum", 1, RingId.NONE, true, 3, 4, 3, 3, Set.of(), List.of());
+        var sources = List.of(
+                new QuorumExplanation.Source(1, "n1", 2, true, Optional.empty()),
+                new QuorumExplanation.Source(2, "n2", 1, true, Optional.empty()));
+        var explanation = new QuorumExplanation(
+                true, "", 3, 3, 4, sources, 0, List.of("n1"), List.of(), List.of(), Optional.empty(), Optional.empty());
+        assertThat(QuorumCheck.findings(status, explanation, Optional.empty()))
+                .extracting(Finding::remedy)
+                .containsExactly("more votes are expected than exist; run 'pvecm expected 3'");
+    }
+
+    @Test
     void quorumAndQDevice() {
         assertThat(quorum(true, 1, List.of(), List.of(), "A,V,NMW")).isEmpty();
         assertThat(lines(quorum(true, 1, List.of(), List.of(), "NA,NV,NMW")))
