@@ -36,6 +36,9 @@ public final class CorosyncTool {
         }
         try {
             var request = Request.of(name, words);
+            if (name.equals("corosync-quorumtool")) {
+                QuorumQuestion.confirmTool(request.home(), words);
+            }
             return CommandClient.run(
                     request.home(),
                     request.command(),

@@ -45,7 +45,7 @@ public final class QuorumCommands {
 
     /** Predicts an action. The exit code is 2 if the action is dangerous. */
     @Descriptor("Shows what an action would do to the quorum; changes nothing")
-    public ProgramResult impact(@Descriptor("stop, expected VOTES, or delnode NODE") String[] action)
+    public ProgramResult impact(@Descriptor("stop, expected VOTES, votes, or delnode NODE") String[] action)
             throws CommandFailedException {
         var service = Required.service(advisor, "quorum");
         var verb = action.length == 0 ? "" : action[0];
@@ -54,17 +54,21 @@ public final class QuorumCommands {
             impact = service.ofStopping();
         } else if (verb.equals("expected") && action.length == 2 && action[1].matches("[1-9][0-9]{0,8}")) {
             impact = service.ofExpecting(Integer.parseInt(action[1]));
+        } else if (verb.equals("votes") && action.length == 1) {
+            impact = service.ofSettingVotes();
         } else if (verb.equals("delnode") && action.length == 2) {
             impact = service.ofRemoving(action[1]);
         } else {
             throw new CommandFailedException("impact: found \"" + String.join(" ", action)
-                    + "\", must be stop, expected VOTES, or delnode NODE");
+                    + "\", must be stop, expected VOTES, votes, or delnode NODE");
         }
         if (!impact.refusal().isEmpty()) {
             throw new CommandFailedException("that action would be refused: " + impact.refusal());
         }
         var text = impact.lines().isEmpty()
-                ? "The quorum would not change.\n"
+                ? verb.equals("votes")
+                        ? "No quorum device votes for another partition.\n"
+                        : "The quorum would not change.\n"
                 : QuorumGuard.lines(impact).stream().collect(Collectors.joining("\n", "", "\n"));
         return ProgramResult.of(impact.dangerous() ? DANGEROUS : ProgramResult.OK, text, impact);
     }

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ClusterMembers.ResolvedNode;
+import org.quorate.config.QuorumDiskOptions;
 import org.quorate.quorum.QuorumStatus;
 import org.quorate.quorum.QuorumStatus.Device;
 import org.quorate.quorum.QuorumStatus.Node;
@@ -73,8 +74,11 @@ record Forecast(QuorumStatus status, ActiveConfiguration configuration, VoteRule
 
     Impact stopping() {
         int self = status.localNodeId();
-        if (!status.quorate() || status.nodes().size() == 1) {
+        if (!status.quorate()) {
             return Impact.NONE;
+        }
+        if (status.nodes().size() == 1) {
+            return stoppingLastMember();
         }
         var rest = new Reasoning(
                         status, configuration.members(), rules, Map.of(), List.of(), Map.of(), Optional.empty())
@@ -88,6 +92,17 @@ record Forecast(QuorumStatus status, ActiveConfiguration configuration, VoteRule
                         "Stopping " + name(self) + " ends the quorum: "
                                 + shortage(members(self), rest.present(), rest.required()),
                         READ_ONLY));
+    }
+
+    private Impact stoppingLastMember() {
+        var absent = absent(Set.of());
+        return absent.isEmpty()
+                ? Impact.NONE
+                : new Impact(
+                        true,
+                        List.of(
+                                "Stopping " + name(status.localNodeId()) + " ends the quorum: it is the last member.",
+                                "After its restart, it may have no quorum until it meets " + absent + "."));
     }
 
     /** With allow_downscale, the others stop expecting a node that leaves in order. */
@@ -111,6 +126,11 @@ record Forecast(QuorumStatus status, ActiveConfiguration configuration, VoteRule
         }
         if (!status.quorate()) {
             return Impact.refused("this partition has no quorum");
+        }
+        if (QuorumDiskOptions.of(configuration.cluster())
+                .filter(QuorumDiskOptions::votes)
+                .isPresent()) {
+            return Impact.refused("the cluster has a quorum disk; first run 'pvecm qdisk remove'");
         }
         VoteRules next;
         try {

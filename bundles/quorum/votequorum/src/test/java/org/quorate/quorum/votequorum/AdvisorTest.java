@@ -151,6 +151,24 @@ class AdvisorTest {
     }
 
     @Test
+    void stoppingTheLastMemberIsDangerous() throws Exception {
+        var engine = start(2, 1);
+        request(() -> engine.expectVotes(1));
+        assertThat(advisor.ofStopping())
+                .isEqualTo(new Impact(
+                        true,
+                        List.of(
+                                "Stopping n1 ends the quorum: it is the last member.",
+                                "After its restart, it may have no quorum until it meets n2.")));
+    }
+
+    @Test
+    void aQuorumDiskPreventsARemoval() throws Exception {
+        start(2, 2, "device {\nmodel: disk\nvotes: 1\ndisk {\ndevice: /dev/shared\n}\n}");
+        assertThat(advisor.ofRemoving("n2").refusal()).contains("pvecm qdisk remove");
+    }
+
+    @Test
     void stoppingIsHarmlessWithASpareNode() throws Exception {
         start(3, 3);
         assertThat(advisor.ofStopping()).isEqualTo(Impact.NONE);
