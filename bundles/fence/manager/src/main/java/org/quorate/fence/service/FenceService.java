@@ -131,7 +131,7 @@ public final class FenceService implements Fencing {
         this.proofs = new ProofFiles(tree);
         this.timeout = Duration.ofSeconds(config.timeout_seconds());
         this.devices = new Devices(file, agents, timeout, this::isMember);
-        this.paths = new Paths(devices, names, this::tell);
+        this.paths = new Paths(devices, names, proofs::read, this::tell);
         this.limit = new RateLimit(
                 tree, config.limit_count(), Duration.ofMinutes(config.limit_minutes()), InstantSource.system());
         this.unfencing = new UnfencingGate(

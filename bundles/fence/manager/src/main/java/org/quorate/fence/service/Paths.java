@@ -5,40 +5,64 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.quorate.fence.FenceAction;
+import org.quorate.fence.FenceEvidence;
 import org.quorate.fence.FencePath;
+import org.quorate.fence.FencePath.Look;
+import org.quorate.fence.FencePath.Power;
+import org.quorate.fence.FenceProof;
 import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.config.Step;
 
-/** The ways to the nodes, and whether they can be gone. To look switches nothing. */
+/** The devices of each node, and their last known state. A probe changes no power state. */
 final class Paths {
     private final FenceFile file;
     private final Devices devices;
     private final KnownNames names;
     private final ProbeResults probes;
+    private final Supplier<List<FenceProof>> proofs;
     private final BiConsumer<Level, String> listener;
 
     private long checkedVersion = FenceFile.MISSING;
     private long checkedNanos;
 
-    Paths(Devices devices, KnownNames names, BiConsumer<Level, String> listener) {
+    Paths(Devices devices, KnownNames names, Supplier<List<FenceProof>> proofs, BiConsumer<Level, String> listener) {
         this.file = devices.file();
         this.devices = devices;
         this.names = names;
+        this.proofs = proofs;
         this.probes = new ProbeResults(listener);
         this.listener = listener;
     }
 
     List<FencePath> all() throws FenceRefusedException {
         var paths = new ArrayList<FencePath>();
+        var actions = proofs.get();
         file.nodes().forEach((node, levels) -> {
             for (int level = 0; level < levels.size(); level++) {
                 for (var step : levels.get(level).steps()) {
-                    var look = probes.last(node, step.device());
+                    var look = probes.last(node, step.device()).map(probe -> afterActions(probe, node, step, actions));
                     paths.add(new FencePath(node, level + 1, step.device(), step.agent(), look));
                 }
             }
         });
         return paths;
+    }
+
+    /** Replaces a successful probe with the state that the device confirmed in a later action, on any node. */
+    private static Look afterActions(Look probe, String node, Step step, List<FenceProof> actions) {
+        if (probe.power() == Power.UNKNOWN || !probe.problem().isEmpty()) {
+            return probe;
+        }
+        return actions.stream()
+                .filter(proof -> proof.node().equals(node) && proof.devices().contains(step.device()))
+                .filter(proof -> proof.time().isAfter(probe.time()))
+                // The record of a power cycle does not say whether the power came back.
+                .filter(proof -> proof.action() != FenceAction.REBOOT || proof.evidence() == FenceEvidence.FABRIC)
+                .findFirst()
+                .map(proof -> new Look(proof.time(), proof.action() == FenceAction.ON ? Power.ON : Power.OFF, ""))
+                .orElse(probe);
     }
 
     /** Of these nodes, or of all if none is named. */

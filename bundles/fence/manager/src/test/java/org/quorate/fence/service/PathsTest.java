@@ -1,0 +1,47 @@
+package org.quorate.fence.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.quorate.fence.FenceAction;
+import org.quorate.fence.FenceEvidence;
+import org.quorate.fence.FencePath.Look;
+import org.quorate.fence.FencePath.Power;
+import org.quorate.fence.FenceProof;
+
+class PathsTest {
+    private final TestNode node = new TestNode();
+    private final TestNode.Agent pdu = node.agent("pdu");
+    private final List<FenceProof> proofs = new ArrayList<>();
+    private final Paths paths = new Paths(node.devices, node.names, () -> proofs, (_, _) -> {});
+
+    private Look first() throws Exception {
+        return paths.all().getFirst().look().orElseThrow();
+    }
+
+    /** Probes, then records an action at some seconds from the probe. */
+    private Look after(FenceAction action, String device, int seconds) throws Exception {
+        proofs.clear();
+        paths.check(Set.of());
+        var time = first().time().plusSeconds(seconds);
+        proofs.add(new FenceProof(
+                "n2", action, FenceEvidence.POWER, List.of(device), "n3", "root@pam", 1, time, Duration.ZERO));
+        return first();
+    }
+
+    @Test
+    void aLaterActionReplacesTheProbedPowerState() throws Exception {
+        node.write(FenceFile.PATH, "device pdu pdu\nconnect pdu node=n2 plug=2 action=off\n");
+        assertThat(after(FenceAction.OFF, "pdu", 1).power()).isEqualTo(Power.OFF);
+        assertThat(after(FenceAction.OFF, "pdu", -1).power()).isEqualTo(Power.ON);
+        assertThat(after(FenceAction.OFF, "other", 1).power()).isEqualTo(Power.ON);
+        pdu.power.put("2", false);
+        assertThat(after(FenceAction.ON, "pdu", 1).power()).isEqualTo(Power.ON);
+        pdu.down = true;
+        assertThat(after(FenceAction.OFF, "pdu", 1).problem()).contains("unreachable");
+    }
+}
