@@ -84,8 +84,8 @@ public final class AdministrationCommands {
     /** Clears the count of recent fence actions. */
     @Descriptor("Clears the count of recent fence actions, so that fencing continues")
     @Audited
-    public FenceLimit resume(CommandSession session) throws CommandFailedException, InterruptedException {
-        return call(service -> service.resume(user(session)));
+    public String resume(CommandSession session) throws CommandFailedException, InterruptedException {
+        return call(service -> AdministrationText.resumed(service.resume(user(session))));
     }
 
     FencePlan dryRun(String node) throws CommandFailedException, InterruptedException {

@@ -74,6 +74,10 @@ final class AdministrationText {
                 + (limit.refusal().isEmpty() ? "" : "The limit is reached. Run 'fence:resume' to allow more.\n");
     }
 
+    static String resumed(FenceLimit limit) {
+        return limit(limit) + "HA retries a refused fence within 30 s; until then, 'ha:status' shows the old refusal.";
+    }
+
     private static void lines(StringBuilder text, String prefix, List<String> lines) {
         lines.forEach(line -> text.append(prefix).append(Table.printable(line)).append('\n'));
     }
