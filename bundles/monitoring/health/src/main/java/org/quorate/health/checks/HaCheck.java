@@ -31,6 +31,8 @@ public final class HaCheck implements HealthCheck {
     private static final Pattern DISK_PROBLEM =
             Pattern.compile("shared storage|the storage of|replica|belongs to the host");
 
+    private static final Pattern STARTUP_FENCING = Pattern.compile("waiting for startup fencing of ([^;]+)");
+
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
             policy = ReferencePolicy.DYNAMIC,
@@ -98,6 +100,17 @@ public final class HaCheck implements HealthCheck {
         return findings;
     }
 
+    /** Returns the remedy for a service that waits for startup fencing; empty for any other. */
+    private static Optional<String> startupRemedy(HaService service) {
+        var waiting = STARTUP_FENCING.matcher(service.problem());
+        if (!waiting.find()) {
+            return Optional.empty();
+        }
+        var nodes = waiting.group(1);
+        return Optional.of("restore the connection to " + nodes + "; or power " + nodes + " off, then run 'fence:ack "
+                + nodes.replace(", ", "' and 'fence:ack ") + "'");
+    }
+
     private static String recoveryRemedy(HaService service) {
         if (service.id().matches("(vm|ct):.*")
                 && DISK_PROBLEM.matcher(service.problem()).find()) {
@@ -126,7 +139,7 @@ public final class HaCheck implements HealthCheck {
                                 "if fencing does not complete, power " + service.node() + " off, then run 'fence:ack "
                                         + service.node() + "'");
                     case RECOVERY ->
-                        Finding.ofCluster(Severity.CRITICAL, name + " is not running" + cause, recoveryRemedy(service));
+                        Finding.ofCluster(Severity.CRITICAL, name + " is not running" + cause, startupRemedy(service).orElseGet(() -> recoveryRemedy(service)));
                     case IGNORED -> null;
                     case REQUEST_START, STARTED, REQUEST_STOP, STOPPED, RELOCATE, FREEZE ->
                         cause.isEmpty()
@@ -134,7 +147,7 @@ public final class HaCheck implements HealthCheck {
                                 : Finding.ofCluster(
                                         Severity.WARNING,
                                         name + cause,
-                                        "see ha:status and the log of the service's node");
+                                        startupRemedy(service).orElse("see ha:status and the log of the service's node"));
                 });
     }
 }

@@ -253,6 +253,16 @@ class ChecksTest {
     }
 
     @Test
+    void aServiceThatWaitsForStartupFencingGetsTheCommandThatConfirmsANode() {
+        for (var state : List.of(ServiceState.RECOVERY, ServiceState.REQUEST_START)) {
+            var service = new HaService("ocf:a", state, "", RequestedState.STARTED, "waiting for startup fencing of n2, n3");
+            assertThat(HaCheck.findings(new HaStatus("n1", List.of(), List.of(service), "")).getFirst().remedy())
+                    .contains("'fence:ack n2' and 'fence:ack n3'")
+                    .doesNotContain("maintenance");
+        }
+    }
+
+    @Test
     void anErrorInAnHaFileIsReportedOnce() {
         var error = "ha/resources.cfg: line 2: ocf:a: duplicate key state";
         var reference = "ha/rules.cfg: line 3: node-affinity:b: n9 is not a node";
