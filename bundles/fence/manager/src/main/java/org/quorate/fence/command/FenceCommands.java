@@ -54,7 +54,15 @@ public final class FenceCommands {
     @Descriptor("Queries the power state of nodes from their fence devices; fences nothing")
     public List<FencePath> check(@Descriptor("node names (default: all nodes)") String[] nodes)
             throws CommandFailedException, InterruptedException {
-        return call(devices -> devices.check(Set.of(nodes)));
+        return requireKnownNodes(call(devices -> devices.check(Set.of(nodes))));
+    }
+
+    /** Fails for an error in the file. A failed query is only listed, because a node often cannot reach its own BMC. */
+    static List<FencePath> requireKnownNodes(List<FencePath> paths) throws CommandFailedException {
+        if (paths.stream().flatMap(path -> path.look().stream()).anyMatch(look -> look.problem().startsWith("unknown node "))) {
+            throw new CommandFailedException(FenceText.paths(paths) + "fence: ha/fence.cfg names a node that is not in the cluster");
+        }
+        return paths;
     }
 
     /** Fences a node by powering it off. */

@@ -3,6 +3,7 @@ package org.quorate.fence.service;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -25,6 +26,7 @@ final class Paths {
     private final BiConsumer<Level, String> listener;
 
     private long checkedVersion = FenceFile.MISSING;
+    private List<String> checkedNodes = List.of();
     private long checkedNanos;
 
     Paths(Devices devices, KnownNames names, Supplier<List<FenceProof>> proofs, BiConsumer<Level, String> listener) {
@@ -42,12 +44,23 @@ final class Paths {
         file.nodes().forEach((node, levels) -> {
             for (int level = 0; level < levels.size(); level++) {
                 for (var step : levels.get(level).steps()) {
-                    var look = probes.last(node, step.device()).map(probe -> afterActions(probe, node, step, actions));
+                    var look = unknownNode(node, step).or(() -> probes.last(node, step.device()).map(probe -> afterActions(probe, node, step, actions)));
                     paths.add(new FencePath(node, level + 1, step.device(), step.agent(), look));
                 }
             }
         });
         return paths;
+    }
+
+    /** Reports a connection to a node that is not in the cluster. A node can be removed at any time after a probe. */
+    private Optional<Look> unknownNode(String node, Step step) {
+        try {
+            names.id(node);
+            return Optional.empty();
+        } catch (FenceRefusedException e) {
+            return Optional.of(Devices.unknown(
+                    e.getMessage() + "; correct or remove line " + step.connectLine() + " of " + FenceFile.PATH));
+        }
     }
 
     /** Replaces a successful probe with the state that the device confirmed in a later action, on any node. */
@@ -93,14 +106,16 @@ final class Paths {
         }
     }
 
-    /** Looks at all after a change of the file, and after that time. Called by one thread. */
+    /** Probes all devices after a change of the file or the node list, and after the interval. Called by one thread. */
     void checkIfDue(long intervalNanos) {
         long version = file.version();
         long now = System.nanoTime();
-        if (version == checkedVersion && (version == FenceFile.MISSING || now - checkedNanos < intervalNanos)) {
+        var nodes = names.all();
+        if (version == checkedVersion && nodes.equals(checkedNodes) && (version == FenceFile.MISSING || now - checkedNanos < intervalNanos)) {
             return;
         }
         checkedVersion = version;
+        checkedNodes = nodes;
         checkedNanos = now;
         try {
             check(Set.of());

@@ -34,6 +34,13 @@ class PathsTest {
     }
 
     @Test
+    void aConnectionToARemovedNodeIsAProblemWithoutAProbe() throws Exception {
+        node.write(FenceFile.PATH, "device pdu pdu\nconnect pdu node=n4 plug=4\n");
+        assertThat(first().problem()).startsWith("unknown node n4").contains("remove line 2 of ha/fence.cfg");
+        assertThat(node.calls).isEmpty();
+    }
+
+    @Test
     void aLaterActionReplacesTheProbedPowerState() throws Exception {
         node.write(FenceFile.PATH, "device pdu pdu\nconnect pdu node=n2 plug=2 action=off\n");
         assertThat(after(FenceAction.OFF, "pdu", 1).power()).isEqualTo(Power.OFF);
