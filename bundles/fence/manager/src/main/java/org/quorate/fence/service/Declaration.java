@@ -94,7 +94,7 @@ record Declaration(AgentMetadata metadata, Map<String, ParameterRule> rules, Tra
     }
 
     /** Returns the parameter that the password file supplies. */
-    private Optional<Parameter> passwordParameter() {
+    Optional<Parameter> passwordParameter() {
         var secret = metadata.parameters().stream().filter(this::isSecret).toList();
         return metadata.parameter(PASSWORD)
                 .or(() -> secret.stream().filter(_ -> secret.size() == 1).findFirst());

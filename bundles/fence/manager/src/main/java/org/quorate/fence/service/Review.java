@@ -121,12 +121,18 @@ final class Review {
         results.add(new FencePath(candidate.node(), candidate.level(), step.device(), step.agent(), Optional.of(look)));
         if (!look.problem().isEmpty()) {
             failures.add(at(step) + "device " + step.device() + " failed the status test for " + candidate.node() + ": "
-                    + look.problem() + ". Its address and login are on these lines or in "
-                    + FenceFile.passwordPath(step.device())
-                    + (candidate.node().equals(self)
-                            ? ". A node often cannot reach its own BMC; try another node"
-                            : ""));
+                    + look.problem() + ". Check its parameters on these lines" + loginHint(candidate));
         }
+    }
+
+    /** Returns what else to check for a device with a login; empty for one without, such as a disk. */
+    private String loginHint(Candidate candidate) throws InterruptedException {
+        var step = candidate.step();
+        if (devices.agents().declarations(step.agent(), devices.timeout()).stream().allMatch(declaration -> declaration.passwordParameter().isEmpty())) {
+            return "";
+        }
+        return ", and its password, which may be in " + FenceFile.passwordPath(step.device())
+                + (candidate.node().equals(self) ? ". A node often cannot reach its own BMC; try another node" : "");
     }
 
     private static String at(int line) {

@@ -96,7 +96,7 @@ final class Staging {
         if (!change.problems().isEmpty()) {
             throw new FenceRefusedException("the change was not committed, and " + FenceFile.PATH + " stays active:\n"
                     + String.join("\n", change.problems())
-                    + (change.tests().isEmpty() ? "" : "\nTo commit although a device is down, use --force."));
+                    + (change.tests().isEmpty() ? "" : "\nCorrect the configuration. Use --force only if it is correct and a device is temporarily unreachable."));
         }
         change(FenceFile.PATH, Optional.of(tested.revision()), _ -> {
             ClusterTree.await(tree.put(FenceFile.PATH, tested.staged().text().getBytes(UTF_8)));

@@ -61,6 +61,17 @@ class StagingTest {
     }
 
     @Test
+    void aFailedTestNamesNoLoginForADeviceWithoutOne() {
+        var disk = node.agent("disk");
+        disk.login = false;
+        disk.down = true;
+        node.write(Staging.PATH, "device disk disk\nconnect disk node=n1 plug=n1\n");
+        assertThatThrownBy(() -> staging.commit(Optional.empty(), false))
+                .hasMessageContainingAll("Check its parameters", "--force only if it is correct")
+                .hasMessageNotContainingAny("password", "priv/fence", "BMC");
+    }
+
+    @Test
     void aDeviceThatReportsAMemberAsOffBlocks() throws Exception {
         pdu.power.put("3", false);
         node.members.add("n3");

@@ -58,6 +58,7 @@ final class TestNode implements KnownNodes {
         boolean proof;
         boolean fabric;
         boolean down;
+        boolean login = true;
         Duration wait = Duration.ZERO;
         Duration lastTimeout = Duration.ZERO;
         Runnable onCall = () -> {};
@@ -72,7 +73,7 @@ final class TestNode implements KnownNodes {
             return new AgentMetadata(
                     "",
                     fabric,
-                    List.of(new Parameter("plug", List.of(), ""), new Parameter("password", List.of("p"), "")));
+                    List.of(new Parameter("plug", List.of(), ""), new Parameter("password", List.of("p"), "")).subList(0, login ? 2 : 1));
         }
 
         @Override
