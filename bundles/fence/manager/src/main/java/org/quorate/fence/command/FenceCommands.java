@@ -59,8 +59,11 @@ public final class FenceCommands {
 
     /** Fails for an error in the file. A failed query is only listed, because a node often cannot reach its own BMC. */
     static List<FencePath> requireKnownNodes(List<FencePath> paths) throws CommandFailedException {
-        if (paths.stream().flatMap(path -> path.look().stream()).anyMatch(look -> look.problem().startsWith("unknown node "))) {
-            throw new CommandFailedException(FenceText.paths(paths) + "fence: ha/fence.cfg names a node that is not in the cluster");
+        if (paths.stream()
+                .flatMap(path -> path.look().stream())
+                .anyMatch(look -> look.problem().startsWith("unknown node "))) {
+            throw new CommandFailedException(
+                    FenceText.paths(paths) + "fence: ha/fence.cfg names a node that is not in the cluster");
         }
         return paths;
     }

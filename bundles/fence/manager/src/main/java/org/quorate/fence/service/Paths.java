@@ -44,7 +44,9 @@ final class Paths {
         file.nodes().forEach((node, levels) -> {
             for (int level = 0; level < levels.size(); level++) {
                 for (var step : levels.get(level).steps()) {
-                    var look = unknownNode(node, step).or(() -> probes.last(node, step.device()).map(probe -> afterActions(probe, node, step, actions)));
+                    var look = unknownNode(node, step)
+                            .or(() -> probes.last(node, step.device())
+                                    .map(probe -> afterActions(probe, node, step, actions)));
                     paths.add(new FencePath(node, level + 1, step.device(), step.agent(), look));
                 }
             }
@@ -111,7 +113,9 @@ final class Paths {
         long version = file.version();
         long now = System.nanoTime();
         var nodes = names.all();
-        if (version == checkedVersion && nodes.equals(checkedNodes) && (version == FenceFile.MISSING || now - checkedNanos < intervalNanos)) {
+        if (version == checkedVersion
+                && nodes.equals(checkedNodes)
+                && (version == FenceFile.MISSING || now - checkedNanos < intervalNanos)) {
             return;
         }
         checkedVersion = version;

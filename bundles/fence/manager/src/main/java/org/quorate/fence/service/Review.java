@@ -128,7 +128,8 @@ final class Review {
     /** Returns what else to check for a device with a login; empty for one without, such as a disk. */
     private String loginHint(Candidate candidate) throws InterruptedException {
         var step = candidate.step();
-        if (devices.agents().declarations(step.agent(), devices.timeout()).stream().allMatch(declaration -> declaration.passwordParameter().isEmpty())) {
+        if (devices.agents().declarations(step.agent(), devices.timeout()).stream()
+                .allMatch(declaration -> declaration.passwordParameter().isEmpty())) {
             return "";
         }
         return ", and its password, which may be in " + FenceFile.passwordPath(step.device())

@@ -73,7 +73,8 @@ final class TestNode implements KnownNodes {
             return new AgentMetadata(
                     "",
                     fabric,
-                    List.of(new Parameter("plug", List.of(), ""), new Parameter("password", List.of("p"), "")).subList(0, login ? 2 : 1));
+                    List.of(new Parameter("plug", List.of(), ""), new Parameter("password", List.of("p"), ""))
+                            .subList(0, login ? 2 : 1));
         }
 
         @Override

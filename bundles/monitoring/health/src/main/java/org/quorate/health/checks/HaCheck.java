@@ -139,7 +139,10 @@ public final class HaCheck implements HealthCheck {
                                 "if fencing does not complete, power " + service.node() + " off, then run 'fence:ack "
                                         + service.node() + "'");
                     case RECOVERY ->
-                        Finding.ofCluster(Severity.CRITICAL, name + " is not running" + cause, startupRemedy(service).orElseGet(() -> recoveryRemedy(service)));
+                        Finding.ofCluster(
+                                Severity.CRITICAL,
+                                name + " is not running" + cause,
+                                startupRemedy(service).orElseGet(() -> recoveryRemedy(service)));
                     case IGNORED -> null;
                     case REQUEST_START, STARTED, REQUEST_STOP, STOPPED, RELOCATE, FREEZE ->
                         cause.isEmpty()
@@ -147,7 +150,8 @@ public final class HaCheck implements HealthCheck {
                                 : Finding.ofCluster(
                                         Severity.WARNING,
                                         name + cause,
-                                        startupRemedy(service).orElse("see ha:status and the log of the service's node"));
+                                        startupRemedy(service)
+                                                .orElse("see ha:status and the log of the service's node"));
                 });
     }
 }

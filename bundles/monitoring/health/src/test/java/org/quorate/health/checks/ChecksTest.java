@@ -255,8 +255,11 @@ class ChecksTest {
     @Test
     void aServiceThatWaitsForStartupFencingGetsTheCommandThatConfirmsANode() {
         for (var state : List.of(ServiceState.RECOVERY, ServiceState.REQUEST_START)) {
-            var service = new HaService("ocf:a", state, "", RequestedState.STARTED, "waiting for startup fencing of n2, n3");
-            assertThat(HaCheck.findings(new HaStatus("n1", List.of(), List.of(service), "")).getFirst().remedy())
+            var service =
+                    new HaService("ocf:a", state, "", RequestedState.STARTED, "waiting for startup fencing of n2, n3");
+            assertThat(HaCheck.findings(new HaStatus("n1", List.of(), List.of(service), ""))
+                            .getFirst()
+                            .remedy())
                     .contains("'fence:ack n2' and 'fence:ack n3'")
                     .doesNotContain("maintenance");
         }
