@@ -19,11 +19,34 @@ public interface FenceAdministration {
      */
     record Draft(String content, String revision) {}
 
+    /**
+     * The devices of the staged file, or else of the active one.
+     *
+     * @param problem why the file cannot be parsed, in which case there are no devices; otherwise empty
+     */
+    record DraftDevices(List<FenceDevice> devices, String revision, String problem) {
+        /** Copies the devices. */
+        public DraftDevices {
+            devices = List.copyOf(devices);
+        }
+    }
+
     /** Returns the lines of {@code ha/fence.cfg}, with secrets and comments masked. */
     List<String> configuration() throws FenceRefusedException, InterruptedException;
 
     /** Returns the text to edit, <em>without</em> masking secrets. */
     Draft draft() throws FenceRefusedException;
+
+    /** Returns the devices that {@link #edit} applies to. */
+    DraftDevices devices() throws FenceRefusedException, InterruptedException;
+
+    /**
+     * Stages an edit, and returns what {@link #pending} returns. Comments and other lines are kept. Secret parameters are staged apart
+     * from the file, and the commit stores them below {@code priv/fence}.
+     *
+     * @throws FenceRefusedException if the file cannot be parsed, or the edit names something that does not exist
+     */
+    FenceChange edit(FenceEdit edit, Optional<String> revision) throws FenceRefusedException, InterruptedException;
 
     /** Replaces the staged file, even with invalid content, and returns what {@link #pending} returns. */
     FenceChange stage(String content, Optional<String> revision) throws FenceRefusedException, InterruptedException;
@@ -45,7 +68,7 @@ public interface FenceAdministration {
             throws FenceRefusedException, InterruptedException;
 
     /**
-     * Removes the staged file.
+     * Removes the staged file and the staged secrets.
      *
      * @throws FenceRefusedException if there is none
      */

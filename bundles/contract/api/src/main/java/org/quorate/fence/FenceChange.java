@@ -7,7 +7,8 @@ import java.util.List;
  *
  * @param staged whether {@code ha/fence.cfg.new} exists; false after a commit
  * @param revision identifies the state of the staged and the active file
- * @param difference the removed and added lines, as {@code -NUMBER: TEXT} and {@code +NUMBER: TEXT}
+ * @param difference the removed and added lines, as {@code -NUMBER: TEXT} and {@code +NUMBER: TEXT}; then the removed and
+ *     replaced secrets, as {@code -PATH} and {@code +PATH: ***}
  * @param problems what blocks a commit, each with file, line and remedy
  * @param warnings what does not block a commit
  * @param tests the results of the status queries; empty if there were none

@@ -18,7 +18,8 @@ public final class ConfigText {
     /** Replaces what is not shown. */
     public static final String MASK = "***";
 
-    private static final Set<String> OWN_KEYS = Set.of("node", "action", "unfence");
+    /** The keys that are not passed to the agent. */
+    public static final Set<String> OWN_KEYS = Set.of("node", "action", "unfence");
 
     private final List<String> lines;
     private final Map<String, String> agentsByDevice = new HashMap<>();
@@ -105,8 +106,9 @@ public final class ConfigText {
         return String.join(" ", shown);
     }
 
-    private static String quoted(String value) {
-        return value.matches("[^\\s\"'\\\\]+")
+    /** Quotes a value if the tokenizer would otherwise change it. */
+    static String quoted(String value) {
+        return value.matches("[^\\p{javaWhitespace}\\p{Z}\\p{C}\"'\\\\]+")
                 ? value
                 : '"' + value.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }

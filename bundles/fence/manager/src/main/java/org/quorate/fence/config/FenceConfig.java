@@ -114,7 +114,7 @@ public final class FenceConfig {
         return word.replaceFirst("=.*", "=***");
     }
 
-    private static String name(String word) throws FenceConfigException {
+    static String name(String word) throws FenceConfigException {
         if (!word.matches("[A-Za-z0-9][A-Za-z0-9_.-]*(:[1-9][0-9]?)?")) {
             throw new FenceConfigException("'" + shown(word) + "' is not a valid device name");
         }

@@ -12,8 +12,18 @@ final class LineTokenizer {
 
     private final List<String> words = new ArrayList<>();
     private final StringBuilder word = new StringBuilder();
+    private final List<Span> spans = new ArrayList<>();
     private boolean begun;
+    private int start;
     private Optional<String> invisible = Optional.empty();
+
+    /** The position of a word in the line, including its quotes. */
+    record Span(int start, int end) {}
+
+    /** Returns the position of each word that {@link #split} returned. */
+    List<Span> spans() {
+        return spans;
+    }
 
     /** Describes the first unquoted invisible character outside a secret, which is probably a mistake. */
     Optional<String> invisibleCharacter() {
@@ -25,6 +35,7 @@ final class LineTokenizer {
         char quote = NONE;
         for (int at = 0; at < line.length(); at++) {
             char next = line.charAt(at);
+            start = begun ? start : at;
             if (next == '\\' && quote != '\'') {
                 if (++at == line.length()) {
                     throw new FenceConfigException("the line ends with a backslash");
@@ -40,7 +51,7 @@ final class LineTokenizer {
                 quote = next;
                 begun = true;
             } else if (Character.isWhitespace(next)) {
-                end();
+                end(at);
             } else if (next == '#' && !begun) {
                 break;
             } else {
@@ -51,7 +62,7 @@ final class LineTokenizer {
         if (quote != NONE) {
             throw new FenceConfigException("the quote " + quote + " is not closed");
         }
-        end();
+        end(line.length());
         return words;
     }
 
@@ -75,8 +86,9 @@ final class LineTokenizer {
         begun = true;
     }
 
-    private void end() {
+    private void end(int at) {
         if (begun) {
+            spans.add(new Span(start, at));
             words.add(word.toString());
             word.setLength(0);
             begun = false;

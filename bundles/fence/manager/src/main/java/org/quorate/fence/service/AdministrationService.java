@@ -12,6 +12,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.config.KnownNodes;
 import org.quorate.fence.FenceAdministration;
 import org.quorate.fence.FenceChange;
+import org.quorate.fence.FenceEdit;
 import org.quorate.fence.FenceLimit;
 import org.quorate.fence.FencePlan;
 import org.quorate.fence.FenceRefusedException;
@@ -59,6 +60,18 @@ public final class AdministrationService implements FenceAdministration {
     @Override
     public Draft draft() throws FenceRefusedException {
         return staging.draft();
+    }
+
+    @Override
+    public DraftDevices devices() throws FenceRefusedException, InterruptedException {
+        return staging.devices();
+    }
+
+    @Override
+    public FenceChange edit(FenceEdit edit, Optional<String> revision)
+            throws FenceRefusedException, InterruptedException {
+        staging.edit(edit, revision);
+        return pending(false);
     }
 
     @Override

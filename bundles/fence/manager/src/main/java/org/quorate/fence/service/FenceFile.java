@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.config.FenceConfig;
 import org.quorate.fence.config.FenceConfigException;
@@ -25,9 +26,16 @@ final class FenceFile {
     private static final String SECRETS = "priv/fence";
 
     private final ClusterTree tree;
+    private final StagedSecrets staged;
 
     FenceFile(ClusterTree tree) {
+        this(tree, StagedSecrets.NONE);
+    }
+
+    /** Creates a view in which the staged secrets replace the stored ones. */
+    FenceFile(ClusterTree tree, StagedSecrets staged) {
         this.tree = tree;
+        this.staged = staged;
     }
 
     /** Changes with the file; {@link #MISSING} if there is none. */
@@ -77,24 +85,34 @@ final class FenceFile {
         return step.with(secrets(step.device()));
     }
 
-    private Map<String, String> secrets(String device) {
+    /** Returns the path of the file that holds one secret parameter of a device. */
+    static String secretPath(String device, String parameter) {
+        return SECRETS + "/" + device + "/" + parameter + ".pw";
+    }
+
+    /** Returns the parameters that are stored as {@code priv/fence/DEVICE/PARAMETER.pw}. */
+    Map<String, String> secrets(String device) {
         var directory = SECRETS + "/" + device;
-        var secrets = new TreeMap<String, String>();
+        var paths = new TreeSet<>(staged.values().keySet());
         try {
-            for (var entry : tree.list(tree.entry(directory).inode())) {
-                var name = entry.name();
-                if (name.endsWith(".pw")) {
-                    firstLine(directory + "/" + name)
-                            .ifPresent(value -> secrets.put(name.replaceFirst("\\.pw$", ""), value));
-                }
+            tree.list(tree.entry(directory).inode()).forEach(entry -> paths.add(directory + "/" + entry.name()));
+        } catch (TreeException _) {
+            // Most devices have no such directory.
+        }
+        var secrets = new TreeMap<String, String>();
+        for (var path : paths) {
+            if (path.startsWith(directory + "/") && path.endsWith(".pw")) {
+                var parameter = path.substring(directory.length() + 1).replaceFirst("\\.pw$", "");
+                firstLine(path).ifPresent(value -> secrets.put(parameter, value));
             }
-        } catch (TreeException e) {
-            return Map.of(); // most devices have no such directory
         }
         return secrets;
     }
 
     private Optional<String> firstLine(String path) {
+        if (staged.values().containsKey(path)) {
+            return Optional.ofNullable(staged.values().get(path)).filter(value -> !value.isEmpty());
+        }
         try {
             var text = new String(tree.content(path), UTF_8).replaceFirst("^\\uFEFF", "");
             return Optional.of(text.lines().findFirst().orElse(""));

@@ -3,13 +3,18 @@ package org.quorate.fence.service;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.fence.FenceAdministration.Draft;
+import org.quorate.fence.FenceAdministration.DraftDevices;
 import org.quorate.fence.FenceChange;
+import org.quorate.fence.FenceEdit;
 import org.quorate.fence.FenceRefusedException;
+import org.quorate.fence.config.ConfigLines;
 import org.quorate.fence.config.ConfigText;
+import org.quorate.fence.config.FenceConfigException;
 import org.quorate.fence.service.Review.Tests;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeError;
@@ -36,10 +41,21 @@ final class Staging {
         }
     }
 
-    private record Files(Snapshot active, Snapshot staged) {
+    /** Secrets count only together with a staged file. */
+    private record Files(Snapshot active, Snapshot staged, Snapshot stagedSecrets) {
+        /** Returns the file that an edit starts from. */
+        Snapshot draft() {
+            return staged.exists() ? staged : active;
+        }
+
+        StagedSecrets secrets() {
+            return staged.exists() ? StagedSecrets.parse(stagedSecrets.text()) : StagedSecrets.NONE;
+        }
+
         /** Not a hash of the content, which would allow guessing a password. */
         String revision() {
-            return Math.max(0, active.version()) + "-" + Math.max(0, staged.version());
+            return Math.max(0, active.version()) + "-"
+                    + Math.max(0, Math.max(staged.version(), stagedSecrets.version()));
         }
     }
 
@@ -61,19 +77,58 @@ final class Staging {
 
     Draft draft() throws FenceRefusedException {
         var files = read();
-        return new Draft((files.staged().exists() ? files.staged() : files.active()).text(), files.revision());
+        return new Draft(files.draft().text(), files.revision());
+    }
+
+    DraftDevices devices() throws FenceRefusedException, InterruptedException {
+        var files = read();
+        try {
+            var editor = new DeviceEditor(
+                    tree, devices, names, new ConfigLines(files.draft().text()), files.secrets());
+            return new DraftDevices(editor.list(), files.revision(), "");
+        } catch (FenceConfigException e) {
+            return new DraftDevices(List.of(), files.revision(), unparsable(files, e));
+        }
+    }
+
+    private static String unparsable(Files files, FenceConfigException e) {
+        return (files.staged().exists() ? PATH : FenceFile.PATH) + ": " + e.getMessage()
+                + "; correct the text of the file first";
+    }
+
+    /** Computes the edit before it takes the lock, because an agent can be slow to describe itself. */
+    void edit(FenceEdit edit, Optional<String> revision) throws FenceRefusedException, InterruptedException {
+        var files = readCurrent(PATH, revision);
+        ConfigLines lines;
+        try {
+            lines = new ConfigLines(files.draft().text());
+        } catch (FenceConfigException e) {
+            throw new FenceRefusedException(unparsable(files, e));
+        }
+        var editor = new DeviceEditor(tree, devices, names, lines, files.secrets());
+        try {
+            editor.apply(edit);
+            var text = lines.text();
+            change(PATH, Optional.of(files.revision()), _ -> write(text, editor.secrets()));
+        } catch (FenceConfigException e) {
+            throw new FenceRefusedException(PATH + " was not changed: " + e.getMessage());
+        }
     }
 
     void stage(String content, Optional<String> revision) throws FenceRefusedException, InterruptedException {
-        change(PATH, revision, _ -> {
-            tree.makeFolders("ha");
-            ClusterTree.await(tree.put(PATH, content.getBytes(UTF_8)));
-        });
+        change(PATH, revision, files -> write(content, files.secrets()));
+    }
+
+    private void write(String content, StagedSecrets secrets) throws TreeException, InterruptedException {
+        secrets.stage(tree);
+        tree.makeFolders("ha");
+        ClusterTree.await(tree.put(PATH, content.getBytes(UTF_8)));
     }
 
     void discard(Optional<String> revision) throws FenceRefusedException, InterruptedException {
         change(PATH, revision, files -> {
             requireStaged(files);
+            StagedSecrets.NONE.stage(tree);
             ClusterTree.await(tree.delete(PATH));
         });
     }
@@ -84,22 +139,21 @@ final class Staging {
 
     /** Activates the text that was tested, rather than renaming a file that an editor may be writing. */
     FenceChange commit(Optional<String> revision, boolean force) throws FenceRefusedException, InterruptedException {
-        try {
-            ClusterTree.await(tree.sync());
-        } catch (TreeException e) {
-            throw failed(FenceFile.PATH, e);
-        }
-        var tested = read();
-        requireRevision(tested, revision);
+        var tested = readCurrent(FenceFile.PATH, revision);
         requireStaged(tested);
         var change = review(tested, force ? Tests.ADVISORY : Tests.REQUIRED);
         if (!change.problems().isEmpty()) {
-            throw new FenceRefusedException("the change was not committed, and " + FenceFile.PATH + " stays active:\n"
-                    + String.join("\n", change.problems())
-                    + (change.tests().isEmpty() ? "" : "\nCorrect the configuration. Use --force only if it is correct and a device is temporarily unreachable."));
+            throw new FenceRefusedException(
+                    "the change was not committed, and " + FenceFile.PATH + " stays active:\n"
+                            + String.join("\n", change.problems())
+                            + (change.tests().isEmpty()
+                                    ? ""
+                                    : "\nCorrect the configuration. Use --force only if it is correct and a device is temporarily unreachable."));
         }
         change(FenceFile.PATH, Optional.of(tested.revision()), _ -> {
+            tested.secrets().store(tree); // a new device never lacks its password
             ClusterTree.await(tree.put(FenceFile.PATH, tested.staged().text().getBytes(UTF_8)));
+            tested.secrets().deleteRemoved(tree);
             removeCommitted(tested.staged());
         });
         var now = read();
@@ -114,6 +168,7 @@ final class Staging {
 
     private void removeCommitted(Snapshot staged) throws FenceRefusedException, InterruptedException {
         try {
+            StagedSecrets.NONE.stage(tree);
             if (read(PATH).equals(staged)) {
                 ClusterTree.await(tree.delete(PATH));
             }
@@ -124,14 +179,20 @@ final class Staging {
     }
 
     private FenceChange review(Files files, Tests tests) throws InterruptedException {
-        var review = new Review(devices, names, self);
+        var review = new Review(
+                new Devices(
+                        new FenceFile(tree, files.secrets()), devices.agents(), devices.timeout(), devices.member()),
+                names,
+                self);
         if (!files.staged().exists()) {
             return review.result(false, files.revision(), List.of());
         }
         review.run(files.staged().text(), tests);
         var before = new ConfigText(files.active().text());
         var after = new ConfigText(files.staged().text());
-        return review.result(true, files.revision(), before.differenceTo(after, publicKeys(before, after)));
+        var difference = new ArrayList<>(before.differenceTo(after, publicKeys(before, after)));
+        difference.addAll(files.secrets().difference());
+        return review.result(true, files.revision(), difference);
     }
 
     /** Shows a value if an agent of that name declares the parameter, and none declares it secret. */
@@ -181,8 +242,21 @@ final class Staging {
         }
     }
 
+    /** Reads the files with all changes that any node has made, in preparation for a change of {@code path}. */
+    private Files readCurrent(String path, Optional<String> revision)
+            throws FenceRefusedException, InterruptedException {
+        try {
+            ClusterTree.await(tree.sync());
+        } catch (TreeException e) {
+            throw failed(path, e);
+        }
+        var files = read();
+        requireRevision(files, revision);
+        return files;
+    }
+
     private Files read() throws FenceRefusedException {
-        return new Files(read(FenceFile.PATH), read(PATH));
+        return new Files(read(FenceFile.PATH), read(PATH), read(StagedSecrets.PATH));
     }
 
     /** Reads the version first, so that a concurrent write makes the snapshot outdated rather than wrong. */

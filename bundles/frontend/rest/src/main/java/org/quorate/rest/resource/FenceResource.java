@@ -1,11 +1,13 @@
 package org.quorate.rest.resource;
 
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.FormParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
@@ -21,10 +23,14 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
+import org.quorate.fence.FenceAction;
 import org.quorate.fence.FenceAdministration;
+import org.quorate.fence.FenceEdit;
+import org.quorate.fence.FenceOutcome;
 import org.quorate.fence.FencePath;
 import org.quorate.fence.FenceProof;
 import org.quorate.fence.FenceRefusedException;
+import org.quorate.fence.FenceRequest;
 import org.quorate.fence.Fencing;
 import org.quorate.rest.response.ApiException;
 import org.quorate.rest.response.IndexEntry;
@@ -43,7 +49,7 @@ public final class FenceResource {
     /** The configuration decides what runs as root on the nodes, and where stored passwords are sent. */
     private static final String ROOT_EQUIVALENT = "Permissions.Modify";
 
-    private static final String REVISION =
+    static final String REVISION =
             "refuse the request if the staged or the active file has changed since this revision";
 
     @Reference(
@@ -109,7 +115,8 @@ public final class FenceResource {
     @GET
     @Allowed(AUDIT)
     public List<IndexEntry> index() {
-        return IndexEntry.of("config", "devices", "dry-run", "history", "limit", "pending", "test");
+        return IndexEntry.of(
+                "ack", "agents", "config", "devices", "dry-run", "history", "limit", "on", "pending", "test");
     }
 
     /** Lists the devices of each node in the order of use, with the last probe by this node. */
@@ -210,6 +217,107 @@ public final class FenceResource {
         }
     }
 
+    /** Lists the devices of the staged file, or else of the active one, without secrets. */
+    @GET
+    @Path("pending/devices")
+    @Allowed(AUDIT)
+    public FenceDeviceReplies.StagedDevices stagedDevices() throws InterruptedException {
+        return FenceDeviceReplies.of(call(administration()::devices));
+    }
+
+    /** Stages a new device. */
+    @POST
+    @Path("pending/devices")
+    @Allowed(ROOT_EQUIVALENT)
+    public FenceReplies.Change addDevice(
+            @FormParam("device")
+                    @Field(
+                            value = "device name",
+                            pattern = HaAccess.NAME + "(:[1-9][0-9]?)?",
+                            rule = HaAccess.NAME_RULE + ", and optionally :NUMBER from 1 to 99",
+                            longest = 128)
+                    String device,
+            @FormParam("agent") @Field("agent name") String agent,
+            @BeanParam FenceEditFields fields)
+            throws InterruptedException {
+        return edit(new FenceEdit.AddDevice(device, agent, fields.parameters()), fields.revision());
+    }
+
+    /** Stages a change of the parameters of a device. */
+    @PUT
+    @Path("pending/devices/{device}")
+    @Allowed(ROOT_EQUIVALENT)
+    public FenceReplies.Change changeDevice(
+            @PathParam("device") @Field("device name") String device, @BeanParam FenceEditFields fields)
+            throws InterruptedException {
+        return edit(new FenceEdit.ChangeDevice(device, fields.parameters()), fields.revision());
+    }
+
+    /** Stages the removal of a device, with its connections and stored secrets. */
+    @DELETE
+    @Path("pending/devices/{device}")
+    @Allowed(ROOT_EQUIVALENT)
+    public FenceReplies.Change removeDevice(
+            @PathParam("device") @Field("device name") String device,
+            @QueryParam("revision")
+                    @Field(
+                            value = REVISION,
+                            pattern = "[0-9]+-[0-9]+",
+                            rule = "a revision from an earlier reply",
+                            optional = true)
+                    @Nullable
+                    String revision)
+            throws InterruptedException {
+        return edit(new FenceEdit.RemoveDevice(device), Optional.ofNullable(revision));
+    }
+
+    /** Stages a connection of a device to a node. */
+    @POST
+    @Path("pending/devices/{device}/connections")
+    @Allowed(ROOT_EQUIVALENT)
+    public FenceReplies.Change addConnection(
+            @PathParam("device") @Field("device name") String device,
+            @FormParam("target") @Field("node name") String target,
+            @BeanParam FenceEditFields fields)
+            throws InterruptedException {
+        return edit(new FenceEdit.AddConnection(device, target, fields.parameters()), fields.revision());
+    }
+
+    /** Stages a change of the parameters of a connection. */
+    @PUT
+    @Path("pending/devices/{device}/connections/{number}")
+    @Allowed(ROOT_EQUIVALENT)
+    public FenceReplies.Change changeConnection(
+            @PathParam("device") @Field("device name") String device,
+            @PathParam("number") @Field(value = "position among the connections of the device", least = 1) int number,
+            @BeanParam FenceEditFields fields)
+            throws InterruptedException {
+        return edit(new FenceEdit.ChangeConnection(device, number, fields.parameters()), fields.revision());
+    }
+
+    /** Stages the removal of a connection. */
+    @DELETE
+    @Path("pending/devices/{device}/connections/{number}")
+    @Allowed(ROOT_EQUIVALENT)
+    public FenceReplies.Change removeConnection(
+            @PathParam("device") @Field("device name") String device,
+            @PathParam("number") @Field(value = "position among the connections of the device", least = 1) int number,
+            @QueryParam("revision")
+                    @Field(
+                            value = REVISION,
+                            pattern = "[0-9]+-[0-9]+",
+                            rule = "a revision from an earlier reply",
+                            optional = true)
+                    @Nullable
+                    String revision)
+            throws InterruptedException {
+        return edit(new FenceEdit.RemoveConnection(device, number), Optional.ofNullable(revision));
+    }
+
+    private FenceReplies.Change edit(FenceEdit edit, Optional<String> revision) throws InterruptedException {
+        return FenceReplies.of(call(() -> administration().edit(edit, revision)));
+    }
+
     /** Validates the staged file and queries the status of its devices. */
     @POST
     @Path("pending/test")
@@ -257,6 +365,55 @@ public final class FenceResource {
     public FenceReplies.Limit resume(@Context SecurityContext caller) throws InterruptedException {
         return FenceReplies.of(
                 call(() -> administration().resume(caller.getUserPrincipal().getName())));
+    }
+
+    /** Lists the fence agents on this node. */
+    @GET
+    @Path("agents")
+    @Allowed(AUDIT)
+    public List<FenceDeviceReplies.AgentName> agents() {
+        return fencing().agents().stream()
+                .map(FenceDeviceReplies.AgentName::new)
+                .toList();
+    }
+
+    /** Describes the agents of one name, in the order in which they are tried. */
+    @GET
+    @Path("agents/{agent}")
+    @Allowed(AUDIT)
+    public List<FenceDeviceReplies.Agent> agent(@PathParam("agent") @Field("agent name") String agent)
+            throws InterruptedException {
+        if (!fencing().agents().contains(agent)) {
+            throw ApiException.notFound("fence agent '" + agent + "'");
+        }
+        return call(() -> fencing().describe(agent)).stream()
+                .map(FenceDeviceReplies::of)
+                .toList();
+    }
+
+    /** Records that the caller has verified that a node is off. HA then starts its services elsewhere. */
+    @POST
+    @Path("ack")
+    @Allowed(ROOT_EQUIVALENT)
+    public Proof acknowledge(@FormParam("target") @Field("node name") String target, @Context SecurityContext caller)
+            throws InterruptedException {
+        return proof(call(
+                () -> fencing().acknowledge(target, caller.getUserPrincipal().getName())));
+    }
+
+    /** Powers a node on, or reconnects it to storage or network. */
+    @POST
+    @Path("on")
+    @Allowed(ROOT_EQUIVALENT)
+    public Proof powerOn(@FormParam("target") @Field("node name") String target, @Context SecurityContext caller)
+            throws InterruptedException {
+        var request = new FenceRequest(
+                target, FenceAction.ON, caller.getUserPrincipal().getName(), false);
+        return switch (call(() -> fencing().fence(request))) {
+            case FenceOutcome.Confirmed confirmed -> proof(confirmed.proof());
+            case FenceOutcome.Unknown(var reason) ->
+                throw ApiException.conflict("the power state of " + target + " is unknown: " + reason);
+        };
     }
 
     static List<Device> devices(List<FencePath> paths) {

@@ -112,7 +112,7 @@ public final class HaResource {
     @GET
     @Allowed(AUDIT)
     public List<Child> index() {
-        return Stream.of("groups", "maintenance", "resources", "rules", "status")
+        return Stream.of("groups", "maintenance", "resources", "rules", "status", "types")
                 .map(Child::new)
                 .toList();
     }
@@ -145,6 +145,14 @@ public final class HaResource {
     public HaManagerReply managerStatus() {
         var local = new HaManagerReply.HaQuorum(self.name(), quorum.status().quorate());
         return HaManagerReply.of(ha.service().status(), local, Instant.now().getEpochSecond());
+    }
+
+    /** Lists the service types of this node, with their options. Proxmox VE has no such route. */
+    @GET
+    @Path("types")
+    @Allowed(AUDIT)
+    public List<HaTypeReply> types() throws InterruptedException {
+        return ha.service().types().stream().map(HaTypeReply::of).toList();
     }
 
     /** Lists the configured services. */
