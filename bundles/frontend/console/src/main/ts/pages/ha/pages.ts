@@ -1,3 +1,8 @@
-import type { Page } from '../../frame/page';
+import { auditsCluster, type Page } from '../../frame/page';
 
-export const datacenter: Page[] = [];
+const group = 'Availability';
+
+export const datacenter: Page[] = [
+  { id: 'ha', title: 'HA', group, needs: auditsCluster, load: () => import('./HaPage') },
+  { id: 'ha-rules', title: 'HA rules', group, needs: auditsCluster, load: () => import('./RulesPage') },
+];

@@ -1,0 +1,29 @@
+import type { VNode } from 'preact';
+import { useQuery } from '../../api/query';
+import { denial, ROOT_EQUIVALENT } from '../../api/rights';
+import { parameter } from '../../frame/router';
+import { Loaded } from '../../ui/Layout';
+import { Devices } from './Devices';
+import { History, LimitSection, type Limit } from './History';
+import { Nodes } from './Nodes';
+import { Pending } from './Pending';
+import { Messages } from './Results';
+import { TextEditor } from './TextEditor';
+import { PENDING, type Change } from './fence';
+import './fencing.css';
+
+export default function FencingPage(): VNode {
+  const pending = useQuery<Change>(PENDING);
+  const limit = useQuery<Limit>('cluster/fence/limit');
+  const editsText = parameter('view') === 'text' && !denial(ROOT_EQUIVALENT);
+  return (
+    <>
+      <Messages tone="bad" messages={limit.data?.refusal ? [`Fencing is suspended: ${limit.data.refusal}`] : []} />
+      <Nodes />
+      {editsText ? <TextEditor change={pending.data} /> : <Devices staged={Boolean(pending.data?.staged)} />}
+      <Loaded query={pending}>{(change) => (change.staged ? <Pending change={change} /> : null)}</Loaded>
+      <History />
+      <LimitSection query={limit} />
+    </>
+  );
+}
