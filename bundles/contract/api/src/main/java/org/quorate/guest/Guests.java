@@ -71,7 +71,7 @@ public interface Guests {
     String stopAll(Caller caller, Map<String, String> parameters) throws GuestException, InterruptedException;
 
     /**
-     * Returns how a program on this machine reaches a running guest. Only {@code root@pam} may ask.
+     * Returns how a program on this machine reaches a running guest. A terminal needs {@code VM.Console}; only {@code root@pam} may enter.
      *
      * @param kind {@code terminal} for a serial port or console, or {@code enter} to run a program in a container
      * @param arguments the name of the serial port, or the program and its arguments; may be empty

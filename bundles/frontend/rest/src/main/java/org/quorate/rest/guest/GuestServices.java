@@ -1,6 +1,7 @@
 package org.quorate.rest.guest;
 
 import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,7 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.access.Caller;
+import org.quorate.guest.GuestConsole;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.Guests;
 import org.quorate.guest.Migrations;
@@ -70,6 +72,15 @@ public final class GuestServices {
 
     TimeSeries series() {
         return required(series, "org.quorate.timeseries");
+    }
+
+    /** Returns how to reach the console of a running guest, or fails with the status for the reason. */
+    public GuestConsole console(SecurityContext security, String type, long id, List<String> arguments)
+            throws InterruptedException {
+        return call(
+                security,
+                OpenParameters.of(Map.of()),
+                (caller, _) -> guests().console(caller, type, id, "terminal", arguments));
     }
 
     private static <T> T required(@Nullable T service, String bundle) {

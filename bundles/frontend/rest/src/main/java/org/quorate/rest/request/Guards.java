@@ -89,7 +89,9 @@ public final class Guards implements DynamicFeature, Feature {
         try {
             var declaration = Declaration.of(method);
             context.register(new Guard(declaration, callers, proxy));
-            context.register(audit);
+            if (!method.isAnnotationPresent(Unaudited.class)) {
+                context.register(audit);
+            }
             document.add(resource.getResourceClass(), method, declaration);
         } catch (IllegalArgumentException e) {
             LOG.log(System.Logger.Level.ERROR, "route {0} is disabled: {1}", method, e.getMessage());

@@ -143,7 +143,12 @@ public final class GuestManager implements Guests {
     public GuestConsole console(Caller caller, String type, long id, String kind, List<String> arguments)
             throws GuestException, InterruptedException {
         var guest = GuestId.of(type, id);
-        new Privileges(caller, guest, Optional.empty(), host.files()).requireRoot("connect to a guest from its node");
+        var privileges = new Privileges(caller, guest, Optional.empty(), host.files());
+        if (kind.equals("terminal")) {
+            privileges.require("VM.Console");
+        } else {
+            privileges.requireRoot("run a program in a guest");
+        }
         host.files().local(guest);
         if (host.activity(guest).isEmpty()) {
             throw new GuestException(Kind.CONFLICT, guest + " is not running; start it with " + guest.command("start"));

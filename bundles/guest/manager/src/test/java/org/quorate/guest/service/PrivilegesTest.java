@@ -49,6 +49,17 @@ class PrivilegesTest {
     }
 
     @Test
+    void aTerminalNeedsItsPrivilegeAndEnteringNeedsRoot() {
+        var viewer = user("VM.Console /vms/100");
+        assertThatThrownBy(() -> node.manager.console(viewer, "qemu", 100, "terminal", List.of()))
+                .hasMessageContaining("is not running");
+        assertThatThrownBy(() -> node.manager.console(viewer, "qemu", 101, "terminal", List.of()))
+                .hasMessageContaining("VM.Console");
+        assertThatThrownBy(() -> node.manager.console(ADMINISTRATOR, "qemu", 100, "enter", List.of()))
+                .hasMessageContaining("only root@pam");
+    }
+
+    @Test
     void eachKeyNeedsItsPrivileges() throws Exception {
         assertNeeds("cores=2", "VM.Config.CPU /vms/100");
         assertNeeds("memory=64", "VM.Config.Memory /vms/100");
