@@ -1,3 +1,4 @@
-import type { Page } from '../../frame/page';
+import { auditsCluster, type Page } from '../../frame/page';
 
-export const datacenter: Page[] = [];
+/** Users without the privilege start at the next page, which lists the resources that they may see. */
+export const datacenter: Page[] = [{ id: 'summary', title: 'Summary', needs: auditsCluster, load: () => import('./Summary') }];

@@ -118,6 +118,11 @@ class RestApiTest {
         start(1, "--rest", address(1) + ":0");
         var alone = api(1);
         expect(424, "not in a cluster", alone.call("GET", "cluster/config/join", ""));
+        expect(424, "not in a cluster", alone.call("POST", "cluster/config/leave", ""));
+        expect(409, "not in a cluster", alone.call("POST", "cluster/config/token", ""));
+        var target = "hostname=" + address(2) + "&fingerprint=00" + ":00".repeat(31);
+        expect(400, "\"password\":\"is required", alone.call("POST", "cluster/config/join", target));
+        expect(400, "cannot be combined", alone.call("POST", "cluster/config/join", target + "&password=p&token=t"));
         expect(200, "\"nodeid\":0", alone.call("GET", "cluster/status", ""));
         expect(200, "\"status\":\"online\"", alone.call("GET", "nodes", ""));
         expect(200, "\"status\":\"online\"", alone.call("GET", "nodes", ""));
@@ -134,6 +139,9 @@ class RestApiTest {
                         .contains("\"exitstatus\":\"OK\""));
         expect(200, "Cluster rest has one node", api.call("GET", "nodes/n1/tasks/" + name + "/log", ""));
         expect(200, name, api.call("GET", "cluster/tasks", ""));
+        expect(200, "cannot remove itself", api.call("GET", "cluster/config/nodes/n1/impact", ""));
+        expect(404, "does not exist", api.call("GET", "cluster/config/nodes/n9/impact", ""));
+        expect(400, "no QDevice", api.call("GET", "cluster/quorum/explain?without-device=1", ""));
         assertThat(shell("task:list")).contains(name, " OK");
         assertThat(shell("json (task:list)")).contains("\"upid\":\"" + name, "\"status\":\"OK\"");
         assertThat(shell("task:log " + name))

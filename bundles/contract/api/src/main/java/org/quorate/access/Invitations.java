@@ -9,6 +9,9 @@ import org.osgi.annotation.versioning.ProviderType;
  */
 @ProviderType
 public interface Invitations {
+    /** The longest validity that the front ends accept: a week. */
+    int MAX_MINUTES = 7 * 24 * 60;
+
     /**
      * Creates an invitation for one node.
      *

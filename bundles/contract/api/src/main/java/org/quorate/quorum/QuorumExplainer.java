@@ -9,7 +9,8 @@ public interface QuorumExplainer {
     /**
      * Explains the current vote tally, or the tally after a hypothetical failure.
      *
-     * @param without ids of members that are assumed to fail simultaneously; empty for the actual state
+     * @param without ids of members that are assumed to fail simultaneously, with 0 for the QDevice or quorum disk;
+     *     empty for the actual state
      * @throws IllegalArgumentException if one of the nodes is not configured; the message lists the configured nodes
      */
     QuorumExplanation explain(Set<Integer> without);

@@ -47,6 +47,18 @@ public interface TimeSeries {
         }
     }
 
+    /**
+     * Returns the measurements of the cluster, as this node observed it.
+     *
+     * <ul>
+     *   <li>{@code loadavg} and {@code loadmax}: the mean and the highest load average of the nodes
+     *   <li>{@code memused} and {@code memtotal}: their sums, in bytes
+     *   <li>{@code rotation}: the mean duration of a token rotation without a token hold, in seconds
+     *   <li>{@code link0} to {@code link7}: the round-trip time from this node to its slowest peer on that link, in seconds
+     * </ul>
+     */
+    List<Row> cluster(Timeframe timeframe, Consolidation consolidation) throws IOException;
+
     /** Returns the measurements of a node. */
     List<Row> node(String node, Timeframe timeframe, Consolidation consolidation) throws IOException;
 

@@ -39,6 +39,7 @@ import org.quorate.tree.TreeProblem;
 @Path("cluster")
 public final class ClusterResource {
     private static final String AUDIT = "Sys.Audit";
+    private static final int QUORUM_DEVICE_ID = 0;
 
     private final NodeDirectory nodes;
     private final Entry entry;
@@ -92,6 +93,7 @@ public final class ClusterResource {
                 "quorum",
                 "replication",
                 "resources",
+                "rrddata",
                 "status",
                 "tasks",
                 "timeline",
@@ -126,8 +128,12 @@ public final class ClusterResource {
     public StandardJson explain(
             @QueryParam("without")
                     @DefaultValue("")
-                    @Field(value = "comma-separated names of nodes to treat as failed", optional = true)
-                    String without) {
+                    @Field(value = "comma-separated names of nodes to treat as failed", longest = 4096, optional = true)
+                    String without,
+            @QueryParam("without-device")
+                    @Field(value = "treat the QDevice or quorum disk as failed", optional = true)
+                    @Nullable
+                    Boolean withoutDevice) {
         var present = explainer;
         if (present == null) {
             throw Entry.inNoCluster();
@@ -137,6 +143,12 @@ public final class ClusterResource {
             if (!name.isBlank()) {
                 gone.add(nodeId(name.strip()));
             }
+        }
+        if (Boolean.TRUE.equals(withoutDevice)) {
+            if (quorum.status().device().isEmpty()) {
+                throw ApiException.invalid("without-device", "no QDevice or quorum disk is active");
+            }
+            gone.add(QUORUM_DEVICE_ID);
         }
         return new StandardJson(present.explain(gone).document());
     }

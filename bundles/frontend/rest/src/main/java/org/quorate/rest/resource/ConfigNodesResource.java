@@ -2,6 +2,7 @@ package org.quorate.rest.resource;
 
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
@@ -39,9 +40,12 @@ import org.quorate.netcheck.CheckException;
 import org.quorate.netcheck.NetworkCheck;
 import org.quorate.node.NodeHome;
 import org.quorate.quorum.Quorum;
+import org.quorate.quorum.advice.Impact;
+import org.quorate.quorum.advice.QuorumAdvisor;
 import org.quorate.rest.request.ByJoiner;
 import org.quorate.rest.request.Joiner;
 import org.quorate.rest.response.ApiException;
+import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 
 /** {@code /cluster/config/nodes/NODE}: who belongs to the cluster. */
@@ -68,6 +72,12 @@ public final class ConfigNodesResource {
             policy = ReferencePolicy.DYNAMIC,
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable NetworkCheck network;
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable QuorumAdvisor advisor;
 
     /** Changes the nodes. */
     @Activate
@@ -253,6 +263,27 @@ public final class ConfigNodesResource {
         var key = AuthKey.read(configuration.cluster(), home.configFile());
         return key.map(present -> new String(present.bytes(), StandardCharsets.ISO_8859_1))
                 .orElse("");
+    }
+
+    /** Predicts what removing the node would do to the quorum, and changes nothing. */
+    @GET
+    @Path("impact")
+    @Allowed("Sys.Audit")
+    public ConfigReplies.RemovalImpact impact(
+            @PathParam("node") @Field(value = "node name", pattern = NodeName.PATTERN, rule = NodeName.RULE)
+                    String node) {
+        if (configuration.cluster().nodes().stream()
+                .noneMatch(known -> known.name().equals(node))) {
+            throw ApiException.notFound("node '" + node + "'");
+        }
+        var service = advisor;
+        var impact = service == null
+                ? new Impact(false, List.of("The effect on the quorum is unknown: the quorum service is not running."))
+                : service.ofRemoving(node);
+        return new ConfigReplies.RemovalImpact(
+                impact.dangerous(),
+                impact.lines(),
+                Optional.of(impact.refusal()).filter(reason -> !reason.isEmpty()));
     }
 
     /** For good, whether it runs or not. Who joins takes back only what has not come. */

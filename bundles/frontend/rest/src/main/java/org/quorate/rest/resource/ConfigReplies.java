@@ -47,6 +47,15 @@ public final class ConfigReplies {
             @JsonName("config_digest") String configDigest)
             implements Reply {}
 
+    /**
+     * The effect of removing a node.
+     *
+     * @param dangerous whether the removal ends the quorum
+     * @param lines sentences for the operator; empty if the quorum is kept
+     * @param refusal the reason why the removal would be refused
+     */
+    public record RemovalImpact(boolean dangerous, List<String> lines, Optional<String> refusal) implements Reply {}
+
     /** The files of a joining node. The key has one character per byte, and is empty in an unencrypted cluster. */
     public record JoinFiles(
             @JsonName("corosync_conf") String configuration,

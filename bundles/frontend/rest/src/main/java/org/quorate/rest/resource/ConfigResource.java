@@ -10,6 +10,7 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -19,6 +20,7 @@ import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.Invitation;
 import org.quorate.config.ClusterConfig;
 import org.quorate.provisioning.CreateRequest;
+import org.quorate.provisioning.LeaveRequest;
 import org.quorate.rest.response.IndexEntry;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
@@ -40,7 +42,7 @@ public final class ConfigResource {
     @GET
     @Allowed("Sys.Audit")
     public List<IndexEntry> index() {
-        return IndexEntry.of("nodes", "totem", "join", "qdevice", "apiversion");
+        return IndexEntry.of("nodes", "totem", "join", "qdevice", "apiversion", "token", "leave");
     }
 
     /** Returns the version of the join API. Nodes with different versions cannot join each other. */
@@ -78,6 +80,31 @@ public final class ConfigResource {
                 tokenCoefficient == null ? CreateRequest.DEFAULT_TOKEN_COEFFICIENT : tokenCoefficient,
                 CreateRequest.DEFAULT_LINK_MODE);
         return entry.begin("clustercreate", cluster, caller, request);
+    }
+
+    /**
+     * Removes this node from its cluster. The node restarts as a standalone node, with a new certificate.
+     *
+     * @return the name of the task
+     */
+    @POST
+    @Path("leave")
+    public String leave(
+            @FormParam("force") @Field(value = "leave even if the cluster is unreachable", optional = true) @Nullable
+                    Boolean force,
+            @FormParam("keep-guests") @Field(value = "leave although this node owns guests", optional = true) @Nullable
+                    Boolean keepGuests,
+            @FormParam("dry-run") @Field(value = "run only the checks", optional = true) @Nullable Boolean dryRun,
+            @Context SecurityContext caller)
+            throws IOException {
+        var cluster = entry.cluster().orElseThrow(Entry::inNoCluster);
+        var request = new LeaveRequest(
+                Optional.empty(),
+                Boolean.TRUE.equals(force),
+                Boolean.TRUE.equals(keepGuests),
+                Boolean.TRUE.equals(dryRun));
+        return entry.startWorker(
+                request.dryRun() ? "clusterleavecheck" : "clusterleave", cluster.clusterName(), caller, request);
     }
 
     /** Returns the nodelist; empty on a standalone node. */

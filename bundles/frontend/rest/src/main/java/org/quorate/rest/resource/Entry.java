@@ -18,7 +18,7 @@ import org.quorate.provisioning.RequestCodec;
 import org.quorate.rest.response.ApiException;
 import org.quorate.tasks.Tasks;
 
-/** Creates or joins a cluster. This runs as a task, because the node restarts. */
+/** Creates, joins or leaves a cluster. This runs as a task, because the node restarts. */
 @Component(service = Entry.class)
 public final class Entry {
     private static final int IN_NO_CLUSTER = 424;
@@ -51,7 +51,7 @@ public final class Entry {
     }
 
     /**
-     * Starts a worker process that executes the request.
+     * Starts a worker process for a request that needs a standalone node.
      *
      * @return the name of the task
      */
@@ -61,6 +61,11 @@ public final class Entry {
             throw ApiException.conflict(
                     "this node already belongs to the cluster " + present.get().clusterName());
         }
+        return startWorker(type, subject, caller, request);
+    }
+
+    /** Starts a worker process that executes the request, and returns the name of the task. */
+    String startWorker(String type, String subject, SecurityContext caller, Request request) throws IOException {
         var runner = tasks;
         if (runner == null) {
             throw ApiException.conflict("cannot start a task; start the bundle org.quorate.tasks on this node");

@@ -110,8 +110,18 @@ public final class JoinResource {
                             value = "password of root@pam on the member",
                             pattern = "[^\\r\\n]*",
                             rule = "one line",
-                            longest = 128)
+                            longest = 128,
+                            optional = true)
+                    @Nullable
                     String password,
+            @FormParam("token")
+                    @Field(
+                            value = "join token, in place of the password",
+                            pattern = "[!-~]+",
+                            rule = "a join token",
+                            optional = true)
+                    @Nullable
+                    String token,
             @FormParam("force") @Field(value = "join even if a check fails", optional = true) @Nullable Boolean force,
             @BeanParam Membership membership,
             @BeanParam Links links,
@@ -121,8 +131,21 @@ public final class JoinResource {
                 host,
                 membership.spec(links),
                 Optional.of(fingerprint),
-                new Credentials(Credentials.Method.PASSWORD, password),
+                credentials(password, token),
                 Boolean.TRUE.equals(force));
         return entry.begin("clusterjoin", "", caller, request);
+    }
+
+    private static Credentials credentials(@Nullable String password, @Nullable String token) {
+        if (token != null && password != null) {
+            throw ApiException.invalid("token", "cannot be combined with a password");
+        }
+        if (token != null) {
+            return new Credentials(Credentials.Method.TOKEN, token);
+        }
+        if (password == null) {
+            throw ApiException.invalid("password", "is required");
+        }
+        return new Credentials(Credentials.Method.PASSWORD, password);
     }
 }

@@ -62,7 +62,7 @@ public final class RrdDataResource {
         return rows(series.storage(node, storage, period.timeframe(), period.consolidation()));
     }
 
-    private static List<Row> rows(List<TimeSeries.Row> rows) {
+    static List<Row> rows(List<TimeSeries.Row> rows) {
         return rows.stream()
                 .map(row -> new Row(row.time(), Map.copyOf(row.values())))
                 .toList();

@@ -39,9 +39,6 @@ import org.quorate.spi.command.Required;
 public final class NodelistCommands {
     private static final String ABSENT = "";
 
-    /** Of a token: a week. */
-    private static final int MOST_MINUTES = 7 * 24 * 60;
-
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
             policy = ReferencePolicy.DYNAMIC,
@@ -208,8 +205,9 @@ public final class NodelistCommands {
                             absentValue = "60")
                     int minutes)
             throws CommandFailedException, InterruptedException {
-        if (minutes < 1 || minutes > MOST_MINUTES) {
-            throw new CommandFailedException("token: minutes: found " + minutes + ", must be 1 to " + MOST_MINUTES);
+        if (minutes < 1 || minutes > Invitations.MAX_MINUTES) {
+            throw new CommandFailedException(
+                    "token: minutes: found " + minutes + ", must be 1 to " + Invitations.MAX_MINUTES);
         }
         Invitations service = restApi.await(() -> invitations);
         try {

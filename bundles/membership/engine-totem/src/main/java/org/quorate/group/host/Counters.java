@@ -38,6 +38,7 @@ final class Counters {
         DELIVERED("messages_delivered"),
         SUBMITTED("messages_submitted"),
         ROTATIONS("token_rotations"),
+        ROTATION_NANOS("token_rotations_total_ns"),
         ROTATIONS_1("token_rotations_le_1ms"),
         ROTATIONS_5("token_rotations_le_5ms"),
         ROTATIONS_25("token_rotations_le_25ms"),
@@ -68,6 +69,7 @@ final class Counters {
     /** One rotation of the token. On the ring thread only. */
     void rotated(long nanos) {
         count(Counter.ROTATIONS);
+        set(Counter.ROTATION_NANOS, values.getPlain(Counter.ROTATION_NANOS.ordinal()) + nanos);
         for (int i = 0; i < ROTATIONS_WITHIN.length; i++) {
             if (nanos <= WITHIN_MILLIS[i] * 1_000_000L) {
                 count(ROTATIONS_WITHIN[i]);

@@ -14,6 +14,7 @@ class CountersTest {
         }
         assertThat(counters.snapshot())
                 .containsEntry("token_rotations", 5L)
+                .containsEntry("token_rotations_total_ns", 538_000_000L)
                 .containsEntry("token_rotations_le_1ms", 1L)
                 .containsEntry("token_rotations_le_5ms", 3L)
                 .containsEntry("token_rotations_le_25ms", 3L)

@@ -7,11 +7,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.node.NodeHome;
+import org.quorate.ring.ClusterRing;
 import org.quorate.status.ClusterStatus;
 import org.quorate.threads.Supervised;
 import org.quorate.timeseries.TimeSeries;
@@ -30,6 +35,14 @@ public final class Recorder implements TimeSeries {
     private final MinuteAverages averages = new MinuteAverages();
     private final ScheduledExecutorService timer =
             Supervised.executor(Thread.ofVirtual().name("quorate-timeseries").factory());
+    private final ClusterMeter cluster = new ClusterMeter();
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable ClusterRing ring;
+
     private long minute = currentMinute();
     private boolean failing;
 
@@ -58,13 +71,20 @@ public final class Recorder implements TimeSeries {
 
     private void sample() {
         averages.add(Measurement.all(status.measurements()));
+        var observed = ring;
+        if (observed != null) {
+            var state = observed.status();
+            cluster.add(state.counters(), state.links(), state.localNodeId());
+        }
         long current = currentMinute();
         if (current == minute) {
             return;
         }
         minute = current;
         try {
-            for (var measurement : averages.drain()) {
+            var measurements = averages.drain();
+            archives.write(cluster.drain(measurements), minute);
+            for (var measurement : measurements) {
                 archives.write(measurement, minute);
             }
             if (minute % PRUNE_SECONDS == 0) {
@@ -77,6 +97,11 @@ public final class Recorder implements TimeSeries {
             }
             failing = true;
         }
+    }
+
+    @Override
+    public List<Row> cluster(Timeframe timeframe, Consolidation consolidation) throws IOException {
+        return archives.read(Kind.CLUSTER, ClusterMeter.NAME, timeframe, consolidation, now());
     }
 
     @Override

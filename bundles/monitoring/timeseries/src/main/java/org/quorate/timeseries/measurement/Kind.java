@@ -18,7 +18,12 @@ public enum Kind {
             "uptime name status template time",
             "maxcpu cpu maxmem mem maxdisk disk netin netout diskread diskwrite"),
     /** Identified by {@code NODE/STORAGE}. */
-    STORAGE("(?:pve-storage-[0-9.]+|pve2-storage)/(" + Kind.NAME + "/" + Kind.NAME + ")", "time", "total used");
+    STORAGE("(?:pve-storage-[0-9.]+|pve2-storage)/(" + Kind.NAME + "/" + Kind.NAME + ")", "time", "total used"),
+    /** Computed by each node for itself, so no status key matches. */
+    CLUSTER(
+            "(?!)",
+            "time",
+            "loadavg loadmax memused memtotal rotation link0 link1 link2 link3 link4 link5 link6 link7");
 
     /** Safe as a file name. */
     static final String NAME = "[A-Za-z0-9][A-Za-z0-9_.-]{0,127}";

@@ -141,7 +141,7 @@ public final class Explainer implements QuorumExplainer {
 
     private static void check(Set<Integer> without, List<ResolvedNode> nodes) {
         for (int id : without) {
-            if (nodes.stream().noneMatch(node -> node.nodeId() == id)) {
+            if (id != Reasoning.DEVICE && nodes.stream().noneMatch(node -> node.nodeId() == id)) {
                 throw new IllegalArgumentException("unknown node " + Integer.toUnsignedString(id) + "; the nodes are "
                         + nodes.stream()
                                 .map(node -> Integer.toUnsignedString(node.nodeId()))

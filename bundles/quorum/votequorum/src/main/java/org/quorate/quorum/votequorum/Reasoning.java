@@ -82,8 +82,9 @@ record Reasoning(
                 .map(QuorumStatus.Node::nodeId)
                 .filter(node -> !without.contains(node))
                 .forEach(left::add);
-        boolean asItIs = left.size() == status.nodes().size();
-        castByDevice().ifPresent(_ -> left.add(DEVICE));
+        boolean deviceFails = castByDevice().isPresent() && without.contains(DEVICE);
+        boolean asItIs = left.size() == status.nodes().size() && !deviceFails;
+        castByDevice().filter(_ -> !deviceFails).ifPresent(_ -> left.add(DEVICE));
         boolean quorate = asItIs ? status.quorate() : survival.isQuorate(left);
         int present = survival.votes(left);
         int needed = asItIs ? status.quorum() : survival.needed(left);
@@ -175,7 +176,7 @@ record Reasoning(
                             .map(DeviceState::title)
                             .orElse("Qdevice"),
                     status.device().map(Device::votes).orElse(rules.deviceVotes()),
-                    castByDevice().isPresent(),
+                    castByDevice().isPresent() && !without.contains(DEVICE),
                     proofs));
         }
         for (var node : configuration.nodes()) {
@@ -283,15 +284,15 @@ record Reasoning(
                 && missing > 0
                 && cutOff.isEmpty()
                 && device.filter(DeviceState::elsewhere).isEmpty()) {
-            remedies.add(override(present, missing)
+            remedies.add(override(present, missing, left.contains(DEVICE))
                     + ", only if the other nodes are powered off and stay off until they can reach this partition");
         }
         return remedies;
     }
 
     /** The votes of a device are always expected, so 'pvecm expected' helps only a partition that outweighs them. */
-    private String override(int present, int missing) {
-        if (castByDevice().isPresent() || present > rules.deviceVotes()) {
+    private String override(int present, int missing, boolean deviceVotes) {
+        if (deviceVotes || present > rules.deviceVotes()) {
             return "pvecm expected " + present;
         }
         int own = status.nodes().stream()

@@ -184,6 +184,21 @@ class AdvisorTest {
     }
 
     @Test
+    void theFailureOfTheDeviceIsPredicted() throws Exception {
+        var engine = start(2, 1, DEVICE);
+        request(() ->
+                new BundleDeviceVotes(engine).say(Opinion.FOR, engine.status().ring()));
+        assertThat(explain().quorate()).isTrue();
+        var without = new Explainer(configuration, memory, devices).explain(Set.of(Reasoning.DEVICE));
+        assertThat(without.quorate()).isFalse();
+        assertThat(without.sources())
+                .filteredOn(Source::counted)
+                .extracting(Source::name)
+                .containsExactly("n1");
+        assertThat(without.remedies().getLast()).startsWith("corosync-quorumtool -v 2");
+    }
+
+    @Test
     void anIdleDeviceClientCannotWithdrawTheVoteOfAnother() throws Exception {
         var engine = start(2, 1, DEVICE);
         request(() ->
