@@ -1,8 +1,21 @@
 import type { GuestResource, NodeResource } from '../../api/resources';
-import type { Page } from '../../frame/page';
+import { auditsCluster, type Page } from '../../frame/page';
 
-export const datacenter: Page[] = [];
+const firewall = { id: 'firewall', title: 'Firewall' };
 
-export const node: Page<{ node: NodeResource }>[] = [];
+export const datacenter: Page[] = [
+  { ...firewall, group: 'Configuration', needs: auditsCluster, load: () => import('./ClusterFirewall') },
+];
 
-export const guest: Page<{ guest: GuestResource }>[] = [];
+export const node: Page<{ node: NodeResource }>[] = [
+  {
+    ...firewall,
+    group: 'System',
+    needs: ({ node }) => ['Sys.Audit', `/nodes/${node.node}`],
+    load: () => import('./NodeFirewall'),
+  },
+];
+
+export const guest: Page<{ guest: GuestResource }>[] = [
+  { ...firewall, needs: ({ guest }) => ['VM.Audit', `/vms/${guest.vmid}`], load: () => import('./GuestFirewall') },
+];

@@ -2,6 +2,7 @@ package org.quorate.filter;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.osgi.annotation.versioning.ProviderType;
 
 /** The packet filter of this node. An OSGi service, which exists while the firewall bundle runs; thread safe. */
@@ -15,6 +16,16 @@ public interface Firewall {
 
     /** Returns the invalid and ineffective lines of cluster.fw, this node's host.fw and the files of all guests. */
     List<FirewallProblem> problems() throws IOException;
+
+    /**
+     * Returns the problems that a file would have with this content, given the current cluster.fw.
+     *
+     * @param path of cluster.fw, of any node's host.fw, or of a guest's file
+     */
+    List<FirewallProblem> check(String path, String content) throws IOException;
+
+    /** Returns the traffic that each macro matches, such as {@code udp/53, tcp/53}, ordered by name. */
+    Map<String, String> macros();
 
     /**
      * Applies the current files now, even if they were reverted before.

@@ -12,4 +12,9 @@ public final class GuestPath {
     @PathParam("vmid")
     @Field(value = "guest ID", least = 100, most = 999_999_999)
     long vmid;
+
+    /** Returns the guest's ID. */
+    public long vmid() {
+        return vmid;
+    }
 }

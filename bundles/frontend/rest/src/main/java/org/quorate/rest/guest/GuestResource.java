@@ -85,7 +85,16 @@ public abstract class GuestResource {
     @Allowed(value = AUDIT, path = GUEST)
     public List<GuestReplies.Subdirectory> index(@BeanParam GuestPath guest) {
         guests.read(guest.vmid);
-        return paths(GuestType.LXC, "interfaces", "config", "migrate", "pending", "rrddata", "snapshot", "status");
+        return paths(
+                GuestType.LXC,
+                "interfaces",
+                "config",
+                "firewall",
+                "migrate",
+                "pending",
+                "rrddata",
+                "snapshot",
+                "status");
     }
 
     /** Lists the paths below {@code status}. */

@@ -17,16 +17,19 @@ import org.glassfish.jersey.InjectionManagerProvider;
 import org.glassfish.jersey.internal.inject.AbstractBinder;
 import org.glassfish.jersey.internal.inject.InjectionManager;
 import org.glassfish.jersey.process.internal.RequestScope;
+import org.glassfish.jersey.server.ContainerRequest;
 import org.glassfish.jersey.server.model.Invocable;
 import org.glassfish.jersey.server.spi.internal.ResourceMethodInvocationHandlerProvider;
 import org.glassfish.jersey.spi.ExceptionMappers;
 import org.jspecify.annotations.Nullable;
+import org.quorate.access.Caller;
 import org.quorate.containment.PluginCalls;
 import org.quorate.containment.PluginFaultException;
 import org.quorate.containment.PluginFaults;
 import org.quorate.containment.PluginOrigin;
 import org.quorate.rest.response.ApiException;
 import org.quorate.rest.response.PluginResults;
+import org.quorate.tree.Author;
 
 /**
  * Calls the resource methods of plugins with a deadline. A request that never ended would block the whole API, because the server waits
@@ -47,7 +50,7 @@ public final class GuardedInvocations implements Feature {
         var injection = InjectionManagerProvider.getInjectionManager(context);
         InvocationHandler handler =
                 (resource, method, arguments) -> PluginOrigin.of(resource).builtIn()
-                        ? method.invoke(resource, arguments)
+                        ? asCaller(injection, resource, method, arguments)
                         : invoke(injection, resource, method, arguments);
         context.register(new AbstractBinder() {
             @Override
@@ -56,6 +59,17 @@ public final class GuardedInvocations implements Feature {
             }
         });
         return true;
+    }
+
+    /** Calls a built-in route, so that the history of the cluster file system records its changes under the caller's name. */
+    private static @Nullable Object asCaller(
+            InjectionManager injection, Object resource, Method method, Object[] arguments)
+            throws ReflectiveOperationException {
+        var request = injection.getInstance(ContainerRequest.class);
+        return request.getSecurityContext().getUserPrincipal() instanceof Caller caller
+                ? ScopedValue.where(Author.CURRENT, new Author(caller.getName(), ""))
+                        .call(() -> method.invoke(resource, arguments))
+                : method.invoke(resource, arguments);
     }
 
     /** Leaves methods that return an OSGi promise to the whiteboard's own handler. */

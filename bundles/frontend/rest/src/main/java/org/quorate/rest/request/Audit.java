@@ -11,8 +11,9 @@ import org.quorate.access.Caller;
  * Reports the caller, method, path and response status of each request to the audit log. Parameters are omitted: they may contain secrets.
  *
  * @param each whether reads are logged one by one, instead of being summarized
+ * @param readOnly whether the route is {@link ReadOnly}
  */
-record Audit(AuditLog audit, boolean each) implements ContainerResponseFilter {
+record Audit(AuditLog audit, boolean each, boolean readOnly) implements ContainerResponseFilter {
     private static final String ELSEWHERE = Audit.class.getName();
 
     private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
@@ -32,7 +33,7 @@ record Audit(AuditLog audit, boolean each) implements ContainerResponseFilter {
             return;
         }
         var what = request.getMethod() + " " + request.getUriInfo().getPath();
-        if (each || !READS.contains(request.getMethod())) {
+        if (each || !(readOnly || READS.contains(request.getMethod()))) {
             audit.completed(PROGRAM, caller.getName(), what, Integer.toString(response.getStatus()));
         } else {
             audit.read(PROGRAM, caller.getName(), what + ": " + response.getStatus());

@@ -72,7 +72,7 @@ public final class Guards implements DynamicFeature, Feature {
         this.callers = callers;
         this.proxy = proxy;
         this.document = document;
-        this.audit = new Audit(auditLog, config.log_reads());
+        this.audit = new Audit(auditLog, config.log_reads(), false);
         this.invocations = new GuardedInvocations(Duration.ofSeconds(Math.max(1, config.plugin_timeout_seconds())));
     }
 
@@ -90,7 +90,7 @@ public final class Guards implements DynamicFeature, Feature {
             var declaration = Declaration.of(method);
             context.register(new Guard(declaration, callers, proxy));
             if (!method.isAnnotationPresent(Unaudited.class)) {
-                context.register(audit);
+                context.register(new Audit(audit.audit(), audit.each(), method.isAnnotationPresent(ReadOnly.class)));
             }
             document.add(resource.getResourceClass(), method, declaration);
         } catch (IllegalArgumentException e) {

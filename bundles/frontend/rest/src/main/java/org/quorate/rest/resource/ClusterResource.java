@@ -82,6 +82,8 @@ public final class ClusterResource {
                 "drbd",
                 "events",
                 "fence",
+                "files",
+                "firewall",
                 "ha",
                 "health",
                 "links",

@@ -42,7 +42,7 @@ public final class ConfigResource {
     @GET
     @Allowed("Sys.Audit")
     public List<IndexEntry> index() {
-        return IndexEntry.of("nodes", "totem", "join", "qdevice", "apiversion", "token", "leave");
+        return IndexEntry.of("nodes", "totem", "corosync", "join", "qdevice", "apiversion", "token", "leave");
     }
 
     /** Returns the version of the join API. Nodes with different versions cannot join each other. */

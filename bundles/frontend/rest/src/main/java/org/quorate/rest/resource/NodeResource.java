@@ -37,6 +37,8 @@ public final class NodeResource {
         return IndexEntry.of(
                 "disks",
                 "dns",
+                "file-history",
+                "firewall",
                 "lxc",
                 "network",
                 "qemu",

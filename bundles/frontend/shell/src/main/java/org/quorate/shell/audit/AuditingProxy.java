@@ -7,6 +7,7 @@ import org.apache.felix.gogo.runtime.CommandProxy;
 import org.apache.felix.service.command.CommandSession;
 import org.quorate.shell.result.ExitCodes;
 import org.quorate.spi.command.SessionVariables;
+import org.quorate.tree.Author;
 
 /** Runs a command and reports the call if {@link AuditPolicy} requires it. It is a {@link CommandProxy} so that {@code help} finds the target. */
 final class AuditingProxy extends CommandProxy {
@@ -61,7 +62,11 @@ final class AuditingProxy extends CommandProxy {
                 + recorded.stream().map(argument -> " " + argument).collect(Collectors.joining());
         var outcome = "failed";
         try {
-            var result = command.execute(session, arguments);
+            // The history of the cluster file system records the user of a change.
+            var result = scope.equals("tree")
+                    ? ScopedValue.where(Author.CURRENT, new Author(user, ""))
+                            .call(() -> command.execute(session, arguments))
+                    : command.execute(session, arguments);
             if (ExitCodes.of(result) != ExitCodes.FAILED) {
                 outcome = "done";
             }

@@ -1,17 +1,19 @@
 package org.quorate.health.files;
 
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
-import org.quorate.containment.PluginOrigin;
 import org.quorate.health.Finding;
 import org.quorate.spi.files.FileCheck;
+import org.quorate.spi.files.FileProblem;
 import org.quorate.tree.ClusterTree;
 
 /** Runs the registered checks after changes. Thread safe; all work is done on the executor, which must run one task at a time. */
@@ -22,7 +24,7 @@ final class FileWatcher {
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
     /** By service id, because a plugin's {@code hashCode} is plugin code. */
-    private final Map<Object, FileCheck> registered = new ConcurrentHashMap<>();
+    private final Map<Object, GuardedCheck> registered = new ConcurrentHashMap<>();
 
     /** Used only on the executor. */
     private final Map<Object, CheckedFiles> running = new HashMap<>();
@@ -36,7 +38,7 @@ final class FileWatcher {
     }
 
     void add(Object id, FileCheck check) {
-        registered.put(id, check);
+        registered.put(id, new GuardedCheck(check));
         schedule();
     }
 
@@ -47,6 +49,19 @@ final class FileWatcher {
 
     List<Finding> findings() {
         return findings;
+    }
+
+    /** Checks content on the calling thread; absent if no check covers the path. */
+    Optional<List<FileProblem>> check(String path, byte[] content) throws InterruptedException {
+        var problems = new ArrayList<FileProblem>();
+        boolean covered = false;
+        for (var check : registered.values()) {
+            if (check.covers(path)) {
+                covered = true;
+                problems.addAll(check.problems(path, content.clone()));
+            }
+        }
+        return covered ? Optional.of(problems) : Optional.empty();
     }
 
     /** Stops watching. Must be called on the executor. */
@@ -75,7 +90,7 @@ final class FileWatcher {
         try {
             for (var check : current.entrySet()) {
                 if (!running.containsKey(check.getKey())) {
-                    var files = new CheckedFiles(tree, check.getValue(), PluginOrigin.of(check.getValue()));
+                    var files = new CheckedFiles(tree, check.getValue());
                     running.put(check.getKey(), files);
                     files.open(this::schedule);
                 }

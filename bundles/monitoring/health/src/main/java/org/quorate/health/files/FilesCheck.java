@@ -3,6 +3,7 @@ package org.quorate.health.files;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -14,6 +15,8 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.quorate.health.Finding;
 import org.quorate.spi.files.FileCheck;
+import org.quorate.spi.files.FileChecks;
+import org.quorate.spi.files.FileProblem;
 import org.quorate.spi.health.HealthCheck;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
@@ -21,9 +24,9 @@ import org.quorate.tree.ClusterTree;
 /** Reports the problems that the {@link FileCheck} services find. */
 @Component(
         immediate = true,
-        service = {HealthCheck.class, FilesCheck.class},
+        service = {HealthCheck.class, FileChecks.class, FilesCheck.class},
         property = HealthCheck.NAME + "=files")
-public final class FilesCheck implements HealthCheck {
+public final class FilesCheck implements HealthCheck, FileChecks {
     /** Combines a burst of changes into one pass, and lets an editor finish writing. */
     private static final long DELAY_MILLIS = 500;
 
@@ -60,6 +63,11 @@ public final class FilesCheck implements HealthCheck {
         worker.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         worker.execute(watcher::close);
         worker.shutdown();
+    }
+
+    @Override
+    public Optional<List<FileProblem>> check(String path, byte[] content) throws InterruptedException {
+        return watcher.check(path, content);
     }
 
     @Override

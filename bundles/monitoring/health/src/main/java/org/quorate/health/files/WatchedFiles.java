@@ -128,8 +128,7 @@ final class WatchedFiles implements AutoCloseable {
     }
 
     private List<TreeEntry> children(String directory, String segment, TreeEntry.Kind kind) {
-        var pattern = Pattern.compile(
-                Arrays.stream(segment.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*")));
+        var pattern = glob(segment);
         try {
             var entries = isWildcard(segment)
                     ? tree.list(directory.isEmpty() ? 0 : tree.entry(directory).inode())
@@ -141,6 +140,12 @@ final class WatchedFiles implements AutoCloseable {
         } catch (TreeException absent) {
             return List.of(); // a watch fires when the entry appears
         }
+    }
+
+    /** Compiles a path in which an asterisk matches any characters within one segment. */
+    static Pattern glob(String path) {
+        return Pattern.compile(
+                Arrays.stream(path.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining("[^/]*")));
     }
 
     private static boolean isWildcard(String segment) {

@@ -21,6 +21,13 @@ public final class FirewallFile {
         return "nodes/" + node + "/host.fw";
     }
 
+    /** Returns whether a path is that of the cluster's, a node's or a guest's file. */
+    public static boolean isFirewall(String path) {
+        return path.equals(CLUSTER)
+                || path.matches("nodes/[^/]+/host\\.fw")
+                || guestOf(path).isPresent();
+    }
+
     /** Returns the guest to which a path belongs; empty for any other file. */
     public static Optional<Long> guestOf(String path) {
         return Optional.of(path)

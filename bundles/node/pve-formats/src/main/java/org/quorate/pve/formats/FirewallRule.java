@@ -40,6 +40,19 @@ public record FirewallRule(
         return options.getOrDefault(name, "");
     }
 
+    /** Returns the rule as a line of a file, without a line break. */
+    public String text() {
+        var text = new StringBuilder(enabled ? "" : "|").append(type.toUpperCase(Locale.ROOT));
+        text.append(' ').append(macro.isEmpty() ? action : macro + "(" + action + ")");
+        for (var name : OPTIONS) {
+            if (options.containsKey(name)) {
+                var flag = name.equals("iface") || name.equals("proto") ? name.substring(0, 1) : name;
+                text.append(" -").append(flag).append(' ').append(option(name));
+            }
+        }
+        return comment.isEmpty() ? text.toString() : text + " # " + comment;
+    }
+
     /** Parses a line without its comment, or throws an {@link IllegalArgumentException} with the problem and the remedy. */
     static FirewallRule parse(int line, String text, String comment) {
         boolean enabled = !text.startsWith("|");

@@ -2,6 +2,7 @@ package org.quorate.firewall.rules;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,14 @@ public final class Compiler {
     /** Returns the statements that delete a table, whether or not it exists. */
     public static String delete(String table) {
         return "add table " + table + "\ndelete table " + table + "\n";
+    }
+
+    /** Returns the traffic that each macro matches, ordered by name. */
+    public static Map<String, String> macros() {
+        var macros = new LinkedHashMap<String, String>();
+        TrafficParser.MACROS.forEach((name, parts) ->
+                macros.put(name, parts.replaceAll("/(?![0-9])", "").replace("+", ", ")));
+        return macros;
     }
 
     /** Compiles the rules for the node's own traffic. */

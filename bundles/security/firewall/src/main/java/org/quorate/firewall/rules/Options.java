@@ -28,7 +28,7 @@ final class Options {
         try {
             return parser.parse(option.value());
         } catch (InvalidLine e) {
-            problems.skipped(option.line(), e);
+            problems.skipped(option.line(), e.in(name));
             return fallback;
         }
     }

@@ -8,27 +8,28 @@ import org.quorate.pve.formats.FirewallDocument;
 record Problems(String file, Set<FirewallProblem> all) {
     /** Adds a skipped line. The message has the form {@code problem; remedy}. */
     void skipped(int line, String message) {
-        add(line, message, "line skipped");
+        add(line, message, "line skipped", "");
     }
 
-    private void add(int line, String message, String effect) {
+    private void add(int line, String message, String effect, String field) {
         int split = message.lastIndexOf("; ");
-        note(line, message.substring(0, split) + " (" + effect + ")", message.substring(split + 2));
+        all.add(new FirewallProblem(
+                file, line, message.substring(0, split) + " (" + effect + ")", message.substring(split + 2), field));
     }
 
     void skipped(int line, InvalidLine cause) {
-        skipped(line, String.valueOf(cause.getMessage()));
+        add(line, String.valueOf(cause.getMessage()), "line skipped", cause.field());
     }
 
     void note(int line, String problem, String remedy) {
-        all.add(new FirewallProblem(file, line, problem, remedy));
+        all.add(new FirewallProblem(file, line, problem, remedy, ""));
     }
 
     /** Parses the file, and adds its syntax errors. */
     FirewallDocument parse(String content) {
         var document = FirewallDocument.parse(content);
         document.problems().forEach(problem -> skipped(problem.line(), problem.message()));
-        document.damage().forEach(problem -> add(problem.line(), problem.message(), "file not applied"));
+        document.damage().forEach(problem -> add(problem.line(), problem.message(), "file not applied", ""));
         return document;
     }
 

@@ -49,16 +49,17 @@ record RuleReader(
 
     private List<Rule> group(FirewallRule line) throws InvalidLine {
         if (context == Context.GROUP) {
-            throw new InvalidLine("a group cannot contain a group", "copy its rules");
+            throw new InvalidLine("a group cannot contain a group", "copy its rules").in("type");
         }
         if (!Set.of("iface").containsAll(line.options().keySet())) {
-            throw new InvalidLine("GROUP takes only -i", "move the other options to the rules of the group");
+            throw new InvalidLine("GROUP takes only -i", "move the other options to the rules of the group").in("type");
         }
         var rules = groups.get(line.action().toLowerCase(Locale.ROOT));
         if (rules == null) {
             throw new InvalidLine(
-                    "unknown group " + FirewallDocument.quote(line.action()),
-                    "define it in a [group name] section of cluster.fw");
+                            "unknown group " + FirewallDocument.quote(line.action()),
+                            "define it in a [group name] section of cluster.fw")
+                    .in("action");
         }
         var device = device(line);
         return rules.stream().map(rule -> rule.on(device)).toList();
@@ -67,14 +68,17 @@ record RuleReader(
     private List<Rule> rule(FirewallRule line) throws InvalidLine {
         if (line.type().equals("forward")) {
             throw new InvalidLine(
-                    "the direction FORWARD is not supported",
-                    "filter in the guests' files, or in an nftables table of your own");
+                            "the direction FORWARD is not supported",
+                            "filter in the guests' files, or in an nftables table of your own")
+                    .in("type");
         }
-        var action = Rule.constant(Action.class, "action", line.action());
-        var log = Rule.constant(LogLevel.class, "log level", line.options().getOrDefault("log", "nolog"));
+        var action = InvalidLine.reading("action", () -> Rule.constant(Action.class, "action", line.action()));
+        var log = InvalidLine.reading(
+                "log",
+                () -> Rule.constant(LogLevel.class, "log level", line.options().getOrDefault("log", "nolog")));
         var device = device(line);
-        var source = names.resolve(line.option("source"));
-        var destination = names.resolve(line.option("dest"));
+        var source = InvalidLine.reading("source", () -> names.resolve(line.option("source")));
+        var destination = InvalidLine.reading("dest", () -> names.resolve(line.option("dest")));
         var rules = traffic.parse(line).stream()
                 .map(part -> new Rule(
                         problems.place(line.line()),
@@ -90,7 +94,8 @@ record RuleReader(
                 && !destination.ranges().isEmpty()
                 && rules.stream().allMatch(rule -> Script.versions(rule).isEmpty())) {
             throw new InvalidLine(
-                    "the rule mixes IPv4 and IPv6, so it never matches", "write one rule for each version");
+                            "the rule mixes IPv4 and IPv6, so it never matches", "write one rule for each version")
+                    .in("source");
         }
         return rules;
     }
@@ -101,12 +106,13 @@ record RuleReader(
             return name;
         }
         if (context == Context.GROUP) {
-            throw new InvalidLine("a rule of a group cannot have -i", "put -i on the GROUP line");
+            throw new InvalidLine("a rule of a group cannot have -i", "put -i on the GROUP line").in("iface");
         }
         if (!name.matches(context == Context.GUEST ? "net(0|[1-9][0-9]?)" : "\\w[\\w.-]{0,14}")) {
             throw new InvalidLine(
-                    "invalid interface " + FirewallDocument.quote(name),
-                    "use a name such as " + (context == Context.GUEST ? "net0" : "vmbr0"));
+                            "invalid interface " + FirewallDocument.quote(name),
+                            "use a name such as " + (context == Context.GUEST ? "net0" : "vmbr0"))
+                    .in("iface");
         }
         return name;
     }

@@ -1,11 +1,12 @@
 package org.quorate.firewall.rules;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.firewall.rules.Traffic.Ports;
 import org.quorate.pve.formats.FirewallDocument;
@@ -31,20 +32,20 @@ record TrafficParser(Map<String, Integer> services) {
             neighbor-solicitation=135 neighbour-solicitation=135 neighbor-advertisement=136 neighbour-advertisement=136 redirect=137""");
 
     /** Each macro has parts of the form {@code protocol/ports} or {@code protocol/type}. */
-    private static final Map<String, String> MACROS = table("""
-            bgp=tcp/179 ceph=tcp/3300,6789,6800:7300 dhcpfwd=udp/67:68 dhcpv6=udp/546:547 dns=udp/53+tcp/53 ftp=tcp/21 git=tcp/9418
-            gre=gre/ http=tcp/80 https=tcp/443 imap=tcp/143 imaps=tcp/993 ipsec=udp/500+esp/ ipsecnat=udp/500,4500+esp/ l2tp=udp/1701
-            ldap=tcp/389 ldaps=tcp/636 mail=tcp/25,465,587 mdns=udp/5353 mssql=tcp/1433 mysql=tcp/3306 ntp=udp/123
-            neighbordiscovery=icmpv6/133+icmpv6/134+icmpv6/135+icmpv6/136 openvpn=udp/1194 ospf=ospf/ ping=icmp/8+icmpv6/128
-            pmg=tcp/8006 pop3=tcp/110 pop3s=tcp/995 postgresql=tcp/5432 rdp=tcp/3389 rsync=tcp/873
-            smb=udp/135,137:139,445+tcp/135,139,445 smtp=tcp/25 smtps=tcp/465 snmp=udp/161:162+tcp/161 spiceproxy=tcp/3128
-            squid=tcp/3128 ssh=tcp/22 submission=tcp/587 svn=tcp/3690 syslog=udp/514+tcp/514 telnet=tcp/23 tftp=udp/69
-            trcrt=udp/33434:33524+icmp/8 vnc=tcp/5900:5999 web=tcp/80,443 webcache=tcp/8080 whois=tcp/43""");
+    static final Map<String, String> MACROS = table("""
+            BGP=tcp/179 Ceph=tcp/3300,6789,6800:7300 DHCPfwd=udp/67:68 DHCPv6=udp/546:547 DNS=udp/53+tcp/53 FTP=tcp/21 Git=tcp/9418
+            GRE=gre/ HTTP=tcp/80 HTTPS=tcp/443 IMAP=tcp/143 IMAPS=tcp/993 IPsec=udp/500+esp/ IPsecnat=udp/500,4500+esp/ L2TP=udp/1701
+            LDAP=tcp/389 LDAPS=tcp/636 Mail=tcp/25,465,587 MDNS=udp/5353 MSSQL=tcp/1433 MySQL=tcp/3306 NTP=udp/123
+            NeighborDiscovery=icmpv6/133+icmpv6/134+icmpv6/135+icmpv6/136 OpenVPN=udp/1194 OSPF=ospf/ Ping=icmp/8+icmpv6/128
+            PMG=tcp/8006 POP3=tcp/110 POP3S=tcp/995 PostgreSQL=tcp/5432 RDP=tcp/3389 Rsync=tcp/873
+            SMB=udp/135,137:139,445+tcp/135,139,445 SMTP=tcp/25 SMTPS=tcp/465 SNMP=udp/161:162+tcp/161 SPICEproxy=tcp/3128
+            Squid=tcp/3128 SSH=tcp/22 Submission=tcp/587 SVN=tcp/3690 Syslog=udp/514+tcp/514 Telnet=tcp/23 TFTP=udp/69
+            Trcrt=udp/33434:33524+icmp/8 VNC=tcp/5900:5999 Web=tcp/80,443 Webcache=tcp/8080 Whois=tcp/43""");
 
     private static Map<String, String> table(String text) {
-        return Stream.of(text.split("\\s+"))
-                .map(entry -> entry.split("="))
-                .collect(Collectors.toUnmodifiableMap(entry -> entry[0], entry -> entry[1]));
+        var table = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
+        Stream.of(text.split("\\s+")).map(entry -> entry.split("=")).forEach(entry -> table.put(entry[0], entry[1]));
+        return Collections.unmodifiableMap(table);
     }
 
     /** Returns the alternatives that a rule matches. */
@@ -53,15 +54,18 @@ record TrafficParser(Map<String, Integer> services) {
             return List.of(
                     parse(rule.option("proto"), rule.option("sport"), rule.option("dport"), rule.option("icmp-type")));
         }
-        var macro = MACROS.get(rule.macro().toLowerCase(Locale.ROOT));
+        var macro = MACROS.get(rule.macro());
         if (macro == null) {
             throw new InvalidLine(
-                    "unknown macro " + FirewallDocument.quote(rule.macro()),
-                    "give the protocol and ports with -p and -dport");
+                            "unknown macro " + FirewallDocument.quote(rule.macro()),
+                            "give the protocol and ports with -p and -dport")
+                    .in("macro");
         }
         if (Stream.of("proto", "dport", "icmp-type").anyMatch(rule.options()::containsKey)) {
             throw new InvalidLine(
-                    "a macro sets the protocol and ports itself", "remove the macro, or -p, -dport and -icmp-type");
+                            "a macro sets the protocol and ports itself",
+                            "remove the macro, or -p, -dport and -icmp-type")
+                    .in("macro");
         }
         var parts = new ArrayList<Traffic>();
         for (var part : macro.split("\\+", -1)) {
@@ -76,23 +80,29 @@ record TrafficParser(Map<String, Integer> services) {
         boolean icmp = protocol == Traffic.ICMP || protocol == Traffic.ICMPV6;
         // Older files give the ICMP type as -dport.
         if (icmp && sourcePorts.isEmpty() && (ports.isEmpty() || type.isEmpty())) {
-            return icmp(protocol, ports + type);
+            return InvalidLine.reading(type.isEmpty() ? "dport" : "icmp-type", () -> icmp(protocol, ports + type));
         }
         if (!icmp && !type.isEmpty()) {
-            throw new InvalidLine("-icmp-type needs an ICMP protocol", "use -p icmp or -p ipv6-icmp");
+            throw new InvalidLine("-icmp-type needs an ICMP protocol", "use -p icmp or -p ipv6-icmp").in("icmp-type");
         }
         if (!(sourcePorts + ports).isEmpty() && !WITH_PORTS.contains(protocol)) {
-            throw new InvalidLine("ports need a protocol that has them", "use -p tcp or -p udp");
+            throw new InvalidLine("ports need a protocol that has them", "use -p tcp or -p udp").in("proto");
         }
-        return new Traffic(protocol, ports(sourcePorts), ports(ports), Traffic.ANY, Traffic.ANY);
+        return new Traffic(
+                protocol,
+                InvalidLine.reading("sport", () -> ports(sourcePorts)),
+                InvalidLine.reading("dport", () -> ports(ports)),
+                Traffic.ANY,
+                Traffic.ANY);
     }
 
     private static int protocol(String name) throws InvalidLine {
         var number = PROTOCOLS.getOrDefault(name.toLowerCase(Locale.ROOT), name);
         if (!name.isEmpty() && !isNumber(number, 255)) {
             throw new InvalidLine(
-                    "unknown protocol " + FirewallDocument.quote(name),
-                    "use a name such as tcp, or a number up to 255");
+                            "unknown protocol " + FirewallDocument.quote(name),
+                            "use a name such as tcp, or a number up to 255")
+                    .in("proto");
         }
         return name.isEmpty() ? Traffic.ANY : Integer.parseInt(number);
     }

@@ -229,6 +229,16 @@ public final class FirewallService implements Firewall {
     }
 
     @Override
+    public List<FirewallProblem> check(String path, String content) throws IOException {
+        return review.of(path, content);
+    }
+
+    @Override
+    public Map<String, String> macros() {
+        return Compiler.macros();
+    }
+
+    @Override
     public void apply(boolean force) throws IOException, InterruptedException {
         lock.lockInterruptibly();
         try {

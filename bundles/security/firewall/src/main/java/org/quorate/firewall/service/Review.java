@@ -6,6 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.quorate.filter.FirewallProblem;
 import org.quorate.firewall.rules.Compiler;
+import org.quorate.pve.formats.FirewallFile;
 
 /** Finds the problems of the files, and compiles them again only after a change. Thread safe. */
 final class Review {
@@ -16,6 +17,25 @@ final class Review {
 
     Review(Sources sources) {
         this.sources = sources;
+    }
+
+    /** Returns the problems that one file would have with this content. */
+    List<FirewallProblem> of(String path, String content) throws IOException {
+        if (path.equals(FirewallFile.CLUSTER)) {
+            return new Compiler(sources.site(), content).problems();
+        }
+        var compiler = new Compiler(sources.site(), sources.text(FirewallFile.CLUSTER));
+        var guest = FirewallFile.guestOf(path);
+        if (guest.isPresent()) {
+            compiler.guests(Map.of(guest.get(), content), Map.of());
+        } else {
+            compiler.host(content);
+        }
+        return compiler.problems().stream()
+                .filter(problem -> !problem.file().equals(FirewallFile.CLUSTER))
+                .map(problem ->
+                        new FirewallProblem(path, problem.line(), problem.message(), problem.remedy(), problem.field()))
+                .toList();
     }
 
     List<FirewallProblem> all() throws IOException {

@@ -1,0 +1,4 @@
+@NullMarked
+package org.quorate.rest.files;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package org.quorate.rest.firewall;
+
+import org.jspecify.annotations.NullMarked;
