@@ -13,6 +13,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.api</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.osgi</groupId>
       <artifactId>org.osgi.service.servlet</artifactId>
       <scope>provided</scope>

@@ -5,14 +5,13 @@ import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.util.Map;
-import java.util.TreeMap;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.servlet.whiteboard.propertytypes.HttpWhiteboardServletPattern;
 
-/** Serves the directory {@code page} of this bundle. The files are read once, so a request's path never reaches a file system. */
+/** Serves the directory {@code page} of this bundle, and the panels of plugins. */
 @Component(service = Servlet.class)
 @HttpWhiteboardServletPattern("/*")
 public final class Console extends HttpServlet {
@@ -23,16 +22,8 @@ public final class Console extends HttpServlet {
 
     /** Reads the files of the bundle. */
     @Activate
-    public Console(BundleContext context) throws IOException {
-        var files = new TreeMap<String, byte[]>();
-        var entries = context.getBundle().findEntries(DIRECTORY, "*.*", true);
-        while (entries != null && entries.hasMoreElements()) {
-            var file = entries.nextElement();
-            try (var in = file.openStream()) {
-                files.put(file.getPath().substring(DIRECTORY.length()), in.readAllBytes());
-            }
-        }
-        page = new PageFiles(Map.copyOf(files));
+    public Console(BundleContext context, @Reference PluginPanels panels) throws IOException {
+        page = new PageFiles(BundleFiles.read(context.getBundle(), DIRECTORY), panels::file);
     }
 
     @Override

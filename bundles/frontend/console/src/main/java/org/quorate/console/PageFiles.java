@@ -1,13 +1,16 @@
 package org.quorate.console;
 
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
- * Selects the response to a request from the files of the built page.
+ * Selects the response to a request from the files of the built page and of the panels.
  *
  * @param files by path; empty if the build has skipped the page
+ * @param panels finds a file of a plugin's panel by its path
  */
-record PageFiles(Map<String, byte[]> files) {
+record PageFiles(Map<String, byte[]> files, Function<String, Optional<byte[]>> panels) {
     private static final String METHODS = "GET, HEAD";
     private static final String INDEX = "/index.html";
 
@@ -23,7 +26,8 @@ record PageFiles(Map<String, byte[]> files) {
                     .with("Allow", METHODS);
         }
         var name = path.equals("/") ? INDEX : path;
-        byte[] content = files.get(name);
+        boolean isPanel = name.startsWith(PanelFiles.PREFIX);
+        byte[] content = isPanel ? panels.apply(name).orElse(null) : files.get(name);
         if (content == null) {
             return Response.text(Response.NOT_FOUND, name.equals(INDEX) ? NOT_BUILT : "file not found");
         }
@@ -31,6 +35,6 @@ record PageFiles(Map<String, byte[]> files) {
             return Response.page(content);
         }
         var response = Response.file(name, content);
-        return name.startsWith(ASSETS) ? response.with("Cache-Control", "max-age=31536000, immutable") : response;
+        return isPanel || name.startsWith(ASSETS) ? response.with("Cache-Control", "max-age=31536000, immutable") : response;
     }
 }

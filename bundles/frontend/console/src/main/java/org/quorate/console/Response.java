@@ -27,6 +27,8 @@ record Response(int status, Map<String, String> headers, byte[] body) {
             "js", "text/javascript;charset=UTF-8",
             "mjs", "text/javascript;charset=UTF-8",
             "txt", "text/plain;charset=UTF-8",
+            "json", "application/json",
+            "jpg", "image/jpeg",
             "png", "image/png",
             "svg", "image/svg+xml");
 

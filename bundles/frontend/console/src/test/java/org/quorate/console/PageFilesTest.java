@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,7 +14,8 @@ class PageFilesTest {
 
     private final PageFiles page = new PageFiles(Map.of(
             "/index.html", "CSP_NONCE".getBytes(UTF_8),
-            "/assets/log-1a2b.js", "script".getBytes(UTF_8)));
+            "/assets/log-1a2b.js", "script".getBytes(UTF_8)),
+ path -> Optional.of("panel".getBytes(UTF_8)).filter(_ -> path.equals("/panels/12ab/main.js")));
 
     @Test
     void anAssetHasItsTypeAndMayBeCached() {
@@ -43,6 +45,15 @@ class PageFilesTest {
     }
 
     @Test
+    void aPanelsFileIsServedLikeAnAsset() {
+        var response = page.respond("GET", "/panels/12ab/main.js");
+        assertThat(response.body()).asString().isEqualTo("panel");
+        assertThat(response.headers())
+                .isEqualTo(page.respond("GET", "/assets/log-1a2b.js").headers());
+        assertThat(page.respond("GET", "/panels/12ab/other.js").status()).isEqualTo(Response.NOT_FOUND);
+    }
+
+    @Test
     void onlyReadsAreAllowed() {
         assertThat(page.respond("HEAD", "/").status()).isEqualTo(Response.OK);
         var refused = page.respond("POST", "/");
@@ -52,7 +63,7 @@ class PageFilesTest {
 
     @Test
     void aBuildWithoutThePageNamesTheRemedy() {
-        assertThat(new PageFiles(Map.of()).respond("GET", "/").body())
+        assertThat(new PageFiles(Map.of(), _ -> Optional.empty()).respond("GET", "/").body())
                 .asString()
                 .contains("Install Node.js");
     }

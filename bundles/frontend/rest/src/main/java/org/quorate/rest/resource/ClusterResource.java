@@ -91,6 +91,7 @@ public final class ClusterResource {
                 "metrics",
                 "nextid",
                 "options",
+                "panels",
                 "plugins",
                 "quorum",
                 "replication",
