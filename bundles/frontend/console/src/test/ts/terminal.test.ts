@@ -34,7 +34,7 @@ const bytesOf = (text: string) => new TextEncoder().encode(text);
 test('output stays bytes, and the end follows the last of them', async () => {
   const { seen, answer, methods } = open();
   await answer('GET', { data: btoa('\xe2\x82'), offset: 2 });
-  expect(await answer('GET', { data: btoa('\xac'), offset: 3, end: 'exited' })).toEqual({ offset: 2, wait: 20 });
+  expect(await answer('GET', { data: btoa('\xac'), offset: 3, end: 'exited' })).toEqual({ offset: 2, wait: 4 });
   expect(seen).toMatchObject({ bytes: [...bytesOf('€')], ends: ['exited'] });
   expect(methods()).toEqual(['DELETE']);
 });
@@ -59,7 +59,7 @@ test('an unwatched terminal holds no connection until it is shown', async () => 
   seen.watched = true;
   stream.wake();
   await vi.advanceTimersByTimeAsync(0);
-  expect(await answer('GET', { data: '', offset: 0 })).toEqual({ offset: 0, wait: 20 });
+  expect(await answer('GET', { data: '', offset: 0 })).toEqual({ offset: 0, wait: 4 });
 });
 
 test('a refusal ends the stream at once, an outage after two minutes', async () => {

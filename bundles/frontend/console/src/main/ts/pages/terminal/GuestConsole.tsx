@@ -36,8 +36,8 @@ export default function GuestConsole({ guest }: { guest: GuestResource }): VNode
       choices={choices}
     >
       <p>
-        {isVm ? 'The VM must provide a login on its serial port. ' : ''}Earlier output is not shown; press Enter after connecting to
-        get a prompt.
+        {isVm ? 'The VM must provide a login on its serial port. ' : ''}Earlier output is not shown; press Enter after connecting
+        to get a prompt.
       </p>
     </TerminalPanel>
   );

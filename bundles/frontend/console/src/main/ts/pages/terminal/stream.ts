@@ -19,7 +19,8 @@ export interface StreamHost {
   onEnd(reason: string): void;
 }
 
-const WAIT_SECONDS = 20;
+/** While a node adds the routes of a plugin, all requests wait for the running ones, so a poll must be short. */
+const WAIT_SECONDS = 4;
 const MAX_INPUT_BYTES = 32 * 1024;
 const UNWATCHED_PAUSE_MS = 10_000;
 const RETRY_MS = 2000;
@@ -79,7 +80,7 @@ export class Stream {
   }
 
   private async receive(): Promise<void> {
-    for (let offset = 0; this.open; ) {
+    for (let offset = 0; this.open;) {
       const wait = this.host.isWatched() ? WAIT_SECONDS : 0;
       const reply = await this.request<{ data: string; offset: number; end?: string }>('GET', 'output', { offset, wait });
       offset = reply.offset;

@@ -2,6 +2,9 @@ package org.quorate.rest.request;
 
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.StreamingOutput;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -39,7 +42,15 @@ public final class ApiDocument {
                 .forEach(http -> paths.computeIfAbsent(path, _ -> new ConcurrentSkipListMap<>())
                         .put(
                                 http.value().toLowerCase(Locale.ROOT),
-                                operation(http.value(), path, declaration, method.getGenericReturnType())));
+                                operation(http.value(), path, declaration, resultType(method))));
+    }
+
+    /** A route that produces events resumes its response with a stream. */
+    private static Type resultType(Method method) {
+        var produces = method.getAnnotation(Produces.class);
+        return produces != null && List.of(produces.value()).contains(MediaType.SERVER_SENT_EVENTS)
+                ? StreamingOutput.class
+                : method.getGenericReturnType();
     }
 
     private static String part(@Nullable Path path) {

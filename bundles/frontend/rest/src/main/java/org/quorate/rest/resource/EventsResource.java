@@ -6,6 +6,8 @@ import jakarta.json.JsonObject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.container.AsyncResponse;
+import jakarta.ws.rs.container.Suspended;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.StreamingOutput;
@@ -23,6 +25,7 @@ import org.quorate.access.AccessRefusedException;
 import org.quorate.access.Caller;
 import org.quorate.rest.response.ApiException;
 import org.quorate.spi.rest.Allowed;
+import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 
 /**
@@ -67,20 +70,24 @@ public final class EventsResource {
         changes.allChanged(); // wakes whoever waits
     }
 
-    /** Streams until the client disconnects, loses its account or privilege, or this node stops. */
+    /**
+     * Streams until the client disconnects, loses its account or privilege, or this node stops. The stream has its own
+     * thread: the whiteboard waits for all request threads before it adds or removes a resource, and blocks new requests meanwhile.
+     */
     @GET
     @Produces("text/event-stream")
     @Allowed(AUDIT)
-    public StreamingOutput events(@Context SecurityContext context) {
+    public void events(@Context SecurityContext context, @Suspended AsyncResponse response) {
         if (changes.clients() >= MOST_CLIENTS) {
             throw new ApiException(
                     TOO_MANY, MOST_CLIENTS + " clients are already connected to the event stream; try again later");
         }
         var caller = (Caller) context.getUserPrincipal();
-        return out -> send(out, caller);
+        StreamingOutput stream = out -> send(out, caller);
+        Thread.startVirtualThread(Supervised.logged(() -> response.resume(stream)));
     }
 
-    private void send(OutputStream out, Caller caller) throws IOException {
+    private void send(OutputStream out, Caller caller) {
         var waiting = changes.listen();
         try {
             out.write(FIRST);
@@ -96,6 +103,8 @@ public final class EventsResource {
             }
         } catch (AccessRefusedException _) {
             // the stream ends; the client learns the reason when it reconnects
+        } catch (IOException _) {
+            // the client has disconnected
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
