@@ -32,12 +32,6 @@ function shown(tab: Tab, label: string): Promise<string> {
 async function inspect(tab: Tab, name: string): Promise<void> {
   await tab.screenshot(`admin ${name}`);
   await tab.checkAccessibility();
-  if (process.env.NARROW) {
-    await tab.page.setViewportSize({ width: 400, height: 800 });
-    await tab.screenshot(`narrow ${name}`);
-    await tab.checkAccessibility();
-    await tab.page.setViewportSize({ width: 1400, height: 900 });
-  } // TEMP
 }
 
 /** After a failed test, runs the commands that remove what it may have left. */

@@ -16,12 +16,6 @@ async function undo(...commands: string[]): Promise<void> {
 async function inspect(tab: Tab, name: string): Promise<void> {
   await tab.checkAccessibility();
   await tab.screenshot(name);
-  if (process.env.NARROW) {
-    await tab.page.setViewportSize({ width: 400, height: 900 });
-    await tab.checkAccessibility();
-    await tab.screenshot(`${name} 400`);
-    await tab.page.setViewportSize({ width: 1400, height: 900 });
-  }
 }
 
 test('a resource and a rule are added, changed and removed', async () => {

@@ -29,7 +29,7 @@ test('the tree, the search and the table work by keyboard', async () => {
   expect(await page.getByRole('treeitem', { name: /^100/ }).count()).toBe(0);
 
   await page.keyboard.press('/');
-  await page.keyboard.type('count');
+  await page.keyboard.type('counter');
   await page.keyboard.press('Enter');
   await tab.sees('Virtual machine 100 (counter)', tab.main);
 

@@ -28,7 +28,9 @@ async function call(tab: Tab, method: string, path: string, form?: Record<string
   const [cookie] = await tab.page.context().cookies();
   const ticket = decodeURIComponent(cookie.value);
   const api = `${tab.url}api2/json`;
-  const login = await tab.page.request.post(`${api}/access/ticket`, { form: { username: ticket.split(':')[1], password: ticket } });
+  const login = await tab.page.request.post(`${api}/access/ticket`, {
+    form: { username: ticket.split(':')[1], password: ticket },
+  });
   const { data } = await login.json();
   const headers = { Cookie: `PVEAuthCookie=${data.ticket}`, CSRFPreventionToken: data.CSRFPreventionToken };
   const response = await tab.page.request.fetch(`${api}/${path}`, { method, form, headers });
@@ -79,7 +81,7 @@ test('both shells of n2 work through n1', async () => {
   await tab.go('node/n2/shell?kind=system');
   await resized;
   await screenOf(tab).click({ force: true });
-  await enter(tab, 'echo $$ $(stty size)');
+  await tab.page.keyboard.type('echo $$ $(stty size)\n');
   await shows(tab, new RegExp(`${pid} \\d+ [34]\\d\\b`));
   await tab.screenshot('terminal narrow');
   await tab.checkAccessibility();

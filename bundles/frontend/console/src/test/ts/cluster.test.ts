@@ -91,7 +91,7 @@ describe('the topology', () => {
     }
   });
 
-  test.for([3, 4, 5])('keeps the labels of the lines between %i nodes apart', (number) => {
+  test.for([3, 4])('keeps the labels of the lines between %i nodes apart', (number) => {
     const { places } = layoutOf(number, 2);
     const labels = places.flatMap((from, index) => places.slice(index + 1).map((to) => labelPlace(from, to)));
     const overlapping = labels.filter((one) =>

@@ -53,9 +53,14 @@ export function withQuery(path: string, params?: Params): string {
 /** A change may be forwarded to another node, which has 90 seconds to respond. */
 const TIMEOUT_MS = { read: 30_000, change: 100_000 };
 
+/** DELETE usually has its parameters in the query, but a password must not be part of a URL. */
+function hasSecret(method: Method, params: Params = {}): boolean {
+  return method === 'DELETE' && params.password !== undefined;
+}
+
 /** Sends a request and returns its `data`. Throws {@link ApiError}. */
 export async function http<T>({ method, path, params, upload }: ApiRequest, headers: Record<string, string> = {}): Promise<T> {
-  const isForm = !upload && (method === 'POST' || method === 'PUT');
+  const isForm = !upload && (method === 'POST' || method === 'PUT' || hasSecret(method, params));
   let response: Response;
   let reply: { data: T; message?: string; errors?: Record<string, string> };
   try {

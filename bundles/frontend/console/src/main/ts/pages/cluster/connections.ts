@@ -91,7 +91,7 @@ function stateOf(views: Cell[], offline: boolean): State {
 
 /** Returns a connection for each link and each pair of nodes, ordered by link. */
 export function connectionsOf({ nodes }: Matrix): Connection[] {
-  const cells = new Map(
+  const cells = new Map<string, MatrixRow['links'][number]>(
     nodes.flatMap((row) => row.links.map((cell) => [`${row.node} ${cell.node} ${cell.link}`, cell] as const)),
   );
   const connection = (link: number, a: MatrixRow, b: MatrixRow): Connection => {

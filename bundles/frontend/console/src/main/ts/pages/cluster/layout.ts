@@ -17,7 +17,7 @@ export interface Layout {
   dense: boolean;
 }
 
-const MAX_LABELED_NODES = 5;
+const MAX_LABELED_NODES = 4;
 const MAX_NAME_LENGTH = 14;
 
 function sparsePlace(turn: number): Place {

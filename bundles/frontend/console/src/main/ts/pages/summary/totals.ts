@@ -1,6 +1,6 @@
 /** Counts the resources of the datacenter. */
 
-import { isGuest, type Resource } from '../../api/resources';
+import { isGuest, type Resource, type StorageResource } from '../../api/resources';
 
 export interface Totals {
   nodes: { all: number; online: number };
@@ -14,12 +14,12 @@ export function totalsOf(resources: Resource[]): Totals {
   const online = new Set(nodes.filter(({ status }) => status === 'online').map(({ node }) => node));
   const guests = resources.filter(isGuest).filter(({ template }) => !template);
   const inState = (state: string) => guests.filter(({ status }) => status === state).length;
-  const storages = Object.values(
-    Object.groupBy(
-      resources.filter((one) => one.type === 'storage'),
-      ({ shared, storage, id }) => (shared ? `shared ${storage}` : id),
-    ),
-  ).map((views = []) => views.filter(({ node }) => online.has(node)));
+  const byStorage = new Map<string, StorageResource[]>();
+  for (const view of resources.filter((one) => one.type === 'storage')) {
+    const key = view.shared ? `shared ${view.storage}` : view.id;
+    byStorage.set(key, [...(byStorage.get(key) ?? []), view]);
+  }
+  const storages = [...byStorage.values()].map((views) => views.filter(({ node }) => online.has(node)));
   const measured = storages.map((views) => views.find(({ status }) => status === 'available'));
   return {
     nodes: { all: nodes.length, online: online.size },

@@ -32,8 +32,8 @@ final class BundleFiles {
                 files.put(entry.getPath().substring(directory.length()), content);
             }
             if (remaining < 0 || files.size() > MAX_FILES) {
-                throw new IOException("the directory " + directory + " exceeds the limit of " + MAX_FILES
-                        + " files or " + MAX_MEBIBYTES + " MiB");
+                throw new IOException("the directory " + directory + " exceeds the limit of " + MAX_FILES + " files or "
+                        + MAX_MEBIBYTES + " MiB");
             }
         }
         return files;

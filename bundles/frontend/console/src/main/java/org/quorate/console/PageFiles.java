@@ -35,6 +35,8 @@ record PageFiles(Map<String, byte[]> files, Function<String, Optional<byte[]>> p
             return Response.page(content);
         }
         var response = Response.file(name, content);
-        return isPanel || name.startsWith(ASSETS) ? response.with("Cache-Control", "max-age=31536000, immutable") : response;
+        return isPanel || name.startsWith(ASSETS)
+                ? response.with("Cache-Control", "max-age=31536000, immutable")
+                : response;
     }
 }

@@ -12,10 +12,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PageFilesTest {
     private static final String POLICY = "Content-Security-Policy";
 
-    private final PageFiles page = new PageFiles(Map.of(
-            "/index.html", "CSP_NONCE".getBytes(UTF_8),
-            "/assets/log-1a2b.js", "script".getBytes(UTF_8)),
- path -> Optional.of("panel".getBytes(UTF_8)).filter(_ -> path.equals("/panels/12ab/main.js")));
+    private final PageFiles page = new PageFiles(
+            Map.of(
+                    "/index.html", "CSP_NONCE".getBytes(UTF_8),
+                    "/assets/log-1a2b.js", "script".getBytes(UTF_8)),
+            path -> Optional.of("panel".getBytes(UTF_8)).filter(_ -> path.equals("/panels/12ab/main.js")));
 
     @Test
     void anAssetHasItsTypeAndMayBeCached() {
@@ -63,7 +64,9 @@ class PageFilesTest {
 
     @Test
     void aBuildWithoutThePageNamesTheRemedy() {
-        assertThat(new PageFiles(Map.of(), _ -> Optional.empty()).respond("GET", "/").body())
+        assertThat(new PageFiles(Map.of(), _ -> Optional.empty())
+                        .respond("GET", "/")
+                        .body())
                 .asString()
                 .contains("Install Node.js");
     }

@@ -93,6 +93,7 @@ public final class ClusterResource {
                 "options",
                 "panels",
                 "plugins",
+                "quorate",
                 "quorum",
                 "replication",
                 "resources",

@@ -50,6 +50,7 @@ public final class NodeResource {
                 "storage",
                 "subscription",
                 "tasks",
+                "terminals",
                 "time",
                 "version");
     }
