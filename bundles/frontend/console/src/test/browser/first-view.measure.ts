@@ -1,4 +1,4 @@
-/** Measures the time to the first view of a large cluster; see docs/performance.md. */
+/** Measures the time to the first view of a large cluster. Run it with "npm run measure". */
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

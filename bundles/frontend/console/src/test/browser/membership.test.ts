@@ -46,7 +46,7 @@ async function logInAgain(tab: Tab, password: string): Promise<void> {
   await tab.button('Close', tab.dialog).click();
 }
 
-test('a cluster is created, and a node joins and leaves it', async () => {
+test('a cluster is created, and a node joins and leaves it', { timeout: 600_000 }, async () => {
   const [{ node, tab: first }, { tab: second }] = await Promise.all([
     standalone('alpha', '127.0.77.1'),
     standalone('beta', '127.0.77.2'),

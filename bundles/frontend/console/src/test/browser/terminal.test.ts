@@ -90,9 +90,9 @@ test('both shells of n2 work through n1', async () => {
   await expect.poll(() => isRunning(pid)).toBe(false);
 
   await tab.main.getByLabel('Shell type').selectOption('shell');
-  await shows(tab, /Total votes/);
+  await shows(tab, /quorate@n2>/);
   await screenOf(tab).click({ force: true });
-  await enter(tab, 'exit');
+  await tab.page.keyboard.type('exit\n');
   await tab.sees('The session has ended: the shell has exited.');
 
   const log = async () => JSON.stringify((await call(tab, 'GET', 'cluster/log?max=50')).data);

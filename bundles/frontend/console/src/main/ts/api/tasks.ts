@@ -26,6 +26,16 @@ const ACTIONS: Record<string, string> = {
   igrate: 'Migrate',
 };
 
+const NAMES: Record<string, string> = {
+  clustercreate: 'Create the cluster',
+  clusterjoin: 'Join a cluster',
+  clusterleave: 'Leave the cluster',
+  clusterleavecheck: 'Check before leaving',
+  plugininstall: 'Install a plugin',
+  pluginrollback: 'Roll back a plugin',
+  pluginremove: 'Remove a plugin',
+};
+
 export function isUpid(value: unknown): value is string {
   return typeof value === 'string' && value.startsWith('UPID:');
 }
@@ -36,6 +46,9 @@ export function nodeOfTask(upid: string): string {
 
 /** Names what a task does, such as "Migrate VM 100". */
 export function describeTask({ type, id }: Pick<Task, 'type' | 'id'>): string {
+  if (Object.hasOwn(NAMES, type)) {
+    return id ? `${NAMES[type]} (${id})` : NAMES[type]!;
+  }
   const [, program, action = ''] = /^(qm|vz|ha)(.+)$/.exec(type) ?? [];
   const kind = { qm: 'VM', vz: 'container', ha: 'HA resource' }[program ?? ''];
   return (Object.hasOwn(ACTIONS, action) ? `${ACTIONS[action]} ${kind} ${id ?? ''}` : `${type} ${id ?? ''}`).trim();

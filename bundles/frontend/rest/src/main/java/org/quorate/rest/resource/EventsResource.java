@@ -25,7 +25,6 @@ import org.quorate.access.AccessRefusedException;
 import org.quorate.access.Caller;
 import org.quorate.rest.response.ApiException;
 import org.quorate.spi.rest.Allowed;
-import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 
 /**
@@ -37,6 +36,7 @@ import org.quorate.tree.ClusterTree;
 @JakartarsResource
 @Path("cluster/events")
 public final class EventsResource {
+    private static final System.Logger LOG = System.getLogger(EventsResource.class.getName());
     private static final String AUDIT = "Sys.Audit";
     private static final Pattern PRIVATE = Pattern.compile("((?:nodes/[^/]+/)?priv)/");
     private static final int MOST_CLIENTS = 200;
@@ -84,7 +84,16 @@ public final class EventsResource {
         }
         var caller = (Caller) context.getUserPrincipal();
         StreamingOutput stream = out -> send(out, caller);
-        Thread.startVirtualThread(Supervised.logged(() -> response.resume(stream)));
+        Thread.startVirtualThread(() -> resume(response, stream));
+    }
+
+    private static void resume(AsyncResponse response, StreamingOutput stream) {
+        try {
+            response.resume(stream);
+        } catch (RuntimeException e) {
+            // Jersey cannot clean up after a stream that has outlived its application.
+            LOG.log(System.Logger.Level.DEBUG, "an event stream has ended", e);
+        }
     }
 
     private void send(OutputStream out, Caller caller) {
