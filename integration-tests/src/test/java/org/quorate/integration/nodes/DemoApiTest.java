@@ -95,6 +95,9 @@ class DemoApiTest {
             var questions = new ApiQuestions(api.call("GET", "openapi", "").body(), 1);
             for (int i = 0; i < REQUESTS; i++) {
                 var question = questions.next();
+                if (question.path().startsWith("cluster/config/leave")) {
+                    continue; // the node would leave, and stop answering
+                }
                 var answer = assertDoesNotThrow(
                         () -> api.call(question.method(), question.path(), question.body()), question::toString);
                 assertThat(answer.statusCode())

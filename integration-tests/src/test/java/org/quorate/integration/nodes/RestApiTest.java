@@ -139,9 +139,6 @@ class RestApiTest {
                         .contains("\"exitstatus\":\"OK\""));
         expect(200, "Cluster rest has one node", api.call("GET", "nodes/n1/tasks/" + name + "/log", ""));
         expect(200, name, api.call("GET", "cluster/tasks", ""));
-        expect(200, "cannot remove itself", api.call("GET", "cluster/config/nodes/n1/impact", ""));
-        expect(404, "does not exist", api.call("GET", "cluster/config/nodes/n9/impact", ""));
-        expect(400, "no QDevice", api.call("GET", "cluster/quorum/explain?without-device=1", ""));
         assertThat(shell("task:list")).contains(name, " OK");
         assertThat(shell("json (task:list)")).contains("\"upid\":\"" + name, "\"status\":\"OK\"");
         assertThat(shell("task:log " + name))
@@ -185,6 +182,9 @@ class RestApiTest {
                         "login refused; rhost=127.",
                         "logged in; rhost=127.",
                         " user=root@pam msg=authentication failure");
+        expect(200, "cannot remove itself", api.call("GET", "cluster/config/nodes/n1/impact", ""));
+        expect(404, "does not exist", api.call("GET", "cluster/config/nodes/n9/impact", ""));
+        expect(400, "no QDevice", api.call("GET", "cluster/quorum/explain?without-device=1", ""));
         assertThat(shell("pvecm:apiver")).isEqualTo("1");
         assertThat(program.run("pvecm", "--home", home(1), "qdevice", "setup", "10.0.0.9;x")
                         .output())
