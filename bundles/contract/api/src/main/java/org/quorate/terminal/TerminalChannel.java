@@ -10,7 +10,7 @@ import org.osgi.annotation.versioning.ConsumerType;
  */
 @ConsumerType
 public interface TerminalChannel extends Closeable {
-    /** The terminal type that the programs are told, as in {@code TERM}. */
+    /** The terminal type that programs receive in {@code TERM}. */
     String TERM = "xterm-256color";
 
     /** Waits for output. Returns no bytes at its end. A character may be split between two results. */

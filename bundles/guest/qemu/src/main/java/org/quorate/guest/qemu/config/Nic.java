@@ -8,7 +8,7 @@ import java.util.Optional;
  * A bridged network interface.
  *
  * @param tag the VLAN; 0 for none
- * @param mtu the MTU that the guest is told; 0 for none, 1 for that of the bridge
+ * @param mtu the MTU that is advertised to the guest; 0 for none, 1 for that of the bridge
  */
 public record Nic(
         int index,
