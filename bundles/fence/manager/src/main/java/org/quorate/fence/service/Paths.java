@@ -27,6 +27,7 @@ final class Paths {
 
     private long checkedVersion = FenceFile.MISSING;
     private List<String> checkedNodes = List.of();
+    private List<String> members = List.of();
     private long checkedNanos;
 
     Paths(Devices devices, KnownNames names, Supplier<List<FenceProof>> proofs, BiConsumer<Level, String> listener) {
@@ -108,25 +109,47 @@ final class Paths {
         }
     }
 
-    /** Probes all devices after a change of the file or the node list, and after the interval. Called by one thread. */
+    /**
+     * Probes all devices after a change of the file or the node list, and after the interval. Otherwise probes the nodes that have
+     * rejoined, whose devices may still be listed as off. Called by one thread.
+     */
     void checkIfDue(long intervalNanos) {
         long version = file.version();
         long now = System.nanoTime();
         var nodes = names.all();
-        if (version == checkedVersion
-                && nodes.equals(checkedNodes)
-                && (version == FenceFile.MISSING || now - checkedNanos < intervalNanos)) {
-            return;
-        }
-        checkedVersion = version;
-        checkedNodes = nodes;
-        checkedNanos = now;
+        var before = members;
+        members = nodes.stream().filter(devices.member()).toList();
+        boolean due = version != checkedVersion
+                || (version != FenceFile.MISSING
+                        && (!nodes.equals(checkedNodes) || now - checkedNanos >= intervalNanos));
         try {
-            check(Set.of());
+            if (due) {
+                checkedVersion = version;
+                checkedNodes = nodes;
+                checkedNanos = now;
+                check(Set.of());
+            } else {
+                for (var node : members) {
+                    if (!before.contains(node) && isListedAsOff(node)) {
+                        check(Set.of(node));
+                    }
+                }
+            }
         } catch (FenceRefusedException e) {
             listener.accept(Level.ERROR, String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // the service goes
+            Thread.currentThread().interrupt(); // the service is stopping
+        }
+    }
+
+    private boolean isListedAsOff(String node) {
+        try {
+            return all().stream()
+                    .filter(path -> path.node().equals(node))
+                    .flatMap(path -> path.look().stream())
+                    .anyMatch(look -> look.power() == Power.OFF);
+        } catch (FenceRefusedException _) {
+            return false; // reported when the file changed
         }
     }
 }

@@ -34,6 +34,21 @@ class PathsTest {
     }
 
     @Test
+    void aNodeThatWasOffIsProbedOnceWhenItRejoins() throws Exception {
+        node.write(FenceFile.PATH, "device pdu pdu\nconnect pdu node=n2 plug=2\n");
+        pdu.power.put("2", false);
+        paths.checkIfDue(Long.MAX_VALUE);
+        assertThat(first().power()).isEqualTo(Power.OFF);
+
+        pdu.power.put("2", true);
+        node.members.add("n2");
+        paths.checkIfDue(Long.MAX_VALUE);
+        paths.checkIfDue(Long.MAX_VALUE);
+        assertThat(first().power()).isEqualTo(Power.ON);
+        assertThat(node.calls).hasSize(2);
+    }
+
+    @Test
     void aConnectionToARemovedNodeIsAProblemWithoutAProbe() throws Exception {
         node.write(FenceFile.PATH, "device pdu pdu\nconnect pdu node=n4 plug=4\n");
         assertThat(first().problem()).startsWith("unknown node n4").contains("remove line 2 of ha/fence.cfg");
