@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { useQuery } from '../../api/query';
 import { denial, ROOT_EQUIVALENT } from '../../api/rights';
 import { parameter } from '../../frame/router';
-import { Loaded } from '../../ui/Layout';
+import { Failure } from '../../ui/Layout';
 import { Devices } from './Devices';
 import { History, LimitSection, type Limit } from './History';
 import { Nodes } from './Nodes';
@@ -19,9 +19,10 @@ export default function FencingPage(): VNode {
   return (
     <>
       <Messages tone="bad" messages={limit.data?.refusal ? [`Fencing is suspended: ${limit.data.refusal}`] : []} />
-      <Nodes />
+      {pending.error?.status ? <Failure error={pending.error} /> : null}
+      {pending.data?.staged ? <Pending change={pending.data} /> : null}
+      {!editsText && <Nodes />}
       {editsText ? <TextEditor change={pending.data} /> : <Devices staged={Boolean(pending.data?.staged)} />}
-      <Loaded query={pending}>{(change) => (change.staged ? <Pending change={change} /> : null)}</Loaded>
       <History />
       <LimitSection query={limit} />
     </>

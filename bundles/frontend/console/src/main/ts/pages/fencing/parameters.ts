@@ -1,6 +1,7 @@
 /** Builds the form for the parameters of a device or a connection from its agent's description. */
 
 import type { Field, Values } from '../../ui/fields';
+import { sentence } from '../../ui/format';
 import type { Line } from './fence';
 
 export interface Parameter {
@@ -91,7 +92,7 @@ export function parameterFields(agents: Agent[], line: Line, place: Place, inher
       type: secret || stored ? 'password' : 'text',
       placeholder: inherited.options[name] ?? parameter.default,
       help: [
-        description.replace(/\.?$/, description && '.'),
+        sentence(description.charAt(0).toUpperCase() + description.slice(1)),
         stored ? 'Leave empty to keep the stored value.' : required && !secret ? `Required here or ${elsewhere}.` : '',
       ]
         .join(' ')

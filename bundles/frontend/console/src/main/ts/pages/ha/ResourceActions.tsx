@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { command } from '../../api/commands';
+import { command, pvesh } from '../../api/commands';
 import { route, type ApiRequest, type Params } from '../../api/http';
 import { useQuery } from '../../api/query';
 import { isGuest, nameOf, useResources } from '../../api/resources';
@@ -141,6 +141,11 @@ export function AddResource({ services }: { services: Service[] }): VNode {
       fields={fields}
       initial={{ kind: GUEST, ...RESOURCE_DEFAULTS }}
       request={request}
+      cli={(values) =>
+        values.sid === undefined
+          ? pvesh(request(values))
+          : command(['ha-manager', 'add', values.sid || 'SID'], withoutDefaults(ownValues(values), RESOURCE_DEFAULTS))
+      }
     />
   );
 }

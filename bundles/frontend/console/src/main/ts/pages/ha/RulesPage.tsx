@@ -120,7 +120,7 @@ const KINDS: Kind[] = [
 
 function State({ errors, disable }: Entry): VNode {
   if (errors) {
-    return <Status tone="bad">invalid</Status>;
+    return <Status tone="bad">has errors</Status>;
   }
   return disable ? <Status tone="quiet">disabled</Status> : <Status tone="good">active</Status>;
 }
