@@ -48,11 +48,9 @@ final class HiddenInput extends InputStream {
 
     private byte[] readLine() throws IOException {
         var bytes = new ByteArrayOutputStream();
+        var input = new CommandInput(terminal.input());
         while (true) {
-            // An interrupted command must not take input from the next prompt.
-            int key = Thread.currentThread().isInterrupted()
-                    ? -1
-                    : terminal.input().read();
+            int key = input.read();
             switch (key) {
                 case '\n', '\r' -> {
                     bytes.write('\n');

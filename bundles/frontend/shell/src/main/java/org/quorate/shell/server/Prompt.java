@@ -148,7 +148,7 @@ final class Prompt {
         var job = Job.Utils.current();
         return job != null && SecretInput.isReadBy(job.command())
                 ? new HiddenInput(terminal, SecretInput.prompt(job.command()))
-                : terminal.input();
+                : new CommandInput(terminal.input());
     }
 
     /** A job that is cancelled before its thread starts never ends; it is suspended to release the prompt. */

@@ -39,7 +39,8 @@ final class PromptSession {
 
     int run(Hello hello) throws IOException {
         try (var terminal = new ClientTerminal(hello.term(), channel);
-                var session = sessions.open(hello, terminal.input(), terminal.output(), terminal.output())) {
+                var session = sessions.open(
+                        hello, new CommandInput(terminal.input()), terminal.output(), terminal.output())) {
             resize(terminal, hello.columns(), hello.rows());
             var prompt = new Prompt(session, terminal, home, node);
             Thread.ofVirtual().name("shell-input").start(() -> pump(terminal, prompt, session));
