@@ -47,7 +47,8 @@ final class Paths {
                 for (var step : levels.get(level).steps()) {
                     var look = unknownNode(node, step)
                             .or(() -> probes.last(node, step.device())
-                                    .map(probe -> afterActions(probe, node, step, actions)));
+                                    .map(probe -> afterActions(probe, node, step, actions))
+                                    .filter(last -> !isContradicted(last, node, actions)));
                     paths.add(new FencePath(node, level + 1, step.device(), step.agent(), look));
                 }
             }
@@ -79,6 +80,15 @@ final class Paths {
                 .findFirst()
                 .map(proof -> new Look(proof.time(), proof.action() == FenceAction.ON ? Power.ON : Power.OFF, ""))
                 .orElse(probe);
+    }
+
+    /** Returns whether an operator has confirmed that the node is off since a device reported it as on. */
+    private static boolean isContradicted(Look look, String node, List<FenceProof> actions) {
+        return look.power() == Power.ON
+                && actions.stream()
+                        .anyMatch(proof -> proof.node().equals(node)
+                                && proof.evidence() == FenceEvidence.OPERATOR
+                                && proof.time().isAfter(look.time()));
     }
 
     /** Of these nodes, or of all if none is named. */
@@ -146,8 +156,8 @@ final class Paths {
         try {
             return all().stream()
                     .filter(path -> path.node().equals(node))
-                    .flatMap(path -> path.look().stream())
-                    .anyMatch(look -> look.power() == Power.OFF);
+                    .anyMatch(path ->
+                            path.look().map(look -> look.power() == Power.OFF).orElse(true));
         } catch (FenceRefusedException _) {
             return false; // reported when the file changed
         }

@@ -34,6 +34,17 @@ class PathsTest {
     }
 
     @Test
+    void aConfirmationByAnOperatorHidesAnEarlierReportOfPower() throws Exception {
+        node.write(FenceFile.PATH, "device pdu pdu\nconnect pdu node=n2 plug=2\n");
+        pdu.power.put("2", true);
+        paths.check(Set.of());
+        var time = first().time().plusSeconds(1);
+        proofs.add(new FenceProof(
+                "n2", FenceAction.OFF, FenceEvidence.OPERATOR, List.of(), "n3", "root@pam", 1, time, Duration.ZERO));
+        assertThat(paths.all().getFirst().look()).isEmpty();
+    }
+
+    @Test
     void aNodeThatWasOffIsProbedOnceWhenItRejoins() throws Exception {
         node.write(FenceFile.PATH, "device pdu pdu\nconnect pdu node=n2 plug=2\n");
         pdu.power.put("2", false);
