@@ -70,7 +70,7 @@ public final class Validation {
         if (error.isPresent() && !Boolean.TRUE.equals(force)) {
             throw ApiException.invalid(
                     "force",
-                    "is required, because the content has an error: " + path
+                    "set this option to save although the content has an error: " + path
                             + error.get().line().map(line -> ":" + line).orElse("") + ": "
                             + error.get().message());
         }

@@ -8,13 +8,16 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.servlet.whiteboard.Preprocessor;
 
 /**
- * Replies with status 503 to API requests until the routes are ready. Status 404 would tell clients such as Terraform that an object
+ * Replies with status 503 to API requests until the routes are ready, and while the node stops. Status 404 would tell clients such as Terraform that an object
  * was deleted. The reply is not JSON, which tells {@code pvesh} that the API has not seen the request and that it can be repeated.
  */
 @Component(service = Preprocessor.class, immediate = true)
@@ -22,12 +25,21 @@ public final class StartupGate implements Preprocessor {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL)
     private volatile @Nullable EndpointActivator routes;
 
+    private final Bundle framework;
+
+    /** Creates the gate of this node. */
+    @Activate
+    public StartupGate(BundleContext context) {
+        framework = context.getBundle(0);
+    }
+
     @Override
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         var current = routes;
+        boolean stopping = framework.getState() == Bundle.STOPPING;
         if (!((HttpServletRequest) request).getRequestURI().startsWith("/api2/")
-                || (current != null && current.isReady())) {
+                || (!stopping && current != null && current.isReady())) {
             chain.doFilter(request, response);
             return;
         }
@@ -36,6 +48,6 @@ public final class StartupGate implements Preprocessor {
         reply.setHeader("Retry-After", "1");
         reply.setHeader("Cache-Control", "no-store");
         reply.setContentType("text/plain;charset=UTF-8");
-        reply.getWriter().write("the API is starting; send the request again\n");
+        reply.getWriter().write("the API is " + (stopping ? "stopping" : "starting") + "; send the request again\n");
     }
 }

@@ -34,7 +34,7 @@ import org.quorate.spi.rest.Field;
 @JakartarsResource
 @Path("nodes/{node}/terminals")
 public final class TerminalsResource {
-    private static final int MAX_WAIT_SECONDS = 20;
+    private static final int MAX_WAIT_SECONDS = 5;
     private static final Duration INPUT_WAIT = Duration.ofSeconds(5);
 
     /** 48 KiB in base64. */
