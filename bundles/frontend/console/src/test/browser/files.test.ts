@@ -58,6 +58,7 @@ test('a file is validated, combined with a concurrent change, saved and rolled b
   await tab.sees(/the content has an error: firewall\/999.fw:6/, tab.dialog);
   await tab.button('Cancel', tab.dialog).click();
   await type(tab, 'Shift+Home', 'IN SSH(ACCEPT) # <b>ü</b>');
+  await editor(tab).press('Enter');
   await tab.sees('No problems found');
 
   await tab.go('datacenter/files?path=corosync.conf');
@@ -70,7 +71,7 @@ test('a file is validated, combined with a concurrent change, saved and rolled b
   await tab.button('Combine both changes').click();
   await tab.perform(tab.button('Save'));
   await tab.main.getByText('Unsaved changes').waitFor({ state: 'detached' });
-  expect(await read(path)).toBe(`${theirs}IN SSH(ACCEPT) # <b>ü</b>`);
+  expect(await read(path)).toBe(`${theirs}IN SSH(ACCEPT) # <b>ü</b>\r\n`);
 
   const history = tab.main.getByRole('table', { name: 'History' });
   await expect.poll(() => history.getByRole('row').nth(1).innerText()).toMatch(/root@pam on n1\s+Changed/);

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { grants } from '../../main/ts/api/rights';
+import { decode, encode, encodingOf } from '../../main/ts/ui/encoding';
 import { describeTask, progressOf } from '../../main/ts/api/tasks';
 import { applicable, changes, validate } from '../../main/ts/ui/fields';
 import { bytes, duration } from '../../main/ts/ui/format';
@@ -33,10 +34,21 @@ test('tasks have a description and a progress', () => {
   expect(describeTask({ type: 'startall' })).toBe('startall');
   expect(progressOf(['memory: sent 9.0 MiB, 8.0 MiB of 32.0 MiB remain'])).toBe(75);
   expect(progressOf(['local:vm-100-disk-0: sent 3.0 MiB (40% of the volume)'])).toBe(40);
+  expect(progressOf(['n2: updating (2 of 4)'])).toBe(25);
   expect(progressOf(['starting'])).toBeUndefined();
 });
 
 test('sizes and durations use the largest units', () => {
   expect([0, 1023, 1536, 2 ** 30].map(bytes)).toEqual(['0 B', '1023 B', '1.5 KiB', '1 GiB']);
   expect([0, 61, 3600, 90_061].map(duration)).toEqual(['0 s', '1 min 1 s', '1 h', '1 d 1 h']);
+});
+
+test.each([
+  ['\uFEFFone\r\ntwo', '\uFEFFXone\r\ntwo\r\n'],
+  ['one\r\ntwo\n', 'Xone\r\ntwo\n\n'],
+  ['', 'X\n'],
+])('typing keeps the encoding of %j', (text, edited) => {
+  const encoding = encodingOf(text);
+  expect(encode(decode(text, encoding), encoding)).toBe(text);
+  expect(encode(`X${decode(text, encoding)}\n`, encoding)).toBe(edited);
 });

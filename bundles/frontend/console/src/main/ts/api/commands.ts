@@ -18,9 +18,10 @@ export function command(words: (string | number)[], options?: Params): string {
   return [...words, ...flags].map(quote).join(' ');
 }
 
-/** Formats a command of the node's shell. Gogo's single quotes have no escape, so a quote inside is written as `"'"`. */
+/** Formats a command of the node's shell. Gogo's single quotes have no escape, so a text with one gets double quotes. */
 export function shellCommand(...words: (string | number)[]): string {
-  const gogo = (text: string) => (/^[\w@+:,./-][\w@+=:,./-]*$/.test(text) ? text : `'${text.replaceAll("'", `'"'"'`)}'`);
+  const quoted = (text: string) => (text.includes("'") ? `"${text.replace(/["$\\]/g, '\\$&')}"` : `'${text}'`);
+  const gogo = (text: string) => (/^[\w@+:,./-][\w@+=:,./-]*$/.test(text) ? text : quoted(text));
   return `quorate shell -c ${quote(words.map((word) => gogo(String(word))).join(' '))}`;
 }
 

@@ -68,6 +68,7 @@ export async function http<T>({ method, path, params, upload }: ApiRequest, head
       method,
       headers: upload ? { ...headers, 'Content-Type': 'application/octet-stream' } : headers,
       body: isForm ? new URLSearchParams(entriesOf(params)) : upload,
+      keepalive: method === 'DELETE', // a closing tab ends its terminals
       signal: AbortSignal.timeout(method === 'GET' ? TIMEOUT_MS.read : TIMEOUT_MS.change),
     });
   } catch {
@@ -77,7 +78,8 @@ export async function http<T>({ method, path, params, upload }: ApiRequest, head
   try {
     reply = (await response.json()) as typeof reply;
   } catch {
-    const problem = response.status === 503 ? 'The API is starting; try again.' : `Unexpected response: HTTP ${response.status}.`;
+    const problem =
+      response.status === 503 ? 'The API is starting or stopping; try again.' : `Unexpected response: HTTP ${response.status}.`;
     throw new ApiError(response.status, problem);
   }
   if (!response.ok) {

@@ -58,6 +58,10 @@ export function describeTask({ type, id }: Pick<Task, 'type' | 'id'>): string {
 export function progressOf(lines: string[]): number | undefined {
   const last = lines.at(-1) ?? '';
   const memory = /([\d.]+) MiB of ([\d.]+) MiB remain/.exec(last);
+  const step = /\((\d+) of (\d+)\)$/.exec(last);
+  if (step) {
+    return (100 * (Number(step[1]) - 1)) / Number(step[2]);
+  }
   const percent = memory ? 100 * (1 - Number(memory[1]) / Number(memory[2])) : Number(/([\d.]+) ?%/.exec(last)?.[1]);
   return Number.isFinite(percent) ? Math.max(0, Math.min(100, percent)) : undefined;
 }

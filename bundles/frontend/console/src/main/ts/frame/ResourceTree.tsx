@@ -124,7 +124,7 @@ export function ResourceTree({ onSelect }: { onSelect: () => void }): VNode {
                   <Icon name={icon} />
                 </span>
                 <span class="label">{label}</span>
-                {status && toneOf(status) !== 'good' && <small class={toneOf(status)}>{status}</small>}
+                {status && toneOf(status) !== 'good' && <small class={toneOf(status)}> {status}</small>}
               </div>
             );
           })}

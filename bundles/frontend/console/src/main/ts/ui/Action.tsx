@@ -18,7 +18,7 @@ import { applicable, validate, type Field, type Values } from './fields';
 export interface ActionProps<T> {
   /** The text of the button. */
   label: string;
-  /** The dialog's title, which names the object. It also identifies the draft of the form. Default: the label. */
+  /** The dialog's title, which names the object. With the page, it identifies the draft of the form. Default: the label. */
   title?: string;
   /** The text of the button that confirms. Default: the label. */
   confirm?: string;
@@ -42,10 +42,17 @@ export interface ActionProps<T> {
   children?: ComponentChildren | ((values: Values) => ComponentChildren);
 }
 
+/** Whether the messages beside the fields say everything. */
+function isAtFields({ errors }: ApiError, fields: Field[]): boolean {
+  const names = Object.keys(errors);
+  return names.length > 0 && names.every((name) => fields.some((field) => field.name === name));
+}
+
 /** The dialog of an {@link Action}. */
 export function ActionDialog<T>({ close, ...props }: ActionProps<T> & { close: () => void }): VNode {
   const title = props.title ?? props.label;
-  const [draft, setDraft] = useDraft<Values>(`action ${title}`);
+  const [page] = useState(location.hash.split('?')[0]);
+  const [draft, setDraft] = useDraft<Values>(`action ${page} ${title}`);
   const [restored, setRestored] = useState(draft !== undefined);
   const [secrets, setSecrets] = useState<Values>({});
   const [errors, setErrors] = useState<Values>({});
@@ -124,7 +131,7 @@ export function ActionDialog<T>({ close, ...props }: ActionProps<T> & { close: (
           ? (props.children as (values: Values) => ComponentChildren)(values)
           : props.children}
         <Fields fields={fields} values={values} errors={errors} onChange={change} />
-        {failure && <Failure error={failure} except={fields.map(({ name }) => name)} />}
+        {failure && !isAtFields(failure, fields) && <Failure error={failure} except={fields.map(({ name }) => name)} />}
         <Command text={props.cli?.(values) ?? pvesh(props.request(values), passwords)} />
         <Buttons>
           <button type="button" onClick={close}>

@@ -9,6 +9,7 @@ import { tags } from '@lezer/highlight';
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import './editor.css';
+import { decode, encode, encodingOf } from './encoding';
 import { styleNonce } from './nonce';
 
 /** A problem in a text. Lines start at 1; without a line, it concerns the whole text. */
@@ -45,7 +46,7 @@ function basics(label: string, readOnly: boolean): Extension {
     EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
     EditorView.lineWrapping,
     EditorState.readOnly.of(readOnly),
-    // Only a line feed ends a line, so that carriage returns are shown and saved unchanged.
+    // Only a line feed ends a line, so that other carriage returns are shown and saved unchanged.
     EditorState.lineSeparator.of('\n'),
     lineNumbers(),
     highlightSpecialChars(),
@@ -70,24 +71,27 @@ export function Editor({ label, text, onChange, problems }: Props): VNode {
   const view = useRef<EditorView | undefined>(undefined);
   const latest = useRef({ text, onChange });
   latest.current = { text, onChange };
+  const encoding = useRef(encodingOf(text));
   const readOnly = !onChange;
 
   useLayoutEffect(() => {
     const listener = EditorView.updateListener.of(({ docChanged, state }) => {
-      if (docChanged && state.doc.toString() !== latest.current.text) {
-        latest.current.onChange?.(state.doc.toString());
+      const next = docChanged && encode(state.doc.toString(), encoding.current);
+      if (next !== false && next !== latest.current.text) {
+        latest.current.onChange?.(next);
       }
     });
     const extensions = [basics(label, readOnly), history(), keymap.of(historyKeymap), lintGutter(), listener];
-    const created = new EditorView({ doc: latest.current.text, extensions, parent: box.current! });
+    const created = new EditorView({ doc: decode(latest.current.text, encoding.current), extensions, parent: box.current! });
     view.current = created;
     return () => created.destroy();
   }, [label, readOnly]);
 
   useLayoutEffect(() => {
     const { state } = view.current!;
-    if (state.doc.toString() !== text) {
-      view.current!.dispatch({ changes: { from: 0, to: state.doc.length, insert: text } });
+    if (encode(state.doc.toString(), encoding.current) !== text) {
+      encoding.current = encodingOf(text);
+      view.current!.dispatch({ changes: { from: 0, to: state.doc.length, insert: decode(text, encoding.current) } });
     }
   }, [text]);
 
@@ -108,9 +112,11 @@ export function Editor({ label, text, onChange, problems }: Props): VNode {
 export function Diff({ label, before, after }: { label: string; before: string; after: string }): VNode {
   const box = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    const original = EditorState.create({ doc: before, extensions: EditorState.lineSeparator.of('\n') }).doc;
+    const [old, next] = [encodingOf(before), encodingOf(after)];
+    const shared = { bom: old.bom && next.bom, crlf: old.crlf && next.crlf };
+    const original = EditorState.create({ doc: decode(before, shared), extensions: EditorState.lineSeparator.of('\n') }).doc;
     const merge = unifiedMergeView({ original, mergeControls: false, syntaxHighlightDeletions: false, collapseUnchanged: {} });
-    const view = new EditorView({ doc: after, extensions: [basics(label, true), merge], parent: box.current! });
+    const view = new EditorView({ doc: decode(after, shared), extensions: [basics(label, true), merge], parent: box.current! });
     return () => view.destroy();
   }, [label, before, after]);
   return <div ref={box} class="editor diff" />;

@@ -83,7 +83,7 @@ export const EXPIRY: Field = {
   label: 'Expires',
   placeholder: 'Never',
   help: 'A date such as 2030-12-31. Access ends when that day begins.',
-  check: (value) => (expirySeconds(value) === undefined ? 'Enter a date in the form YYYY-MM-DD.' : ''),
+  check: (value) => (expirySeconds(value) === undefined ? 'Enter an existing date in the form YYYY-MM-DD.' : ''),
 };
 
 /** Returns the parameters for the values that differ from the initial ones. These routes clear a field that is sent empty. */

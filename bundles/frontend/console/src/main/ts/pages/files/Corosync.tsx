@@ -108,7 +108,7 @@ function ConfigEditor({ stored, onTrial }: { stored: Stored; onTrial: boolean })
           params: { content: content ?? '', digest: stored.digest, [WINDOW.name]: seconds === 'never' ? undefined : seconds },
         })}
         cli={({ [WINDOW.name]: seconds }) =>
-          `pvecm config apply FILE${seconds === 'never' ? '' : ` --confirm-within ${seconds}s`}`
+          `pvecm config apply FILE${seconds === 'never' ? '' : ` --confirm-within ${seconds}s`}  # raise config_version in FILE first`
         }
       >
         <Diff label="Your changes" before={stored.content} after={content ?? ''} />
@@ -132,7 +132,7 @@ function ConfigEditor({ stored, onTrial }: { stored: Stored; onTrial: boolean })
         ) : (
           <Loaded query={plan}>{(data) => <Steps plan={data} />}</Loaded>
         )}
-        <Command text="quorate shell -c 'config:plan FILE'" />
+        <Command text="pvecm config plan FILE" />
       </Section>
     </Columns>
   );

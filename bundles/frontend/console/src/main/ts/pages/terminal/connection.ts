@@ -128,6 +128,8 @@ export function connectionOf(name: string): Connection {
   return connection;
 }
 
+addEventListener('pagehide', () => connections.forEach((connection) => connection.isActive && connection.disconnect()));
+
 // Ctrl+W deletes a word in a shell, but closes the tab in a browser.
 addEventListener('beforeunload', (event) => {
   if ([...connections.values()].some(({ isActive }) => isActive)) {

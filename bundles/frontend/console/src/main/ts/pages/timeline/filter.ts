@@ -41,7 +41,7 @@ export function filterFields(nodes: string[]): Field[] {
       label: 'Since',
       type: 'text',
       options: ['15m', '1h', '24h', '7d'],
-      placeholder: '2h or 2026-03-01 03:10',
+      placeholder: '2h, or a date',
       check: checkTime,
     },
     { name: 'until', label: 'Until', placeholder: 'Now', check: checkUntil },
