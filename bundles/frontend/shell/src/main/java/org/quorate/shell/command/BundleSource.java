@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.jar.JarFile;
+import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
@@ -20,10 +21,10 @@ public final class BundleSource {
             return String.valueOf(bundle.getSymbolicName()).matches("org\\.(quorate|apache\\.felix)\\..*");
         }
         return bundle.getBundleId() == 0
-                || bundle.getLocation()
-                        .contains(Path.of(distribution, "system").toUri().getRawPath())
-                || bundle.getLocation()
-                        .contains(Path.of(distribution, "remote").toUri().getRawPath());
+                || Stream.of("system", "remote", "metrics", "ipc")
+                        .anyMatch(directory -> bundle.getLocation()
+                                .contains(
+                                        Path.of(distribution, directory).toUri().getRawPath()));
     }
 
     /** Returns the file in the directory that contains a bundle of this symbolic name. */

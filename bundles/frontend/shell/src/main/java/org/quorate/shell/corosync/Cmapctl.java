@@ -18,7 +18,9 @@ import org.apache.felix.service.command.annotations.GogoCommand;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.quorate.shell.result.CmapValue;
+import org.quorate.config.cmap.CmapValue;
+import org.quorate.config.cmap.KeyMap;
+import org.quorate.config.cmap.KeyRefusedException;
 import org.quorate.shell.result.ExitCodes;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.ProgramResult;
@@ -88,16 +90,13 @@ public final class Cmapctl extends CorosyncProgram {
 
             """;
 
-    private final NodeServices node;
-    private final KeyChanges changes;
-    private final ClearedCounters cleared = new ClearedCounters();
+    private final KeyMap keyMap;
 
     /** Of this node. */
     @Activate
-    public Cmapctl(@Reference NodeServices node) {
+    public Cmapctl(@Reference KeyMap keyMap) {
         super(Options.Syntax.CMAPCTL, USAGE, false);
-        this.node = node;
-        this.changes = new KeyChanges(node);
+        this.keyMap = keyMap;
     }
 
     @Override
@@ -147,21 +146,22 @@ public final class Cmapctl extends CorosyncProgram {
     }
 
     private SortedMap<String, CmapValue> keys(boolean statistics) throws CommandFailedException {
-        if (statistics) {
-            return cleared.since(StatisticsKeys.of(node.ring()));
+        try {
+            return statistics ? keyMap.statistics() : keyMap.keys();
+        } catch (KeyRefusedException e) {
+            throw new CommandFailedException(e.reason());
         }
-        var keys = new TreeMap<>(ConfigurationKeys.of(node.cluster()));
-        keys.putAll(RuntimeKeys.of(
-                node.cluster(), node.members(), node.ring(), node.quorum().status()));
-        keys.putAll(changes.others());
-        return keys;
     }
 
     private ProgramResult clear(String what) throws CommandFailedException {
         if (!List.of("knet", "totem", "ipc", "schedmiss", "all").contains(what)) {
             return ProgramResult.failed("argument to -C should be 'knet', 'totem', 'ipc', 'schedmiss' or 'all'");
         }
-        cleared.clear(what, StatisticsKeys.of(node.ring()));
+        try {
+            keyMap.clearStatistics(what);
+        } catch (KeyRefusedException e) {
+            throw new CommandFailedException(e.reason());
+        }
         return ProgramResult.done();
     }
 
@@ -173,8 +173,8 @@ public final class Cmapctl extends CorosyncProgram {
         for (var setting : settings) {
             try {
                 switch (setting) {
-                    case KeySetting.Set set -> told.append(changes.set(set.key(), set.value()));
-                    case KeySetting.Delete delete -> told.append(delete(delete.key(), statistics));
+                    case KeySetting.Set set -> told.append(keyMap.set(set.key(), set.value()));
+                    case KeySetting.Delete delete -> told.append(keyMap.delete(delete.key()));
                     case KeySetting.DeletePrefix delete -> {
                         for (var key : keys(statistics).keySet()) {
                             if (key.startsWith(delete.key())) {
@@ -192,19 +192,11 @@ public final class Cmapctl extends CorosyncProgram {
         return new ProgramResult(code, "", told.toString(), Optional.empty());
     }
 
-    private String delete(String key, boolean statistics)
-            throws KeyRefusedException, CommandFailedException, InterruptedException {
-        if (!keys(statistics).containsKey(key)) {
-            throw new KeyRefusedException("CS_ERR_NOT_EXIST", "");
-        }
-        return changes.delete(key);
-    }
-
     /** A prefix takes no settings of the cluster along. */
-    private String deleteOther(String key) {
-        return changes.others().remove(key) == null
-                ? new KeySetting.Delete(key).failure() + ". Error CS_ERR_ACCESS\n"
-                : "";
+    private String deleteOther(String key) throws KeyRefusedException, InterruptedException {
+        return keyMap.added().containsKey(key)
+                ? keyMap.delete(key)
+                : new KeySetting.Delete(key).failure() + ". Error CS_ERR_ACCESS\n";
     }
 
     private static ProgramResult get(SortedMap<String, CmapValue> keys, List<String> words, Style style) {

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.quorate.config.cmap.CmapValue;
 import org.quorate.input.LimitedInput;
-import org.quorate.shell.result.CmapValue;
 import org.quorate.spi.command.CommandFailedException;
 
 /** What is to become of a key, or of several. */
@@ -38,7 +38,7 @@ sealed interface KeySetting {
         var type = words.get(1);
         return new Set(
                 words.getFirst(),
-                Values.of(type, type.equals("bin") ? Values.bytes(words.get(2), input) : words.get(2)));
+                type.equals("bin") ? Values.bytes(words.get(2), input) : Values.of(type, words.get(2)));
     }
 
     /** All lines of a file, as {@code corosync-cmapctl(8)} has it. If one is wrong, none counts. */
@@ -82,7 +82,7 @@ sealed interface KeySetting {
                         type, integer(text, type, integer.group(1).equals("i"), Integer.parseInt(integer.group(2))));
             }
             return switch (type) {
-                case "str", "bin" -> new CmapValue(type, text);
+                case "str" -> new CmapValue(type, text);
                 case "flt", "dbl" -> new CmapValue(type, String.format(Locale.ROOT, "%f", fraction(type, text)));
                 default -> throw new CommandFailedException("Unknown type " + type);
             };
@@ -108,15 +108,10 @@ sealed interface KeySetting {
             }
         }
 
-        /** Letters as they are, all else as {@code \x0A}. */
-        private static String bytes(String file, InputStream input) throws CommandFailedException {
+        private static CmapValue bytes(String file, InputStream input) throws CommandFailedException {
             try {
-                var text = new StringBuilder();
-                for (byte b :
-                        file.equals("-") ? new LimitedInput(input).readAllBytes() : LimitedInput.bytes(Path.of(file))) {
-                    text.append(b >= ' ' && b < 0x7F ? Character.toString(b) : String.format("\\x%02X", b));
-                }
-                return text.toString();
+                return CmapValue.bin(
+                        file.equals("-") ? new LimitedInput(input).readAllBytes() : LimitedInput.bytes(Path.of(file)));
             } catch (LimitedInput.TooLargeException e) {
                 throw new CommandFailedException("input file " + file + " is " + e.getMessage());
             } catch (IOException e) {

@@ -15,7 +15,6 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterMembers;
-import org.quorate.config.SharedConfiguration;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.advice.Impact;
 import org.quorate.quorum.advice.QuorumAdvisor;
@@ -59,12 +58,6 @@ public final class NodeServices {
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable ActiveConfiguration configuration;
 
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable SharedConfiguration shared;
-
     /** Of the node it runs in. */
     @Activate
     public NodeServices() {}
@@ -86,10 +79,6 @@ public final class NodeServices {
     /** Warns only about a dangerous action, because corosync's programs are silent on success. */
     void guard(CommandSession session, Function<QuorumAdvisor, Impact> action) throws CommandFailedException {
         QuorumGuard.check(session, advisor, false, action.andThen(impact -> impact.dangerous() ? impact : Impact.NONE));
-    }
-
-    SharedConfiguration sharedConfiguration() throws CommandFailedException {
-        return Required.service(shared, "cluster file system");
     }
 
     ActiveConfiguration configuration() throws CommandFailedException {

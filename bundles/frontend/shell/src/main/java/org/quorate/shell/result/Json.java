@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
+import org.quorate.config.cmap.CmapValue;
 import org.quorate.quorum.QuorumExplanation;
 import org.quorate.spi.command.ProgramResult;
 

@@ -14,11 +14,11 @@ import org.apache.felix.service.command.CommandSession;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.quorate.config.cmap.KeyMap;
 import org.quorate.shell.command.LogCommands;
 import org.quorate.shell.command.NodelistCommands;
 import org.quorate.shell.command.TreeCommands;
 import org.quorate.shell.corosync.Cmapctl;
-import org.quorate.shell.corosync.NodeServices;
 import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.ProgramResult;
@@ -116,7 +116,7 @@ class AuditingProxyTest {
 
     @Test
     void optionsDecideForCorosyncPrograms() {
-        var cmapctl = new Cmapctl(new NodeServices());
+        var cmapctl = new Cmapctl(new KeyMap());
         assertThat(cmapctl.auditedArguments(List.of("-g", "totem.token"))).isEmpty();
         assertThat(cmapctl.auditedArguments(List.of("-s", "totem.key", "str", "secret")))
                 .contains(List.of("-s", "totem.key", "...", "..."));

@@ -1,4 +1,4 @@
-package org.quorate.shell.corosync;
+package org.quorate.config.cmap;
 
 import java.util.List;
 import java.util.SortedMap;
@@ -10,7 +10,6 @@ import org.quorate.config.ClusterMembers.ResolvedNode;
 import org.quorate.config.TotemOptions;
 import org.quorate.quorum.QuorumStatus;
 import org.quorate.ring.RingStatus;
-import org.quorate.shell.result.CmapValue;
 
 /** The keys of {@code cmap_keys(8)} that are found out while the node runs, as far as this node has them. */
 final class RuntimeKeys {

@@ -1,4 +1,4 @@
-package org.quorate.shell.corosync;
+package org.quorate.config.cmap;
 
 import java.util.Set;
 import java.util.SortedMap;
@@ -7,7 +7,6 @@ import java.util.concurrent.TimeUnit;
 import org.quorate.ring.LinkQuality;
 import org.quorate.ring.LinkStatus;
 import org.quorate.ring.RingStatus;
-import org.quorate.shell.result.CmapValue;
 
 /**
  * The map {@code stats}, as far as this node counts the same: {@code stats.srp}, {@code stats.knet} with times in microseconds.

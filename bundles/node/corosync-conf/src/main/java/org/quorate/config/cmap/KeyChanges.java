@@ -1,4 +1,4 @@
-package org.quorate.shell.corosync;
+package org.quorate.config.cmap;
 
 import static java.util.stream.Collectors.toSet;
 
@@ -11,8 +11,6 @@ import java.util.stream.Stream;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.CorosyncConf;
 import org.quorate.quorum.QuorumRefusedException;
-import org.quorate.shell.result.CmapValue;
-import org.quorate.spi.command.CommandFailedException;
 
 /**
  * Keys that are set or deleted while the node runs. Those that corosync 3.1 lets one change are changed here by the services that they
@@ -20,6 +18,8 @@ import org.quorate.spi.command.CommandFailedException;
  */
 final class KeyChanges {
     private static final String NAME = "[a-zA-Z0-9._/:-]{3,255}";
+    private static final int MAX_KEYS = 4096;
+    private static final int MAX_CHARACTERS = 8 << 20;
     private static final String EXPECTED = "quorum.expected_votes";
     private static final String CANCEL = "quorum.cancel_wait_for_all";
 
@@ -39,14 +39,15 @@ final class KeyChanges {
             "system.", "change it in corosync.conf, and restart the node",
             "logging.", "change it in corosync.conf, or set log levels with 'log:level' in the node's shell",
             "nodelist.", "add and remove nodes with pvecm; set votes with 'corosync-quorumtool -v VOTES -n NODEID'",
+            "uidgid.config.", "change it in corosync.conf or uidgid.d, or set uidgid.uid.ID or uidgid.gid.ID",
             "runtime.", "the key is read-only runtime state",
             "stats.", "the key is a counter; 'corosync-cmapctl -C all' resets it",
             "internal_configuration.", "the key is read-only runtime state");
 
-    private final NodeServices node;
+    private final KeyMap node;
     private final SortedMap<String, CmapValue> others = new ConcurrentSkipListMap<>();
 
-    KeyChanges(NodeServices node) {
+    KeyChanges(KeyMap node) {
         this.node = node;
     }
 
@@ -60,7 +61,7 @@ final class KeyChanges {
      *
      * @return what else there is to tell, empty in most cases
      */
-    String set(String key, CmapValue value) throws KeyRefusedException, CommandFailedException, InterruptedException {
+    String set(String key, CmapValue value) throws KeyRefusedException, InterruptedException {
         if (!key.matches(NAME)) {
             throw new KeyRefusedException(
                     "CS_ERR_NAME_TOO_LONG", "a key has 3 to 255 letters, digits, dots and some other characters");
@@ -78,12 +79,29 @@ final class KeyChanges {
             return key.equals(EXPECTED) ? expect(value) : share(key, file -> file.with(key, value.text()));
         }
         checkOwner(key);
-        others.put(key, value);
+        add(key, value);
         return "";
     }
 
+    private synchronized void add(String key, CmapValue value) throws KeyRefusedException {
+        var rest = others.entrySet().stream()
+                .filter(other -> !other.getKey().equals(key))
+                .toList();
+        long characters = value.text().length()
+                + rest.stream()
+                        .mapToLong(other -> other.getValue().text().length())
+                        .sum();
+        if (rest.size() >= MAX_KEYS || characters > MAX_CHARACTERS) {
+            throw new KeyRefusedException(
+                    "CS_ERR_NO_MEMORY",
+                    "programs can add " + MAX_KEYS + " keys with " + (MAX_CHARACTERS >> 20)
+                            + " MiB in total; delete some");
+        }
+        others.put(key, value);
+    }
+
     /** Deletes a key that is there. */
-    String delete(String key) throws KeyRefusedException, CommandFailedException, InterruptedException {
+    String delete(String key) throws KeyRefusedException, InterruptedException {
         if (others.remove(key) != null) {
             return "";
         }
@@ -114,7 +132,7 @@ final class KeyChanges {
         return new KeyRefusedException("CS_ERR_ACCESS", way);
     }
 
-    private String expect(CmapValue votes) throws KeyRefusedException, CommandFailedException {
+    private String expect(CmapValue votes) throws KeyRefusedException {
         try {
             node.quorum().expectVotes(Integer.parseUnsignedInt(votes.text()));
             return "";
@@ -124,7 +142,7 @@ final class KeyChanges {
     }
 
     private String share(String key, UnaryOperator<CorosyncConf> edit)
-            throws KeyRefusedException, CommandFailedException, InterruptedException {
+            throws KeyRefusedException, InterruptedException {
         try {
             long version = node.sharedConfiguration().change(edit).configVersion();
             return key + ": applied on all nodes with version " + Long.toUnsignedString(version)

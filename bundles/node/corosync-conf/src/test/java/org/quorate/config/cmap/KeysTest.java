@@ -1,4 +1,4 @@
-package org.quorate.shell.corosync;
+package org.quorate.config.cmap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,7 +13,6 @@ import org.quorate.ring.LinkStatus;
 import org.quorate.ring.RingId;
 import org.quorate.ring.RingPhase;
 import org.quorate.ring.RingStatus;
-import org.quorate.shell.result.CmapValue;
 
 /** The types were seen at corosync 3.1.7. */
 class KeysTest {

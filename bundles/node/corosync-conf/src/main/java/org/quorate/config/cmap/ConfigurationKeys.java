@@ -1,4 +1,4 @@
-package org.quorate.shell.corosync;
+package org.quorate.config.cmap;
 
 import java.util.Map;
 import java.util.Set;
@@ -6,7 +6,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.CorosyncConf.Section;
-import org.quorate.shell.result.CmapValue;
 
 /** The keys of {@code cmap_keys(8)} that stand in {@code corosync.conf}, with the types that corosync gives them. */
 final class ConfigurationKeys {

@@ -1,10 +1,9 @@
-package org.quorate.shell.corosync;
+package org.quorate.config.cmap;
 
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import org.quorate.shell.result.CmapValue;
 
 /** Counters from where they were cleared: they themselves count from the start of the node, for all who look at them. */
 final class ClearedCounters {
