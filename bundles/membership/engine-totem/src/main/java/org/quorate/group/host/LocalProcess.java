@@ -30,7 +30,7 @@ import org.quorate.totem.cpg.CpgReason;
  * is idle, the ring thread offers messages to a built-in listener directly. A plugin is never called on the ring thread.
  */
 @SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
-final class LocalProcess implements ProcessGroup, CpgListener {
+final class LocalProcess implements ProcessGroup, CpgListener, PendingWakeups.Target {
     /** A listener that is further behind than a quarter of the heap is expelled: memory is for those who keep up. */
     private static final long MAX_BEHIND_BYTES = Runtime.getRuntime().maxMemory() / 4;
 
@@ -264,7 +264,8 @@ final class LocalProcess implements ProcessGroup, CpgListener {
     }
 
     /** Offers the queued events to the listener, and wakes the delivery thread for those that remain. */
-    void signal() {
+    @Override
+    public void signal() {
         if ((guard.isPlugin() || !offerQueued()) && parked) {
             LockSupport.unpark(thread);
         }
@@ -343,8 +344,7 @@ final class LocalProcess implements ProcessGroup, CpgListener {
             }
             case Event.Held(var task, boolean _) -> guard.call("the task of ProcessGroup.whenHeldByAll", task);
             case Event.Changed(var members, var left, var joined) -> {
-                var change = new MembershipChange(
-                        members.stream().map(LocalProcess::member).toList(), changes(left), changes(joined));
+                var change = change(members, left, joined);
                 guard.call("GroupListener.membershipChanged", () -> listener.membershipChanged(change));
             }
             case Event.Expelled(var reason) -> {
@@ -359,7 +359,13 @@ final class LocalProcess implements ProcessGroup, CpgListener {
         return message.asReadOnlyBuffer().order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    private static GroupMember member(CpgProcess process) {
+    static MembershipChange change(
+            List<CpgProcess> members, List<CpgListener.Change> left, List<CpgListener.Change> joined) {
+        return new MembershipChange(
+                members.stream().map(LocalProcess::member).toList(), changes(left), changes(joined));
+    }
+
+    static GroupMember member(CpgProcess process) {
         return new GroupMember(process.node(), process.pid());
     }
 

@@ -7,12 +7,22 @@ import java.util.List;
  * Collects the processes with pending deliveries, so that each is woken once per batch. Used only by the ring thread.
  */
 final class PendingWakeups {
-    private final List<LocalProcess> pending = new ArrayList<>();
+    /** A process with pending deliveries. */
+    interface Target {
+        void signal();
+    }
 
-    void add(LocalProcess process) {
+    private final List<Target> pending = new ArrayList<>();
+
+    void add(Target process) {
         if (!pending.contains(process)) {
             pending.add(process);
         }
+    }
+
+    /** Signals only the other processes of this machine, whose listeners never call the core. */
+    void signalClients() {
+        pending.stream().filter(ClientProcess.class::isInstance).forEach(Target::signal);
     }
 
     void signal() {

@@ -72,6 +72,7 @@ final class RingHost implements Executive.Host {
     private final Consumer<String> fatal;
     private final Executive executive;
     private final Cpg cpg;
+    private final RingClients clients;
     private final Cmap cmap;
     private final Timers timers = new Timers();
     private final Counters counters = new Counters();
@@ -122,6 +123,7 @@ final class RingHost implements Executive.Host {
         this.executive = new Executive(settings.ring(), this);
         this.engines = new Engines(this, executive);
         this.cpg = new Cpg(self, executive::send);
+        this.clients = new RingClients(this, cpg);
         this.live = new LiveSettings(this, wire, settings, transports);
         this.replacement = new Replacement(this, wire, live::isUnderWay);
         this.cmap = new Cmap(executive, configVersion, this::outdated);
@@ -270,6 +272,18 @@ final class RingHost implements Executive.Host {
 
     void leave(LocalProcess process) {
         await(() -> takeOut(process));
+    }
+
+    RingClients clients() {
+        return clients;
+    }
+
+    /** Runs a task on the ring thread, after the core has taken all queued messages. */
+    void afterQueuedMessages(Runnable task) {
+        execute(() -> {
+            intake.takeAll();
+            task.run();
+        });
     }
 
     void forget(LocalProcess process) {
@@ -456,7 +470,7 @@ final class RingHost implements Executive.Host {
         timers.schedule(System.nanoTime() + delay.toNanos(), task);
     }
 
-    void signalLater(LocalProcess process) {
+    void signalLater(PendingWakeups.Target process) {
         wakeups.add(process);
     }
 
@@ -691,8 +705,15 @@ final class RingHost implements Executive.Host {
     }
 
     @Override
+    public void transitional(RingId ring, List<Integer> staying) {
+        clients.transitional(staying);
+    }
+
+    @Override
     public void synchronised() {
         receipts.synchronised();
+        wakeups.signalClients(); // group changes precede the ring change
+        clients.synchronised(installed, members);
         LOG.log(Level.INFO, "ring {0}: services synchronised", executive.ring().ring());
     }
 

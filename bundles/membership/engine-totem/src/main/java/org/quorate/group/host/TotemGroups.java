@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
 import org.osgi.framework.ServiceReference;
+import org.osgi.framework.ServiceRegistration;
 import org.osgi.framework.SynchronousBundleListener;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -29,6 +30,7 @@ import org.quorate.group.GroupListener;
 import org.quorate.group.GroupMember;
 import org.quorate.group.ProcessGroup;
 import org.quorate.group.ProcessGroups;
+import org.quorate.group.client.ClientGroups;
 import org.quorate.group.guard.OpenGroups;
 import org.quorate.node.FatalErrors;
 import org.quorate.node.NodeHome;
@@ -62,6 +64,7 @@ public final class TotemGroups
     private final RingIdJournal journal;
     private final RingHost host;
     private final Startup startup;
+    private final ServiceRegistration<ClientGroups> clients;
     private final int pid = (int) ProcessHandle.current().pid();
     private final OpenGroups<LocalProcess> groups = new OpenGroups<>();
     private final Map<ServiceReference<Transport>, Transport> transports = new ConcurrentHashMap<>();
@@ -111,6 +114,7 @@ public final class TotemGroups
         startup.afterwards(this::sayWhatIsMissing);
         host.execute(() -> host.schedule(SLOW_START, this::reportSlowStart));
         context.addBundleListener(this);
+        clients = context.registerService(ClientGroups.class, host.clients(), null);
     }
 
     private static NodeSettings settings(ActiveConfiguration configuration, NodeHome home, FatalErrors errors) {
@@ -214,6 +218,7 @@ public final class TotemGroups
 
     @Deactivate
     void close(BundleContext context) throws IOException {
+        clients.unregister();
         context.removeBundleListener(this);
         groups.all().forEach(process -> host.await(() -> process.expel("the ring is stopping")));
         host.stop();

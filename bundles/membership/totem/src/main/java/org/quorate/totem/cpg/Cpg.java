@@ -42,6 +42,7 @@ public final class Cpg implements Service {
     private final SortedMap<String, SortedSet<CpgProcess>> table = new TreeMap<>();
     private final Map<Membership, CpgListener> local = new LinkedHashMap<>();
     private final Map<String, List<Membership>> localByGroup = new HashMap<>();
+    private final Map<Membership, CpgReason> leaving = new LinkedHashMap<>();
     private final Map<Integer, Integer> processesOfNodes = new HashMap<>();
     private final UnfinishedMessages unfinished = new UnfinishedMessages();
     private final Map<Integer, List<Membership>> listed = new HashMap<>();
@@ -67,16 +68,40 @@ public final class Cpg implements Service {
         send.accept(CpgCodec.joinOrLeave(CpgCodec.JOIN, group, pid, CpgReason.JOIN));
     }
 
+    /** Returns whether a local process is in a group, or is joining or leaving it. */
+    public boolean isLocal(String group, int pid) {
+        return local.containsKey(new Membership(group, pid));
+    }
+
     /** Leaves; the listener hears no more. */
     public void leave(String group, int pid) {
-        var process = new Membership(group, pid);
-        if (local.remove(process) != null) {
-            var others = localByGroup.get(group);
-            if (others != null) {
-                others.remove(process);
-            }
+        if (forget(new Membership(group, pid))) {
             send.accept(CpgCodec.joinOrLeave(CpgCodec.LEAVE, group, pid, CpgReason.LEAVE));
         }
+    }
+
+    /** Leaves as a client of corosync does: the listener receives all events up to its own departure, which is the last one. */
+    public void leaveInOrder(String group, int pid, CpgReason reason) {
+        var process = new Membership(group, pid);
+        if (local.containsKey(process) && leaving.putIfAbsent(process, reason) == null) {
+            send.accept(CpgCodec.joinOrLeave(CpgCodec.LEAVE, group, pid, reason));
+        }
+    }
+
+    private boolean forget(Membership process) {
+        leaving.remove(process);
+        localByGroup.computeIfPresent(process.group(), (_, others) -> {
+            others.remove(process);
+            return others.isEmpty() ? null : others;
+        });
+        return local.remove(process) != null;
+    }
+
+    /** Encodes one fragment of a large message that the sender has split itself. */
+    public static ByteBuffer encodeFragment(
+            int self, String group, int pid, int part, int totalBytes, ByteBuffer content) {
+        return CpgCodec.part(group, self, pid, part, totalBytes, content.remaining())
+                .put(content.duplicate());
     }
 
     /** The encoded messages that carry this content; they are sent in this order. */
@@ -224,15 +249,24 @@ public final class Cpg implements Service {
     private void remove(String group, int node, int pid, CpgReason reason) {
         var process = new CpgProcess(node, pid);
         removeAll(group, Set.of(process), reason);
+        var membership = new Membership(group, pid);
+        if (node == self && leaving.containsKey(membership)) {
+            var listener = listener(membership);
+            forget(membership);
+            listener.changed(
+                    List.copyOf(table.getOrDefault(group, new TreeSet<>())),
+                    List.of(new Change(process, reason)),
+                    List.of());
+        }
     }
 
-    private void removeAll(String group, Set<CpgProcess> leaving, CpgReason reason) {
+    private void removeAll(String group, Set<CpgProcess> departed, CpgReason reason) {
         var processes = table.get(group);
         if (processes == null) {
             return;
         }
         var left = new ArrayList<Change>();
-        for (var process : leaving) {
+        for (var process : departed) {
             if (processes.remove(process)) {
                 left.add(new Change(process, reason));
                 unfinished.forget(group, process);
@@ -308,6 +342,9 @@ public final class Cpg implements Service {
         }
         listed.clear();
         joinAgain();
+        // A leave can be lost with its ring, and a second one has no effect.
+        leaving.forEach((process, reason) ->
+                send.accept(CpgCodec.joinOrLeave(CpgCodec.LEAVE, process.group(), process.pid(), reason)));
     }
 
     /** Who has been waiting since before the last ring: its join is lost. */

@@ -72,6 +72,23 @@ class CpgTest {
     }
 
     @Test
+    void aClientReceivesMessagesUntilItsLeaveIsDelivered() {
+        listen();
+        says(2, CpgCodec.JOIN, GROUP, 20);
+        cpg.leaveInOrder(GROUP, 10, CpgReason.LEAVE);
+        cpg.leaveInOrder(GROUP, 10, CpgReason.PROCESS_DOWN);
+        assertThat(sent).hasSize(1);
+        deliver(2, CpgCodec.message(GROUP, 2, 20, 1));
+        assertThat(cpg.isLocal(GROUP, 10)).isTrue();
+
+        deliver(1, sent.removeFirst());
+        deliver(2, CpgCodec.message(GROUP, 2, 20, 1));
+        assertThat(delivered).isEqualTo(1);
+        assertThat(members).containsExactly(new CpgProcess(2, 20));
+        assertThat(cpg.isLocal(GROUP, 10)).isFalse();
+    }
+
+    @Test
     void aMessageInPiecesIsPutTogether() {
         listen();
         says(2, CpgCodec.JOIN, GROUP, 20);
