@@ -22,6 +22,11 @@ public interface ClusterLog {
      */
     void log(int priority, String user, String tag, String message);
 
+    /** Adds an entry on behalf of another process of this machine. */
+    default void log(int priority, String user, String tag, int pid, String message) {
+        log(priority, user, tag, message);
+    }
+
     /**
      * Returns entries, newest first.
      *

@@ -14,6 +14,7 @@ import org.quorate.status.ClusterLog;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.LogRecord;
 import org.quorate.status.NodeValues;
+import org.quorate.status.json.StatusJson;
 
 /**
  * The texts of {@code .version}, {@code .members}, {@code .vmlist}, {@code .clusterlog}, {@code .rrd} and {@code .debug},
@@ -28,6 +29,8 @@ final class StatusFiles {
     private final Supplier<Guests> guests;
     private final BooleanSupplier quorate;
     private final long startSeconds = System.currentTimeMillis() / 1000;
+    private boolean wasQuorate = true;
+    private int quorumChanges;
 
     /** What is there of those that know of other nodes; any of them may be null. */
     interface Services {
@@ -77,7 +80,7 @@ final class StatusFiles {
         text.append(",\n\"vmlist\": ").append(guests.get().version());
         observed.counts()
                 .forEach((path, count) -> text.append(",\n")
-                        .append(Json.quoted(path))
+                        .append(StatusJson.quoted(path))
                         .append(": ")
                         .append(count));
         return text.append(",\n\"kvstore\": {\n")
@@ -91,20 +94,25 @@ final class StatusFiles {
         var text = nodes().stream()
                 .filter(node ->
                         node.nodeId() == identity.nodeId() || !node.versions().isEmpty())
-                .map(node -> Json.quoted(node.name()) + ": " + versions(node))
+                .map(node -> StatusJson.quoted(node.name()) + ": " + versions(node))
                 .collect(Collectors.joining(",\n"));
-        return text.isEmpty() ? Json.quoted(identity.name()) + ": {}" : text;
+        return text.isEmpty() ? StatusJson.quoted(identity.name()) + ": {}" : text;
     }
 
     private static String versions(NodeValues node) {
         return node.versions().entrySet().stream()
-                .map(value -> Json.quoted(value.getKey()) + ": " + value.getValue())
+                .map(value -> StatusJson.quoted(value.getKey()) + ": " + value.getValue())
                 .collect(Collectors.joining(", ", "{", "}"));
     }
 
-    private int membersVersion() {
+    /** Clients read the members again only if this changes, and they include the quorum. */
+    private synchronized int membersVersion() {
+        if (wasQuorate != quorate.getAsBoolean()) {
+            wasQuorate = !wasQuorate;
+            quorumChanges++;
+        }
         var status = services.status();
-        return status == null ? 1 : status.version();
+        return quorumChanges + (status == null ? 1 : status.version());
     }
 
     private List<NodeValues> nodes() {
@@ -113,7 +121,7 @@ final class StatusFiles {
     }
 
     private String members() {
-        var head = "{\n\"nodename\": " + Json.quoted(identity.name()) + ",\n\"version\": " + membersVersion();
+        var head = "{\n\"nodename\": " + StatusJson.quoted(identity.name()) + ",\n\"version\": " + membersVersion();
         var configuration = services.configuration();
         if (configuration == null) {
             return head + "\n}\n";
@@ -121,7 +129,7 @@ final class StatusFiles {
         var cluster = configuration.cluster();
         var configured = configuration.members().nodes();
         var known = nodes().stream().collect(Collectors.toMap(NodeValues::nodeId, node -> node));
-        return head + ",\n\"cluster\": { \"name\": " + Json.quoted(cluster.clusterName())
+        return head + ",\n\"cluster\": { \"name\": " + StatusJson.quoted(cluster.clusterName())
                 + ", \"version\": " + Long.toUnsignedString(cluster.configVersion())
                 + ", \"nodes\": " + configured.size()
                 + ", \"quorate\": " + (quorate.getAsBoolean() ? 1 : 0)
@@ -136,10 +144,10 @@ final class StatusFiles {
 
     private static String member(NodeIdentity node, Optional<NodeValues> values) {
         boolean online = values.map(NodeValues::online).orElse(false);
-        return "  " + Json.quoted(node.name()) + ": { \"id\": " + Integer.toUnsignedString(node.nodeId())
+        return "  " + StatusJson.quoted(node.name()) + ": { \"id\": " + Integer.toUnsignedString(node.nodeId())
                 + ", \"online\": " + (online ? 1 : 0)
                 + values.flatMap(NodeValues::address)
-                        .map(address -> ", \"ip\": " + Json.quoted(address))
+                        .map(address -> ", \"ip\": " + StatusJson.quoted(address))
                         .orElse("")
                 + "}";
     }
@@ -154,9 +162,9 @@ final class StatusFiles {
                     .append('"')
                     .append(Integer.toUnsignedString(config.id()))
                     .append("\": { \"node\": ")
-                    .append(Json.quoted(config.node()))
+                    .append(StatusJson.quoted(config.node()))
                     .append(", \"type\": ")
-                    .append(Json.quoted(config.type().label()))
+                    .append(StatusJson.quoted(config.type().label()))
                     .append(", \"version\": ")
                     .append(guest.version())
                     .append(" }");
@@ -168,21 +176,7 @@ final class StatusFiles {
     private String clusterLog() {
         var log = services.log();
         var records = log == null ? List.<LogRecord>of() : log.newest(LOG_ENTRIES, Optional.empty());
-        return "{\n\"data\": [\n"
-                + records.stream().map(StatusFiles::logged).collect(Collectors.joining(",\n"))
-                + (records.isEmpty() ? "]\n}\n" : "\n]\n}\n");
-    }
-
-    private static String logged(LogRecord record) {
-        return "{\"uid\": " + Integer.toUnsignedString(record.uid())
-                + ", \"time\": " + Integer.toUnsignedString(record.timeSeconds())
-                + ", \"pri\": " + record.priority()
-                + ", \"tag\": " + Json.quoted(record.tag())
-                + ", \"pid\": " + Integer.toUnsignedString(record.pid())
-                + ", \"node\": " + Json.quoted(record.node())
-                + ", \"user\": " + Json.quoted(record.user())
-                + ", \"msg\": " + Json.quoted(record.message())
-                + "}";
+        return StatusJson.log(records);
     }
 
     private String measurements() {

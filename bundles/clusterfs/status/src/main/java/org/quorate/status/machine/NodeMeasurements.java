@@ -9,6 +9,7 @@ import java.time.InstantSource;
 import java.util.Locale;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -39,11 +40,13 @@ public final class NodeMeasurements {
     private String own = "";
     private String maxima = "";
 
-    /** Measures from now on. */
+    /** Starts to measure, unless the node runs with {@code --passive}. */
     @Activate
-    public NodeMeasurements(@Reference ClusterStatus status, @Reference NodeIdentity identity) {
+    public NodeMeasurements(@Reference ClusterStatus status, @Reference NodeIdentity identity, BundleContext context) {
         this(status, identity, new Machine(Path.of("/proc"), Path.of("/")), InstantSource.system());
-        timer.scheduleWithFixedDelay(this::measure, 0, SECONDS, TimeUnit.SECONDS);
+        if (!Boolean.parseBoolean(context.getProperty("quorate.passive"))) {
+            timer.scheduleWithFixedDelay(this::measure, 0, SECONDS, TimeUnit.SECONDS);
+        }
     }
 
     NodeMeasurements(ClusterStatus status, NodeIdentity identity, Machine machine, InstantSource clock) {

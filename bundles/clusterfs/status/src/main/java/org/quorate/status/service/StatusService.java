@@ -153,7 +153,11 @@ public final class StatusService implements ClusterStatus, ClusterLog {
 
     @Override
     public void log(int priority, String user, String tag, String message) {
-        int pid = (int) ProcessHandle.current().pid();
+        log(priority, user, tag, (int) ProcessHandle.current().pid(), message);
+    }
+
+    @Override
+    public void log(int priority, String user, String tag, int pid, String message) {
         host.on(new StatusEvent.Written(priority, identity.name(), user, tag, pid, message));
     }
 
