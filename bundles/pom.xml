@@ -69,6 +69,9 @@
     <module>monitoring/metrics</module>
     <module>monitoring/timeseries</module>
     <module>monitoring/netcheck</module>
+    <module>ipc/server</module>
+    <module>ipc/corosync</module>
+    <module>ipc/pve2</module>
     <module>frontend/console</module>
     <module>frontend/rest</module>
     <module>frontend/shell</module>

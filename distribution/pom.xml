@@ -57,6 +57,14 @@
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.ipc.corosync</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.ipc.pve2</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
       <artifactId>org.quorate.metrics</artifactId>
     </dependency>
     <dependency>

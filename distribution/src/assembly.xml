@@ -73,6 +73,7 @@
         <exclude>org.osgi.service.jakartars-*</exclude>
         <exclude>org.quorate.access.ldap-*</exclude>
         <exclude>org.quorate.console-*</exclude>
+        <exclude>org.quorate.ipc*</exclude>
         <exclude>org.quorate.metrics-*</exclude>
         <exclude>org.quorate.rest-*</exclude>
         <exclude>org.quorate.shell.ssh-*</exclude>
@@ -118,6 +119,14 @@
       <outputDirectory>metrics</outputDirectory>
       <includes>
         <include>org.quorate.metrics-*</include>
+      </includes>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>target/export/quorate</directory>
+      <outputDirectory>ipc</outputDirectory>
+      <includes>
+        <include>org.quorate.ipc*</include>
       </includes>
       <fileMode>0644</fileMode>
     </fileSet>

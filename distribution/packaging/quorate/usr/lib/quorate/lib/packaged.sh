@@ -76,6 +76,13 @@ if [ "${1:-}" = node ] && [ "${QUORATE_HOME%/}" = "${QUORATE_SYSTEM_HOME%/}" ] &
         rest=${QUORATE_REST-8006}
         has_option --rest "$@" || [ -z "$rest" ] || set -- "$@" --rest "$rest"
     fi
+    ipc=no
+    [ ! -e /usr/lib/systemd/system/quorate.service.d/compat.conf ] || ipc=yes # a file of quorate-compat
+    case ${QUORATE_IPC:-$ipc} in
+        yes) has_option --ipc "$@" || set -- "$@" --ipc ;;
+        no) ;;
+        *) refuse "$defaults: QUORATE_IPC is \"$QUORATE_IPC\"; set it to yes or no" ;;
+    esac
     name=${QUORATE_NAME-$(uname -n | cut -d. -f1)}
     has_option --name "$@" || [ -z "$name" ] || set -- "$@" --name "$name"
     mount=${QUORATE_MOUNT-/etc/pve}

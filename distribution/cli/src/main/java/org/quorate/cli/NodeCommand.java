@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.options.Commands;
 import org.quorate.cli.options.HomeOption;
+import org.quorate.launcher.DropIn;
 import org.quorate.launcher.NodeProgram;
 import org.quorate.launcher.NodeRequest;
 import org.quorate.launcher.StartException;
@@ -77,6 +78,17 @@ final class NodeCommand implements Callable<Integer> {
             description = "Start without plugins, and with the built-in version of every bundle.")
     private boolean safeMode;
 
+    @Option(
+            names = "--ipc",
+            description = "Serve the sockets of corosync and pmxcfs to their client programs, such as Pacemaker.")
+    private boolean ipc;
+
+    @Option(
+            names = "--passive",
+            description =
+                    "Leave HA, fencing, guests, replication, the firewall and metric servers to other daemons, such as those of Proxmox VE.")
+    private boolean passive;
+
     /** The values that the shell completes for {@code --engine}. */
     static final class Engines implements Iterable<String> {
         @Override
@@ -119,7 +131,8 @@ final class NodeCommand implements Callable<Integer> {
                 listenAddress("--ssh", ssh),
                 listenAddress("--metrics", metrics),
                 engine(),
-                safeMode);
+                safeMode,
+                new DropIn(ipc, passive));
     }
 
     private Optional<String> engine() throws StartException {

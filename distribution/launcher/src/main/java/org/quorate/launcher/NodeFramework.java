@@ -82,6 +82,9 @@ final class NodeFramework {
                     .forEach(NodeFramework::start);
             // By name, so that transports are last: all other services exist when the ring forms.
             start(bundles, plugins);
+            if (options.dropIn().ipc() && !NodeProgram.isShuttingDown()) {
+                start(byLevel(install(distribution.resolve(DropIn.DIRECTORY))), plugins);
+            }
             if (options.metrics().isPresent() && !NodeProgram.isShuttingDown()) {
                 start(byLevel(install(distribution.resolve(METRICS))), plugins);
             }
@@ -111,6 +114,7 @@ final class NodeFramework {
         properties.put("quorate.alone", Boolean.toString(options.alone()));
         properties.put("quorate.safe.mode", Boolean.toString(options.safeMode()));
         properties.put("quorate.pinned", Boolean.toString(options.pinned()));
+        properties.put("quorate.passive", Boolean.toString(options.dropIn().passive()));
         options.name().ifPresent(name -> properties.put("quorate.name", name));
         options.mount().ifPresent(mount -> properties.put("quorate.mount", mount.toString()));
         options.address().ifPresent(address -> properties.put("quorate.address", address));
@@ -177,9 +181,14 @@ final class NodeFramework {
                 .toList();
     }
 
-    private static void start(List<Bundle> bundles, PluginBoot plugins) {
+    private void start(List<Bundle> bundles, PluginBoot plugins) {
         plugins.installed();
         for (var bundle : bundles) {
+            if (options.dropIn().suppresses(bundle.getSymbolicName())) {
+                LOG.info(
+                        "bundle " + bundle.getSymbolicName() + " is not started, because the node runs with --passive");
+                continue;
+            }
             plugins.starting(bundle);
             if (bundle.getState() != Bundle.UNINSTALLED) {
                 start(bundle);

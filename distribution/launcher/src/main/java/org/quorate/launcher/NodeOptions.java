@@ -27,7 +27,8 @@ record NodeOptions(
         String engine,
         boolean alone,
         boolean pinned,
-        boolean safeMode) {
+        boolean safeMode,
+        DropIn dropIn) {
     static NodeOptions of(NodeRequest request) {
         var home = new HomeDirectories(request.home());
         boolean pinned = request.engine().isPresent() || request.config().isPresent();
@@ -43,7 +44,8 @@ record NodeOptions(
                 request.engine().orElse(alone ? NodeRequest.LOCAL : NodeRequest.TOTEM),
                 alone,
                 pinned,
-                request.safeMode());
+                request.safeMode(),
+                request.dropIn());
     }
 
     /** Returns whether the node serves the REST API or the SSH shell. */

@@ -22,7 +22,8 @@ public record NodeRequest(
         Optional<String> ssh,
         Optional<String> metrics,
         Optional<String> engine,
-        boolean safeMode) {
+        boolean safeMode,
+        DropIn dropIn) {
     /** The engine that runs Totem in this process. */
     public static final String TOTEM = "totem";
 

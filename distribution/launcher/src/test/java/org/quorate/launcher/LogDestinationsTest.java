@@ -140,8 +140,8 @@ class LogDestinationsTest {
     void aNewSectionReplacesOnlyTheLevelsThatTheOldOneSet() throws Exception {
         var file = directory.resolve("corosync.conf");
         Optional<String> none = Optional.empty();
-        var options = NodeOptions.of(
-                new NodeRequest(directory, Optional.of(file), none, Optional.empty(), none, none, none, none, false));
+        var options = NodeOptions.of(new NodeRequest(
+                directory, Optional.of(file), none, Optional.empty(), none, none, none, none, false, DropIn.NONE));
         var quorum = Logger.getLogger("org.quorate.quorum.Votes");
         var ha = Logger.getLogger("org.quorate.ha.Manager");
         var manual = Logger.getLogger("org.quorate.manual");

@@ -156,7 +156,8 @@ class NodeProgramTest {
                 Optional.empty(),
                 Optional.empty(),
                 engine,
-                false);
+                false,
+                DropIn.NONE);
     }
 
     private Path config(String address, int port, String totem) throws IOException {

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.integration.nodes.Await;
 
 /**
- * Corosync's programs, asked of a corosync node, and ours, asked of a Quorate node, in one ring: they answer the same text and exit
- * code, but for what is each node's own.
+ * Runs corosync's programs on a corosync node, and both Quorate's and corosync's programs on a Quorate node of the same ring. They print
+ * the same text and exit code, except for what is specific to each node.
  */
 @Tag("system")
 class CorosyncProgramsTest {
@@ -74,6 +75,17 @@ class CorosyncProgramsTest {
             "corosync-cmapctl -C all",
             "corosync-cmapctl -C nothing");
 
+    /** Only for corosync's programs. */
+    private static final List<String> SOCKET_CALLS = List.of(
+            "corosync-cfgtool -k 9",
+            "corosync-cfgtool -L",
+            "corosync-cfgtool -R",
+            "corosync-quorumtool -e 1",
+            "corosync-quorumtool -v 1 -n 9",
+            "corosync-cmapctl -s totem.cluster_name str other",
+            "corosync-cmapctl -s ab u8 1",
+            "corosync-cmapctl -g config.reload_in_progress");
+
     /** Of these we have fewer keys, but each of them as corosync has it. */
     private static final List<String> MAPS =
             List.of("corosync-cmapctl", "corosync-cmapctl -m stats stats.srp. stats.knet.");
@@ -90,16 +102,29 @@ class CorosyncProgramsTest {
     void oursAnswerAsCorosyncsDoInTheSameRing() throws Exception {
         try (var cluster = new MixedCluster(folder, 3, OURS)) {
             cluster.configure(cluster.configuration().withTotem(KNET, LINKS));
+            cluster.ours().startAfter(DropInTest.PRIVATE_DIRECTORIES, "--ipc");
             cluster.whole();
             Await.until("both know how large packets may be on all links", () -> areMeasured(cluster));
             for (var call : CALLS) {
                 assertThat(ofOurs(cluster, call)).as(call).isEqualTo(ofCorosync(cluster, call));
+            }
+            for (var call : Stream.concat(CALLS.stream(), SOCKET_CALLS.stream()).toList()) {
+                assertThat(throughSockets(cluster, call))
+                        .as("%s with --ipc", call)
+                        .isEqualTo(ofCorosync(cluster, call));
+            }
+            for (var call : List.of("corosync-cpgtool", "corosync-cpgtool -e", "corosync-cpgtool -n")) {
+                assertThat(throughSockets(cluster, call).lines())
+                        .as("%s, whose groups have no defined order", call)
+                        .containsExactlyInAnyOrderElementsOf(
+                                ofCorosync(cluster, call).lines().toList());
             }
             for (var call : MAPS) {
                 var ours = ofOurs(cluster, call);
                 var keys = ours.lines().map(CorosyncProgramsTest::key).collect(Collectors.toSet());
                 assertThat(keys).hasSizeGreaterThan(20);
                 assertThat(with(keys, ours)).as(call).isEqualTo(with(keys, ofCorosync(cluster, call)));
+                assertThat(with(keys, throughSockets(cluster, call))).as(call).isEqualTo(with(keys, ours));
             }
         }
     }
@@ -120,6 +145,14 @@ class CorosyncProgramsTest {
         var words = call.split(" ");
         var answer = cluster.ours().ask(words[0], Arrays.copyOfRange(words, 1, words.length));
         return alike(cluster.network(), answer, OURS, cluster.real(0).id());
+    }
+
+    private static String throughSockets(MixedCluster cluster, String call) {
+        return alike(
+                cluster.network(),
+                cluster.ours().inMounts(call.split(" ")),
+                OURS,
+                cluster.real(0).id());
     }
 
     /** What must differ is named alike: the node itself, the other one of the two that are compared, time and counters. */

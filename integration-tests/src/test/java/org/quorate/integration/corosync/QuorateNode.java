@@ -65,19 +65,26 @@ public final class QuorateNode implements Node {
         process.start(network.inside(id, command()));
     }
 
-    /** Starts it in a mount namespace of its own, where a command of the shell has its effect first. */
-    void startAfter(String preparation) throws IOException {
-        var words = new ArrayList<>(List.of("unshare", "--mount", "--propagation", "private", "sh", "-c"));
+    /** Starts it with further options, in mount and UTS namespaces of its own, where a shell command runs first. */
+    void startAfter(String preparation, String... options) throws IOException {
+        var words = new ArrayList<>(List.of("unshare", "--mount", "--uts", "--propagation", "private", "sh", "-c"));
         words.add(preparation + " && exec \"$0\" \"$@\"");
         words.addAll(command());
+        words.addAll(List.of(options));
         process.start(network.inside(id, words));
     }
 
-    /** Runs a command in the mount namespace of the node. */
+    /** Runs a command in the namespaces of the node. */
     Command.Answer inMounts(String... words) {
-        var all = new ArrayList<>(List.of("nsenter", "--target", Long.toString(process.pid()), "--mount"));
+        return new Command(inside(words)).run();
+    }
+
+    /** Returns the arguments that run a command in the namespaces of the node. */
+    List<String> inside(String... words) {
+        var all = new ArrayList<>(
+                List.of("nsenter", "--target", Long.toString(process.pid()), "--mount", "--net", "--uts"));
         all.addAll(List.of(words));
-        return new Command(all).run();
+        return all;
     }
 
     private List<String> command() {

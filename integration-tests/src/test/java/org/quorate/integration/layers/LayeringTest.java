@@ -74,6 +74,8 @@ class LayeringTest {
             "org.quorate.events.service..",
             "org.quorate.log..",
             "org.quorate.metrics..",
+            "org.quorate.ipc.corosync..",
+            "org.quorate.ipc.pve2..",
             "org.quorate.timeseries.archive..",
             "org.quorate.timeseries.export..",
             "org.quorate.netcheck.cluster..",

@@ -143,7 +143,8 @@ public final class ReportCommand implements Callable<Integer> {
         var directories = new ArrayList<>(List.of(home.resolve("deploy")));
         var distribution = System.getProperty("quorate.distribution");
         if (distribution != null) {
-            directories.addAll(List.of(Path.of(distribution, "system"), Path.of(distribution, "remote")));
+            directories.addAll(List.of(
+                    Path.of(distribution, "system"), Path.of(distribution, "remote"), Path.of(distribution, "ipc")));
         }
         for (var directory : directories) {
             FileTrees.children(directory).stream()

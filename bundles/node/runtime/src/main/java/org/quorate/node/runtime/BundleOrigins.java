@@ -30,7 +30,7 @@ final class BundleOrigins implements SynchronousBundleListener {
     /** The file of one of Quorate's bundles is named {@code SYMBOLIC_NAME-VERSION.jar}. */
     private static Set<String> shipped(Path distribution) {
         var names = new HashSet<String>();
-        for (var directory : List.of("system", "remote", "metrics")) {
+        for (var directory : List.of("system", "remote", "metrics", "ipc")) {
             if (Files.isDirectory(distribution.resolve(directory))) {
                 try (var jars = Files.newDirectoryStream(distribution.resolve(directory), OWN + "*-*.jar")) {
                     jars.forEach(jar -> names.add(jar.getFileName().toString().split("-", 2)[0]));
