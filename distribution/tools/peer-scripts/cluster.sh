@@ -7,6 +7,7 @@
 #   cluster.sh corosync-conf T [opts] write configs; T = knet | knet-crypto | udpu | udp
 #                                     opts: extra "totem" lines, ';' separated
 #   cluster.sh corosync-start [K...]  start daemons (default: all) without waiting
+#   cluster.sh quorate-start PROGRAM  start Quorate nodes with --ipc in their place
 #   cluster.sh corosync-stop  [K...]  SIGTERM and wait
 #   cluster.sh corosync-kill  K...    SIGKILL
 #   cluster.sh corosync-wait N        wait until node 1..N all report N members
@@ -97,6 +98,12 @@ corosync-start)
     ( exec nsenter -t "$(cat "$D/node$k/holder.pid")" -m -n -u -- corosync -f ) </dev/null >>"$D/node$k/log/stdout" 2>&1 &
     echo $! > "$D/node$k/nsenter.pid"
   done ;;
+quorate-start)
+  for k in $(nodes); do
+    ( exec nsenter -t "$(cat "$D/node$k/holder.pid")" -m -n -u -- setsid "$2" node --home "$D/node$k/home" \
+        --config /etc/corosync/corosync.conf --name "n$k" --ipc ) </dev/null >>"$D/node$k/log/stdout" 2>&1 &
+    echo $! > "$D/node$k/nsenter.pid"
+  done ;;
 pid)  # nsenter execs, so the recorded pid is corosync itself
   cat "$D/node$2/nsenter.pid" ;;
 corosync-stop)
@@ -146,5 +153,5 @@ down)
     rm -rf "$D/node$k"
   done
   ip link del ${P}br ;;
-*) sed -n '2,18p' "$0"; exit 2 ;;
+*) sed -n '2,19p' "$0"; exit 2 ;;
 esac
