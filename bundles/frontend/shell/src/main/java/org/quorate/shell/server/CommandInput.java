@@ -3,15 +3,21 @@ package org.quorate.shell.server;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
-import org.jline.utils.NonBlockingInputStream;
+import java.util.function.BooleanSupplier;
 
-/** A terminal's input as commands read it. An interrupted command that is still running cannot take input from the next prompt. */
+/**
+ * A terminal's input as commands read it. An interrupted command that is still running cannot take input from the next prompt. It could if
+ * it waited inside JLine, which returns input that arrives together with the interrupt.
+ */
 final class CommandInput extends InputStream {
-    private final NonBlockingInputStream terminal;
+    private static final long POLL_MILLIS = 20;
 
-    /** Takes the input of a terminal of JLine. */
-    CommandInput(InputStream terminal) {
-        this.terminal = (NonBlockingInputStream) terminal;
+    private final InputStream terminal;
+    private final BooleanSupplier ended;
+
+    CommandInput(InputStream terminal, BooleanSupplier ended) {
+        this.terminal = terminal;
+        this.ended = ended;
     }
 
     @Override
@@ -34,9 +40,14 @@ final class CommandInput extends InputStream {
         return terminal.available();
     }
 
-    /** JLine checks for an interrupt only while it waits. The check comes last, because the prompt returns after the interrupt. */
     private void awaitInput() throws IOException {
-        terminal.peek(0);
+        try {
+            while (terminal.available() == 0 && !ended.getAsBoolean()) {
+                Thread.sleep(POLL_MILLIS);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
         if (Thread.currentThread().isInterrupted()) {
             throw new InterruptedIOException("the command was interrupted");
         }

@@ -16,11 +16,13 @@ final class HiddenInput extends InputStream {
     private static final int DELETE = 0x7f;
 
     private final Terminal terminal;
+    private final InputStream input;
     private final String prompt;
     private @Nullable InputStream line;
 
-    HiddenInput(Terminal terminal, String prompt) {
+    HiddenInput(Terminal terminal, InputStream input, String prompt) {
         this.terminal = terminal;
+        this.input = input;
         this.prompt = prompt;
     }
 
@@ -48,7 +50,6 @@ final class HiddenInput extends InputStream {
 
     private byte[] readLine() throws IOException {
         var bytes = new ByteArrayOutputStream();
-        var input = new CommandInput(terminal.input());
         while (true) {
             int key = input.read();
             switch (key) {

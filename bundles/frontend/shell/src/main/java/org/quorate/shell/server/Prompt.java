@@ -44,7 +44,7 @@ final class Prompt {
     private final LineReader reader;
     private volatile boolean stopped;
 
-    Prompt(NodeSession session, Terminal terminal, NodeHome home, String node) {
+    Prompt(NodeSession session, Terminal terminal, CommandInput input, NodeHome home, String node) {
         this.session = session;
         this.jobs = session;
         this.terminal = terminal;
@@ -73,7 +73,7 @@ final class Prompt {
         session.put("#PWD", (Function) (current, _) -> current.currentDir().toString());
         session.put(SessionCommands.LEAVE, (Runnable) this::stop);
         session.put(Operator.VARIABLE, new TerminalOperator(terminal));
-        session.keyboard(this::keyboard);
+        session.keyboard(() -> keyboard(input));
         session.setJobListener(this::jobChanged);
         terminal.handle(Terminal.Signal.INT, _ -> interrupt(jobs.foregroundJob()));
         terminal.handle(Terminal.Signal.TSTP, _ -> suspend(jobs.foregroundJob()));
@@ -144,11 +144,11 @@ final class Prompt {
         }
     }
 
-    private InputStream keyboard() {
+    private InputStream keyboard(CommandInput input) {
         var job = Job.Utils.current();
         return job != null && SecretInput.isReadBy(job.command())
-                ? new HiddenInput(terminal, SecretInput.prompt(job.command()))
-                : new CommandInput(terminal.input());
+                ? new HiddenInput(terminal, input, SecretInput.prompt(job.command()))
+                : input;
     }
 
     /** A job that is cancelled before its thread starts never ends; it is suspended to release the prompt. */

@@ -39,10 +39,9 @@ final class PromptSession {
 
     int run(Hello hello) throws IOException {
         try (var terminal = new ClientTerminal(hello.term(), channel);
-                var session = sessions.open(
-                        hello, new CommandInput(terminal.input()), terminal.output(), terminal.output())) {
+                var session = sessions.open(hello, terminal.commandInput, terminal.output(), terminal.output())) {
             resize(terminal, hello.columns(), hello.rows());
-            var prompt = new Prompt(session, terminal, home, node);
+            var prompt = new Prompt(session, terminal, terminal.commandInput, home, node);
             Thread.ofVirtual().name("shell-input").start(() -> pump(terminal, prompt, session));
             prompt.run();
             return ExitCodes.OK;
@@ -51,6 +50,9 @@ final class PromptSession {
 
     /** A terminal whose input can end while its output continues. */
     private static final class ClientTerminal extends LineDisciplineTerminal {
+        private volatile boolean ended;
+        private final CommandInput commandInput = new CommandInput(input(), () -> ended);
+
         ClientTerminal(String type, FrameChannel channel) throws IOException {
             super("quorate", type, FrameOutput.buffered(channel, FrameType.STDOUT), UTF_8);
         }
@@ -72,6 +74,7 @@ final class PromptSession {
 
         /** Readers get the pending input, and then the end. */
         void endInput() throws IOException {
+            ended = true;
             slaveInputPipe.close();
         }
     }

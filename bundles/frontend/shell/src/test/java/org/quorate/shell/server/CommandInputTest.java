@@ -13,7 +13,7 @@ class CommandInputTest {
     void anInterruptedCommandLeavesTheInputToThePrompt() throws IOException {
         var terminal = NonBlocking.nonBlockingPumpInputStream();
         terminal.getOutputStream().write(new byte[] {'a', 'b'});
-        var input = new CommandInput(terminal);
+        var input = new CommandInput(terminal, () -> false);
         assertThat(input.read()).isEqualTo('a');
 
         Thread.currentThread().interrupt();
