@@ -23,6 +23,7 @@ test('pvesh commands hide secrets', () => {
 });
 
 test('shell commands are quoted for Gogo and then for the system shell', () => {
+  expect(shellCommand('tree:mkdir', "a'b $c")).toBe(String.raw`quorate shell -c 'tree:mkdir a\'\''b\ \$c'`);
   expect(shellCommand('ha:status')).toBe('quorate shell -c ha:status');
   expect(shellCommand('tree:cat', 'my $file')).toBe(`quorate shell -c 'tree:cat '\\''my $file'\\'''`);
 });

@@ -18,9 +18,9 @@ export function command(words: (string | number)[], options?: Params): string {
   return [...words, ...flags].map(quote).join(' ');
 }
 
-/** Formats a command of the node's shell. Gogo's single quotes have no escape, so a text with one gets double quotes. */
+/** Formats a command of the node's shell. Gogo cannot quote an apostrophe, so a text with one gets backslashes. */
 export function shellCommand(...words: (string | number)[]): string {
-  const quoted = (text: string) => (text.includes("'") ? `"${text.replace(/["$\\]/g, '\\$&')}"` : `'${text}'`);
+  const quoted = (text: string) => (text.includes("'") ? text.replace(/[^\w./\u0080-\uffff-]/g, '\\$&') : `'${text}'`);
   const gogo = (text: string) => (/^[\w@+:,./-][\w@+=:,./-]*$/.test(text) ? text : quoted(text));
   return `quorate shell -c ${quote(words.map((word) => gogo(String(word))).join(' '))}`;
 }
