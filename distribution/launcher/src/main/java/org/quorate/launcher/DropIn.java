@@ -15,6 +15,9 @@ public record DropIn(boolean ipc, boolean passive) {
     /** The directory of the distribution with the bundles that only {@code --ipc} loads. */
     static final String DIRECTORY = "ipc";
 
+    /** The system property from which bundles learn of {@code --passive}. */
+    static final String PASSIVE_PROPERTY = "quorate.passive";
+
     /** The bundles that would compete with those daemons. */
     private static final Set<String> MANAGERS = Set.of(
             "org.quorate.ha",

@@ -70,6 +70,8 @@ final class NodeFramework {
     /** Returns when all bundles are started, or as many as can be; what failed is in the log. */
     void start(LogConfiguration logging) throws StartException {
         System.setProperty(STARTING, "true");
+        System.setProperty(
+                DropIn.PASSIVE_PROPERTY, Boolean.toString(options.dropIn().passive()));
         try {
             felix.init();
             NodeLog.stoppingWhen(() -> (felix.getState() & (Bundle.STARTING | Bundle.ACTIVE)) == 0);
@@ -83,6 +85,9 @@ final class NodeFramework {
             // By name, so that transports are last: all other services exist when the ring forms.
             start(bundles, plugins);
             if (options.dropIn().ipc() && !NodeProgram.isShuttingDown()) {
+                if (!options.hasOwnRing()) {
+                    LOG.info("ipc: only pve2 is served, because corosync's sockets need a node that runs its own ring");
+                }
                 start(byLevel(install(distribution.resolve(DropIn.DIRECTORY))), plugins);
             }
             if (options.metrics().isPresent() && !NodeProgram.isShuttingDown()) {
@@ -114,7 +119,6 @@ final class NodeFramework {
         properties.put("quorate.alone", Boolean.toString(options.alone()));
         properties.put("quorate.safe.mode", Boolean.toString(options.safeMode()));
         properties.put("quorate.pinned", Boolean.toString(options.pinned()));
-        properties.put("quorate.passive", Boolean.toString(options.dropIn().passive()));
         options.name().ifPresent(name -> properties.put("quorate.name", name));
         options.mount().ifPresent(mount -> properties.put("quorate.mount", mount.toString()));
         options.address().ifPresent(address -> properties.put("quorate.address", address));

@@ -166,6 +166,11 @@ class DropInTest {
             real.awaitMembers(real, watcher);
             watcher.awaitMembers(real, watcher);
             assertThat(watcher.changes(0).getLast()).isEqualTo(real.changes(0).getLast());
+            Await.until(
+                    "cmap shows that n3 has left",
+                    () -> ours.inMounts("corosync-cmapctl", "-g", "runtime.members.3.status")
+                            .output()
+                            .contains("= left"));
         } finally {
             cluster.whole();
         }
@@ -310,6 +315,8 @@ class DropInTest {
         assertThat(ours.shell("bundle:list").output())
                 .containsPattern("RESOLVED.*org.quorate.ha\\b")
                 .containsPattern("RESOLVED.*org.quorate.firewall");
+        assertThat(ours.shell("ha:status").toString()).contains("--passive");
+        assertThat(ours.ask("doctor").output()).isNotEmpty().doesNotContain("is not running");
         assertThat(ours.log()).doesNotContain("SEVERE", "ERROR");
     }
 

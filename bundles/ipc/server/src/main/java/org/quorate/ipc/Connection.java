@@ -73,8 +73,8 @@ final class Connection implements IpcClient {
             if (accepted) {
                 throw e;
             }
-            warn("cannot create its rings in " + limits.directory() + " (" + e
-                    + "); check the free space, and run the node as root to serve other users");
+            warn("cannot create its rings in " + limits.directory() + " (" + e.getMessage()
+                    + "); check the free space there");
             handshake.refuse(Libc.ENOMEM);
         }
     }

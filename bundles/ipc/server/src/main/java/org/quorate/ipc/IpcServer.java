@@ -135,6 +135,10 @@ public final class IpcServer implements AutoCloseable {
             warnings.accept("refused " + client + ": this user and group are not admitted");
             return Libc.EACCES;
         }
+        if (!own && client.uid() != 0 && SystemAccounts.ownUser() != 0) {
+            warnings.accept("refused " + client + ": run the node as root to serve other users");
+            return Libc.EACCES;
+        }
         int maximum = own || client.uid() == 0 ? limits.connections() : limits.connections() * 3 / 4;
         if (count(false) >= maximum) {
             warnings.accept("refused " + client + ": the limit of " + maximum + " connections is reached");

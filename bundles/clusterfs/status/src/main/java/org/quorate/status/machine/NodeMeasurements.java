@@ -9,12 +9,12 @@ import java.time.InstantSource;
 import java.util.Locale;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.status.ClusterStatus;
 import org.quorate.threads.Supervised;
 
@@ -40,11 +40,11 @@ public final class NodeMeasurements {
     private String own = "";
     private String maxima = "";
 
-    /** Starts to measure, unless the node runs with {@code --passive}. */
+    /** Starts to measure, unless the node is passive. */
     @Activate
-    public NodeMeasurements(@Reference ClusterStatus status, @Reference NodeIdentity identity, BundleContext context) {
+    public NodeMeasurements(@Reference ClusterStatus status, @Reference NodeIdentity identity) {
         this(status, identity, new Machine(Path.of("/proc"), Path.of("/")), InstantSource.system());
-        if (!Boolean.parseBoolean(context.getProperty("quorate.passive"))) {
+        if (!PassiveMode.isOn()) {
             timer.scheduleWithFixedDelay(this::measure, 0, SECONDS, TimeUnit.SECONDS);
         }
     }

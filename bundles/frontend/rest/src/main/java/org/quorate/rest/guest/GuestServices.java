@@ -15,6 +15,7 @@ import org.quorate.guest.GuestConsole;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.Guests;
 import org.quorate.guest.Migrations;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.rest.request.OpenParameters;
 import org.quorate.rest.response.ApiException;
 import org.quorate.tasks.Tasks;
@@ -85,7 +86,9 @@ public final class GuestServices {
 
     private static <T> T required(@Nullable T service, String bundle) {
         if (service == null) {
-            throw new ApiException(UNAVAILABLE, "this request needs the bundle " + bundle + "; start it on this node");
+            throw new ApiException(
+                    UNAVAILABLE,
+                    "this request needs the bundle " + bundle + "; " + PassiveMode.orElse("start it on this node"));
         }
         return service;
     }

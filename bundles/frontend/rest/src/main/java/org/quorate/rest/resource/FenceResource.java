@@ -32,6 +32,7 @@ import org.quorate.fence.FenceProof;
 import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.FenceRequest;
 import org.quorate.fence.Fencing;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.rest.response.ApiException;
 import org.quorate.rest.response.IndexEntry;
 import org.quorate.rest.response.Reply;
@@ -106,7 +107,8 @@ public final class FenceResource {
 
     private static <T> T running(@Nullable T present) {
         if (present == null) {
-            throw ApiException.conflict("the fencing service is not running on this node");
+            throw ApiException.conflict(
+                    "the fencing service is not running on this node; " + PassiveMode.orElse("see bundle:list"));
         }
         return present;
     }

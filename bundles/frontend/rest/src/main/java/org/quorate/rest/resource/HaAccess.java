@@ -13,6 +13,7 @@ import org.quorate.ha.HaFile;
 import org.quorate.ha.HaRefusedException;
 import org.quorate.ha.HaSection;
 import org.quorate.ha.HighAvailability;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.pve.formats.Values;
 import org.quorate.rest.response.ApiException;
 import org.quorate.rest.response.Numeric;
@@ -41,7 +42,8 @@ public final class HaAccess {
     HighAvailability service() {
         var present = availability;
         if (present == null) {
-            throw ApiException.conflict("the HA service is not running on this node");
+            throw ApiException.conflict(
+                    "the HA service is not running on this node; " + PassiveMode.orElse("see bundle:list"));
         }
         return present;
     }

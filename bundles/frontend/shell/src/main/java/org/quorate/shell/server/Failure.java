@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import org.apache.felix.gogo.runtime.CommandNotFoundException;
 import org.apache.felix.gogo.runtime.SyntaxError;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.shell.guard.FailureLog;
 import org.quorate.spi.command.CommandFailedException;
 
@@ -24,7 +25,8 @@ final class Failure {
         return switch (failure) {
             case CommandFailedException failed -> failed.toString();
             case CommandNotFoundException unknown ->
-                "command not found: " + unknown.getCommand() + "; 'help' lists the commands";
+                "command not found: " + unknown.getCommand() + "; 'help' lists the commands"
+                        + (PassiveMode.isOn() ? ", and --passive omits some" : "");
             case InterruptedException _, InterruptedIOException _, CancellationException _ -> "interrupted";
             case RejectedExecutionException _ -> "the shell is stopping; try again in a moment";
             case SyntaxError _, EOFException _ -> "syntax error: " + message(failure);

@@ -77,7 +77,7 @@ final class Admission {
                 } else {
                     LOG.log(
                             Level.WARNING,
-                            "ipc: {0}: \"{1}\" admits nobody; write uid or gid with a name or number of this machine",
+                            "ipc: {0}: \"{1}\" has no effect; write uid or gid with a name or number of this machine",
                             file.fileName() + ":" + entry.line(),
                             Excerpt.of(entry.key() + ": " + entry.value(), 80));
                 }

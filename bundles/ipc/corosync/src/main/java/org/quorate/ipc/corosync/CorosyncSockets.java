@@ -17,6 +17,7 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.config.ActiveConfiguration;
+import org.quorate.config.cmap.CmapValue;
 import org.quorate.config.cmap.KeyMap;
 import org.quorate.group.client.ClientGroups;
 import org.quorate.ipc.Credentials;
@@ -74,6 +75,10 @@ public final class CorosyncSockets {
             var all = map.keys();
             all.keySet().removeAll(List.of("uidgid.uid", "uidgid.gid"));
             all.putAll(admission.configured());
+            view.votes()
+                    .keySet()
+                    .forEach(id -> all.putIfAbsent(
+                            "runtime.members." + Integer.toUnsignedString(id) + ".status", CmapValue.str("left")));
             return all;
         });
         follow(context, groups, map);

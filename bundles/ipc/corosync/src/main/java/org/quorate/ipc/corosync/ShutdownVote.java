@@ -55,7 +55,10 @@ final class ShutdownVote {
         if (!asked.remove(client)) {
             return Status.ACCESS;
         }
-        vetoed |= !agrees;
+        if (!agrees) {
+            vetoed = true;
+            client.warn("objects to a shutdown of this node; stop that program first, or use --force");
+        }
         notifyAll();
         return Status.OK;
     }

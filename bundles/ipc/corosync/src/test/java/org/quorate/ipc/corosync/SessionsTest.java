@@ -165,7 +165,7 @@ class SessionsTest {
         var admission = new Admission(node.map);
         admission.load(CorosyncConf.parse("uidgid {\n uid: 500\n uid: root\n}\n", "test"), directory);
         node.map.set("uidgid.uid.800", CmapValue.u8(true));
-        node.map.set("uidgid.uid.900", CmapValue.u32(1));
+        node.map.set("uidgid.uid.900", CmapValue.u8(false));
         assertThat(IntStream.of(0, 500, 600, 700, 800, 900).filter(id -> admission.admits(new Credentials(1, id, 1))))
                 .containsExactly(0, 500, 800);
         assertThat(IntStream.of(0, 500, 600).filter(id -> admission.admits(new Credentials(1, 1, id))))

@@ -43,7 +43,7 @@ public final class FenceCheck implements HealthCheck {
     public List<Finding> check() {
         var service = fencing;
         if (service == null) {
-            return Findings.notRunning(Severity.WARNING, "the fencing service");
+            return Findings.managerNotRunning("the fencing service");
         }
         try {
             return findings(identity.name(), service.paths(), Instant.now());

@@ -46,7 +46,7 @@ public final class HaCheck implements HealthCheck {
     public List<Finding> check() {
         var service = ha;
         if (service == null) {
-            return Findings.notRunning(Severity.WARNING, "the HA manager");
+            return Findings.managerNotRunning("the HA manager");
         }
         var fileCheck = files;
         return without(fileCheck == null ? List.of() : fileCheck.check(), findings(service.status()));

@@ -79,6 +79,11 @@ final class KeyChanges {
             return key.equals(EXPECTED) ? expect(value) : share(key, file -> file.with(key, value.text()));
         }
         checkOwner(key);
+        if (key.matches("uidgid[.][ug]id[.].*")
+                && !(key.matches(".*[.][0-9]+") && value.type().equals("u8"))) {
+            throw new KeyRefusedException(
+                    "CS_ERR_INVALID_PARAM", "the key must end with a numeric ID, and its type must be u8");
+        }
         add(key, value);
         return "";
     }

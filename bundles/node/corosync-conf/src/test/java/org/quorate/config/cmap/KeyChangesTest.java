@@ -28,6 +28,8 @@ class KeyChangesTest {
         "quorum.cancel_wait_for_all, u8, CS_ERR_ACCESS, wait_for_all: 0",
         "runtime.config.totem.token, u32, CS_ERR_ACCESS, read-only",
         "totem.token, str, CS_ERR_INVALID_PARAM, must be u32",
+        "uidgid.uid.nobody, u8, CS_ERR_INVALID_PARAM, numeric ID",
+        "uidgid.gid.500, u32, CS_ERR_INVALID_PARAM, must be u8",
         "ab, str, CS_ERR_NAME_TOO_LONG, 3 to 255"
     })
     void whatCannotBeSetIsRefusedWithTheWayThatThereIs(String key, String type, String code, String way) {
