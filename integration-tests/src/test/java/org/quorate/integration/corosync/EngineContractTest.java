@@ -73,6 +73,7 @@ abstract class EngineContractTest {
     }
 
     @Test
+    @Tag("extended")
     void whoLeavesAndJoinsAgainIsSeenByAllForTheSameReasons() throws Exception {
         try (var tour = cluster.tour("members")) {
             var client = tour.of(cluster.node(3));
@@ -107,6 +108,7 @@ abstract class EngineContractTest {
     }
 
     @Test
+    @Tag("extended")
     void partsSeeEachOtherGoAndComeBack() throws Exception {
         try (var tour = cluster.tour("parts")) {
             var alone = tour.of(cluster.node(1));
@@ -145,6 +147,7 @@ abstract class EngineContractTest {
     // ---- the quorum
 
     @Test
+    @Tag("extended")
     void aMajorityIsQuorateAndWhatIsExpectedCanBeChanged() throws Exception {
         cluster.kill(3);
         cluster.awaitRing(2);

@@ -38,6 +38,7 @@ class KnetConformanceTest extends KnetCheckpoints {
     }
 
     @Test
+    @Tag("extended")
     void checkpoint05WhatNobodyMayHaveSentIsCountedAndChangesNothing() throws IOException {
         try (var cluster = cluster(KNET, 1)) {
             cluster.whole();
@@ -88,6 +89,7 @@ class KnetConformanceTest extends KnetCheckpoints {
     }
 
     @Test
+    @Tag("extended")
     void checkpoint07And08LargeFramesInPiecesOfAnySizeComeTogetherOnBothSides() throws IOException {
         try (var cluster = cluster(KNET, 1)) {
             var small = cluster.real(0);

@@ -48,6 +48,7 @@ class KnetEncryptionTest extends KnetCheckpoints {
     }
 
     @Test
+    @Tag("extended")
     void checkpoint11ClearSpoiledAndForeignPacketsAreRefused() throws Exception {
         try (var cluster = cluster(ENCRYPTED, 1)) {
             cluster.whole();
@@ -96,6 +97,7 @@ class KnetEncryptionTest extends KnetCheckpoints {
     }
 
     @Test
+    @Tag("extended")
     void checkpoint16ALinkIsAddedThenTheOldOneRemovedThenTheKeyChangedByACorosyncNode() throws IOException {
         try (var cluster = cluster(ENCRYPTED, 1)) {
             cluster.whole();

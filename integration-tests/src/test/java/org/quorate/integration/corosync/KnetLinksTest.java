@@ -90,6 +90,7 @@ class KnetLinksTest extends KnetCheckpoints {
     }
 
     @Test
+    @Tag("extended")
     void checkpoint13ANodeThatIsKilledIsMissedAndTakenInAgain() throws IOException {
         try (var cluster = cluster(ENCRYPTED, 1)) {
             cluster.whole();
@@ -106,6 +107,7 @@ class KnetLinksTest extends KnetCheckpoints {
 
     /** From before the start, on all links alike, and nobody says so: each side has to find out by itself. */
     @Test
+    @Tag("extended")
     void checkpoint14BothFindOutHowLargePacketsMayBeWhereLargerOnesVanishWithoutAWord() throws IOException {
         try (var cluster = cluster(KNET, 1)) {
             startNarrow(cluster);
@@ -181,6 +183,7 @@ class KnetLinksTest extends KnetCheckpoints {
     }
 
     @Test
+    @Tag("extended")
     void checkpoint17LinksOfBothKindsOfAddressesCarryMessagesAlsoOnAnotherPort() throws IOException {
         assumeTrue(Network.hasIpv6(), "needs IPv6");
         int link = Network.IPV6_LINK;

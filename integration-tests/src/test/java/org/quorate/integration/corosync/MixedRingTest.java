@@ -140,6 +140,7 @@ abstract class MixedRingTest {
     }
 
     @Test
+    @Tag("extended")
     void checkpoint06AMessageWakesAnIdleRing() throws Exception {
         try (var tour = tour("wake")) {
             for (var sender : tour.all()) {
@@ -282,6 +283,7 @@ abstract class MixedRingTest {
     }
 
     @Test
+    @Tag("extended")
     void checkpoint11ANodeThatDiesAtIdleIsMissed() throws Exception {
         for (var victim : List.of(cluster.ours(), cluster.real(0))) {
             cluster.whole();
@@ -317,6 +319,7 @@ abstract class MixedRingTest {
 
     @ParameterizedTest
     @ValueSource(ints = {60, 110, 1000})
+    @Tag("extended")
     void checkpoint14ANodeThatWasPausedComesBack(int percentOfToken) throws Exception {
         for (var victim : List.of(cluster.ours(), cluster.real(0))) {
             cluster.whole();
@@ -484,6 +487,7 @@ abstract class MixedRingTest {
     }
 
     @Test
+    @Tag("extended")
     void checkpoint21GarbageFromTheAddressOfAMemberChangesNothing() throws Exception {
         long gathers = gathers();
         long garbage = cluster.ours().counter("rx_msg_dropped_garbage");

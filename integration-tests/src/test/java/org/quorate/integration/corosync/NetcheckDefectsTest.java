@@ -16,6 +16,7 @@ import org.quorate.integration.nodes.Program;
 
 /** What is wrong with a network is found and named, by machines that are no cluster yet. */
 @Tag("system")
+@Tag("extended")
 class NetcheckDefectsTest {
     /** Of the next network: what belongs to one goes a moment after its namespaces. */
     private static final AtomicInteger NUMBER = new AtomicInteger(60);
@@ -57,7 +58,6 @@ class NetcheckDefectsTest {
     }
 
     @Test
-    @Tag("extended")
     void aGoodNetworkIsReadyForAllOfAFile() throws IOException, InterruptedException {
         for (var result : netcheck.mesh("--json")) {
             assertThat(result.exitCode()).as(result.toString()).isZero();
@@ -74,7 +74,6 @@ class NetcheckDefectsTest {
     }
 
     @Test
-    @Tag("extended")
     void nobodyListens() throws IOException, InterruptedException {
         failed(netcheck.askNobody(), "reports that nothing is listening on UDP port 5412");
     }
@@ -102,27 +101,23 @@ class NetcheckDefectsTest {
     }
 
     @Test
-    @Tag("extended")
     void thePortIsBlocked() throws IOException, InterruptedException {
         network.drop(2, "port", PORT);
         failed(netcheck.ask(), "answers ping, but no packets get through on UDP port 5412");
     }
 
     @Test
-    @Tag("extended")
     void theMachineIsNotThere() throws IOException, InterruptedException {
         network.drop(2, "machine", "ip saddr " + network.address(1));
         failed(netcheck.ask(), "its machine does not answer ping");
     }
 
     @Test
-    @Tag("extended")
     void theFirewallOfTheMachineItselfIsInTheWay() throws IOException, InterruptedException {
         network.forbid(1, PORT);
         failed(netcheck.ask(), "blocks outgoing packets");
     }
 
-    @Tag("extended")
     @Test
     void roundTripsTakeMoreThanFiveMilliseconds() throws IOException, InterruptedException {
         try (var _ = wire(3_500, 0, 0, 0)) {
@@ -131,7 +126,6 @@ class NetcheckDefectsTest {
     }
 
     @Test
-    @Tag("extended")
     void roundTripsTakeMoreThanTenMilliseconds() throws IOException, InterruptedException {
         try (var _ = wire(8_000, 0, 0, 0)) {
             failed(netcheck.askInQuiet(), "more than 10 ms: too slow for a cluster of more than three nodes");
@@ -139,7 +133,6 @@ class NetcheckDefectsTest {
     }
 
     @Test
-    @Tag("extended")
     void roundTripsDiffer() throws IOException, InterruptedException {
         try (var _ = wire(200, 100_000, 20, 0)) {
             var result = netcheck.askInQuiet();
@@ -149,7 +142,6 @@ class NetcheckDefectsTest {
     }
 
     @Test
-    @Tag("extended")
     void packetsOvertakeEachOther() throws IOException, InterruptedException {
         try (var _ = wire(200, 2_500, 5, 0)) {
             assertThat(netcheck.ask().output()).contains("arrive out of order").contains("balance-rr");
@@ -157,7 +149,6 @@ class NetcheckDefectsTest {
     }
 
     @Test
-    @Tag("extended")
     void packetsArriveTwice() throws IOException, InterruptedException {
         try (var _ = wire(0, 0, 0, 10)) {
             assertThat(netcheck.ask().output()).contains("arrive twice").contains("loop between switches");
@@ -171,7 +162,6 @@ class NetcheckDefectsTest {
     }
 
     @Test
-    @Tag("extended")
     void multicastThatNobodyNeedsIsAHint() throws IOException, InterruptedException {
         network.drop(2, "groups", "ip daddr 224.0.0.0/4");
         var result = netcheck.ask();
@@ -181,7 +171,6 @@ class NetcheckDefectsTest {
 
     /** Minutes are seconds here: the bridge forgets after four, and the long test takes ten. */
     @Test
-    @Tag("extended")
     void multicastEndsAsNobodyAsksWhoWantsIt() throws IOException, InterruptedException {
         network.snoop(4_000);
         failed(
@@ -190,21 +179,18 @@ class NetcheckDefectsTest {
     }
 
     @Test
-    @Tag("extended")
     void thePathIsSlow() throws IOException, InterruptedException {
         network.limit(1, "1mbit");
         failed(netcheck.ask(), "at 1000 packets per second but negligible at a low rate");
     }
 
     @Test
-    @Tag("extended")
     void anotherMachineHasTheAddress() throws IOException, InterruptedException {
         network.steal(1, 2, 3);
         failed(netcheck.mesh().getFirst(), "a machine other than n2 answers for " + network.address(2));
     }
 
     @Test
-    @Tag("extended")
     void anAddressIsTranslatedOnTheWay() throws IOException, InterruptedException {
         network.translate(1, "10.177." + number + ".99");
         var seen = "n2 sees the packets of n1 come from 10.177." + number + ".99, not from " + network.address(1);
@@ -214,7 +200,6 @@ class NetcheckDefectsTest {
     }
 
     @Test
-    @Tag("extended")
     void aNameMeansAnotherAddress() throws IOException, InterruptedException {
         var good = hosts(network.address(2));
         var bad = hosts(network.address(3));

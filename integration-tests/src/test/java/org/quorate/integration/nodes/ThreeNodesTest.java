@@ -131,6 +131,7 @@ class ThreeNodesTest {
     }
 
     @Test
+    @Tag("extended")
     void writesWithForcedQuorumSurviveAMajorityThatBootsFirst() throws Exception {
         Files.writeString(cluster.file(1, "changed"), "before");
         cluster.end(2);

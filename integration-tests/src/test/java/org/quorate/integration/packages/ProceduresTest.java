@@ -20,6 +20,7 @@ import org.quorate.integration.nodes.Await;
 
 /** Types the procedures of Proxmox VE's manuals on machines with the packages, from installation to purge. */
 @Tag("system")
+@Tag("extended")
 class ProceduresTest {
     @TempDir
     Path directory;
@@ -64,7 +65,6 @@ class ProceduresTest {
     }
 
     @Test
-    @Tag("extended")
     void withRedundantRingsFromTheStart() {
         install();
         createWithOnlyRingOne();
@@ -74,7 +74,6 @@ class ProceduresTest {
     }
 
     @Test
-    @Tag("extended")
     void withHostNames() {
         install();
         createOnSeparateNetwork();
@@ -111,6 +110,7 @@ class ProceduresTest {
         cluster.awaitVotes(1, 3);
         assertThat(machines.type(2, "pvecm nodes")).containsPattern("1 +1 n1\n +2 +1 n2 \\(local\\)\n +3 +1 n3\n");
         cluster.awaitReplication(3, 1, 2);
+        machines.type(1, "grep -a @cpg /proc/net/unix && grep -a @pve2 /proc/net/unix");
         machines.type(3, "cmp /etc/pve/corosync.conf /etc/corosync/corosync.conf; test -s /etc/corosync/authkey");
     }
 

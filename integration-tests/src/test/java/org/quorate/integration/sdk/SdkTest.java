@@ -22,6 +22,7 @@ import org.quorate.plugin.kit.ClusterNode;
 
 /** Creates a project from each template, builds all five outside the checkout, and uses the plugins on one node. */
 @Tag("system")
+@Tag("extended")
 class SdkTest {
     private static final List<String> KINDS = List.of("fence", "transport", "command", "rest", "runtime");
     private static final Program QUORATE = Program.ofDistribution();
