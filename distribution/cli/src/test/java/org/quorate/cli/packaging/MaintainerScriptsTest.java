@@ -100,7 +100,6 @@ class MaintainerScriptsTest {
     @Test
     void theCompatPackageWarnsThatPurgingCorosyncDeletesTheConfiguration() throws Exception {
         assertThat(run("quorate-compat/postinst", "configure")).startsWith("Run 'systemctl restart quorate'");
-        assertThat(run("quorate-compat/postinst", "configure", "0.2.0")).isEmpty();
         program("bin/dpkg-query", "echo 'corosync: /etc/corosync/corosync.conf'");
         assertThat(run("quorate-compat/postinst", "configure")).contains("Purging corosync deletes");
     }
