@@ -99,7 +99,8 @@ class MaintainerScriptsTest {
 
     @Test
     void theCompatPackageWarnsThatPurgingCorosyncDeletesTheConfiguration() throws Exception {
-        assertThat(run("quorate-compat/postinst", "configure")).startsWith("Run 'systemctl restart quorate'");
+        assertThat(run("quorate-compat/postinst", "configure"))
+                .isEqualTo("Run 'systemctl restart quorate' to serve the sockets of corosync and pmxcfs.\n");
         program("bin/dpkg-query", "echo 'corosync: /etc/corosync/corosync.conf'");
         assertThat(run("quorate-compat/postinst", "configure")).contains("Purging corosync deletes");
     }
