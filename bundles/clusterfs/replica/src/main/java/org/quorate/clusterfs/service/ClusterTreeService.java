@@ -103,13 +103,14 @@ public final class ClusterTreeService implements ClusterTree {
 
         @AttributeDefinition(
                 name = "Deadline",
-                min = "100",
-                description = "Timeout in milliseconds after which an undecided change fails with EBUSY.")
-        int deadline_ms() default 10000;
+                min = "0",
+                description = "Timeout in milliseconds after which an undecided change fails with EBUSY; at least 100."
+                        + " 0 follows corosync.conf: token + consensus + 2 s, and at least 10 s.")
+        int deadline_ms() default WriteDeadline.AUTOMATIC;
     }
 
     private final Admission admission;
-    private final long deadlineNanos;
+    private final WriteDeadline deadline;
     private final ScheduledThreadPoolExecutor timer;
     private final Deadlines deadlines;
     private final ObservedFiles observed = new ObservedFiles();
@@ -150,7 +151,7 @@ public final class ClusterTreeService implements ClusterTree {
                 Math.min(config.max_entries(), Tree.MAX_ENTRIES),
                 config.max_bytes(),
                 Math.min(config.max_file_bytes(), Tree.MAX_FILE_BYTES));
-        deadlineNanos = TimeUnit.MILLISECONDS.toNanos(config.deadline_ms());
+        deadline = new WriteDeadline(config.deadline_ms());
         releaseStore = loaded.release();
         timer = Supervised.executor(
                 Thread.ofPlatform().name("quorate-clusterfs-timer").daemon().factory());
@@ -242,6 +243,7 @@ public final class ClusterTreeService implements ClusterTree {
             updated = "bindConfiguration")
     synchronized void bindConfiguration(ActiveConfiguration service) {
         services.configuration = service;
+        deadline.follow(service);
         var counting = quorum;
         if (counting != null) {
             count(counting.status());
@@ -703,7 +705,7 @@ public final class ClusterTreeService implements ClusterTree {
             return CompletableFuture.failedFuture(Errors.of(Errno.EACCES, what, Errors.NO_QUORUM));
         }
         long now = System.nanoTime();
-        var request = new Request(what, steps, temporary, now + deadlineNanos).onDelivery(onDelivery);
+        var request = new Request(what, steps, temporary, now + deadline.nanos()).onDelivery(onDelivery);
         if (counted) {
             request.measure(host.metrics(), now);
         }

@@ -6,7 +6,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.quorate.clusterfs.tree.Errno;
 
-/** Ends requests that get no answer in time. All have the same patience, so the oldest is always the next. */
+/** Fails requests that time out, oldest first. After the timeout is lowered, a request can therefore last as long as an earlier one. */
 final class Deadlines {
     private final ScheduledExecutorService timer;
     private final ArrayDeque<Request> byAge = new ArrayDeque<>();

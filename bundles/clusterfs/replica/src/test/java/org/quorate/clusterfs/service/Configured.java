@@ -3,14 +3,20 @@ package org.quorate.clusterfs.service;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterMembers;
+import org.quorate.config.ConfigurationException;
 import org.quorate.config.plan.Plan;
 
 /** A configuration of the nodes 1 to n, with a vote each. */
-record Configured(int count) implements ActiveConfiguration {
+record Configured(int count, String totemOptions) implements ActiveConfiguration {
+    Configured(int count) {
+        this(count, "");
+    }
+
     @Override
     public ClusterMembers members() {
         return new ClusterMembers(
@@ -22,7 +28,16 @@ record Configured(int count) implements ActiveConfiguration {
 
     @Override
     public ClusterConfig cluster() {
-        throw new AssertionError("nobody asks for it");
+        var nodes = IntStream.rangeClosed(1, count)
+                .mapToObj("node {\nname: n%1$d\nnodeid: %1$d\nring0_addr: 127.0.0.%1$d\n}\n"::formatted)
+                .collect(Collectors.joining());
+        try {
+            return ClusterConfig.parse(
+                    "totem {\nversion: 2\ncluster_name: test\n" + totemOptions + "\n}\nnodelist {\n" + nodes + "}\n",
+                    "corosync.conf");
+        } catch (ConfigurationException e) {
+            throw new AssertionError(e);
+        }
     }
 
     @Override
