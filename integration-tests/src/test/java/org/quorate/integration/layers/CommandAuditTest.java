@@ -20,7 +20,7 @@ class CommandAuditTest {
 
     /** Commands that change nothing, and {@code status:write}, whose only effect is a cluster log entry in the user's name. */
     private static final Set<String> EXEMPT = Set.of("""
-            bench:await bench:latency bench:listen bench:throughput
+            bench:await bench:latency bench:listen bench:pauses bench:throughput
             drbd:status
             events:timeline
             ha-manager:config ha-manager:groupconfig ha-manager:status health:doctor

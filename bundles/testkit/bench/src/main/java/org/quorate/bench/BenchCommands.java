@@ -22,13 +22,12 @@ import org.quorate.spi.command.Audited;
 import org.quorate.tree.ClusterTree;
 
 /**
- * The {@code bench:*} commands. Except for {@code await} and {@code tree}, run them on all participating nodes at
- * about the same time.
+ * The {@code bench:*} commands. Run those that take a group on all participating nodes at about the same time.
  */
 @Component(service = BenchCommands.class)
 @GogoCommand(
         scope = "bench",
-        function = {"throughput", "latency", "listen", "await", "tree"})
+        function = {"throughput", "latency", "listen", "await", "tree", "fill", "pauses"})
 public final class BenchCommands {
     private static final int MAX_MESSAGES = 10_000_000;
 
@@ -161,6 +160,36 @@ public final class BenchCommands {
             long[] nanos = new TreeRun(required(tree, "cluster file system"), sizeBytes, create)
                     .run(clients, Duration.ofSeconds(warmSeconds), Duration.ofSeconds(seconds));
             return new BenchResult.Tree(clients, sizeBytes, create, seconds, Quantiles.of(nanos), pauses.millis());
+        }
+    }
+
+    /** Creates files for a measurement that needs a large file system. */
+    @Descriptor("Creates a directory with files of random content in the cluster file system, and keeps them")
+    @Audited
+    public BenchResult fill(
+            @Descriptor("directory; it must not exist") String directory,
+            @Descriptor("number of files") int files,
+            @Descriptor("file size in bytes") int sizeBytes)
+            throws BenchException, InterruptedException {
+        positive("FILES", files);
+        positive("SIZE", sizeBytes);
+        var known = required(tree, "cluster file system");
+        if (sizeBytes > known.maxFileBytes()) {
+            throw new BenchException("SIZE: found " + sizeBytes + ", must be at most " + known.maxFileBytes());
+        }
+        TreeFill.run(known, directory, files, sizeBytes);
+        var status = known.status();
+        return new BenchResult.Filled(status.entries(), status.bytes());
+    }
+
+    /** Observes this node while the load comes from elsewhere. */
+    @Descriptor("Records the garbage collection pauses of this node")
+    public BenchResult pauses(@Descriptor("measurement time in seconds") int seconds)
+            throws BenchException, InterruptedException {
+        positive("SECONDS", seconds);
+        try (var pauses = new GcPauses()) {
+            Thread.sleep(Duration.ofSeconds(seconds));
+            return new BenchResult.Pauses(pauses.millis());
         }
     }
 

@@ -133,6 +133,31 @@ public sealed interface BenchResult {
         }
     }
 
+    /**
+     * The garbage collection pauses during {@code bench:pauses}.
+     *
+     * @param gcMillis the pauses, ascending
+     */
+    record Pauses(List<Long> gcMillis) implements BenchResult {
+        @Override
+        public String line() {
+            return "mode=pauses gc_ms=" + millis(gcMillis);
+        }
+    }
+
+    /**
+     * The size of the file system after {@code bench:fill}.
+     *
+     * @param entries the number of files and directories
+     * @param bytes the total size of all content
+     */
+    record Filled(int entries, long bytes) implements BenchResult {
+        @Override
+        public String line() {
+            return "mode=fill entries=" + entries + " bytes=" + bytes;
+        }
+    }
+
     private static String millis(List<Long> pauses) {
         return pauses.stream().map(Object::toString).collect(Collectors.joining(","));
     }

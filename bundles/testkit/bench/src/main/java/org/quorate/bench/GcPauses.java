@@ -19,6 +19,9 @@ final class GcPauses implements NotificationListener, AutoCloseable {
     /** HotSpot's notification type. The class that defines it is not in every runtime. */
     private static final String TYPE = "com.sun.management.gc.notification";
 
+    /** ZGC and Shenandoah also report whole cycles, during which the application runs. */
+    private static final String CONCURRENT_CYCLE = "end of GC cycle";
+
     private final List<Long> millis = new ArrayList<>();
 
     GcPauses() {
@@ -38,6 +41,7 @@ final class GcPauses implements NotificationListener, AutoCloseable {
     public synchronized void handleNotification(Notification notification, @Nullable Object handback) {
         if (TYPE.equals(notification.getType())
                 && notification.getUserData() instanceof CompositeData event
+                && !CONCURRENT_CYCLE.equals(event.get("gcAction"))
                 && event.get("gcInfo") instanceof CompositeData info
                 && info.get("duration") instanceof Long duration
                 && millis.size() < MAX_PAUSES) {

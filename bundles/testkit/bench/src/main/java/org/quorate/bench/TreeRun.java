@@ -92,7 +92,8 @@ final class TreeRun {
         await(tree.delete(DIRECTORY));
     }
 
-    private static void await(CompletableFuture<?> change) throws BenchException, InterruptedException {
+    /** Waits for a change and reports its failure. */
+    static void await(CompletableFuture<?> change) throws BenchException, InterruptedException {
         try {
             change.get();
         } catch (ExecutionException e) {

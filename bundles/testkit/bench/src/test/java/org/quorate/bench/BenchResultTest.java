@@ -21,6 +21,8 @@ class BenchResultTest {
                         + " p90_us=901.0 p99_us=991.0 p999_us=1000.0 max_us=1000.0 gc_ms=");
         assertThat(new BenchResult.Ring("1.8", List.of(1, 2), 5).line()).isEqualTo("ring=1.8 members=1,2 waited_ms=5");
         assertThat(new BenchResult.Received(2, 7).line()).isEqualTo("node=2 mode=listen msgs=7");
+        assertThat(new BenchResult.Pauses(List.of(2L, 9L)).line()).isEqualTo("mode=pauses gc_ms=2,9");
+        assertThat(new BenchResult.Filled(3, 1020).line()).isEqualTo("mode=fill entries=3 bytes=1020");
         assertThat(new BenchResult.Tree(32, 200, true, 2, nanos, List.of(2L)).line())
                 .isEqualTo("mode=tree create=true clients=32 size=200 files_s=500 p50_us=501 p99_us=991 max_us=1000"
                         + " gc_ms=2");

@@ -1,6 +1,7 @@
 package org.quorate.tools.bench;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalDouble;
 import org.quorate.launcher.StartException;
@@ -69,6 +70,12 @@ interface BenchCluster {
 
     /** Returns the memory usage of each running node. */
     List<Memory> memory() throws StartException;
+
+    /** Returns the CPU time that the running nodes have used, including their file systems. */
+    Duration cpu() throws StartException;
+
+    /** Waits until node 1 is in a ring with this number of members. */
+    void awaitMembers(int members) throws StartException, InterruptedException;
 
     /** Kills a node and returns the seconds until node 1 is in a ring without it. */
     double kill(int node) throws StartException, InterruptedException;

@@ -8,6 +8,7 @@ import org.quorate.launcher.StartException;
 /** The Quorate cluster and the optional peer. If the peer fails, the run continues without it. */
 final class BenchClusters {
     private final QuorateNodes quorate;
+    private final boolean replacement;
     private final PrintStream progress;
     private @Nullable BenchCluster peer;
     private Optional<String> peerFailure = Optional.empty();
@@ -17,15 +18,21 @@ final class BenchClusters {
         void on(BenchCluster cluster) throws StartException, InterruptedException;
     }
 
-    BenchClusters(QuorateNodes quorate, Optional<CorosyncNodes> peer, PrintStream progress) {
+    BenchClusters(QuorateNodes quorate, Optional<CorosyncNodes> peer, boolean replacement, PrintStream progress) {
         this.quorate = quorate;
         this.peer = peer.orElse(null);
+        this.replacement = replacement;
         this.progress = progress;
     }
 
     /** Returns the Quorate cluster, for measurements without a peer. */
     QuorateNodes quorate() {
         return quorate;
+    }
+
+    /** Returns whether these clusters replace those on which a part failed. */
+    boolean isReplacement() {
+        return replacement;
     }
 
     /** Returns the reason if the peer was excluded. */
@@ -50,11 +57,18 @@ final class BenchClusters {
         }
     }
 
-    void stop() throws InterruptedException {
+    /** Stops both clusters. The shutdown hook may call this concurrently. */
+    synchronized void stop() throws InterruptedException {
         quorate.stop();
+        stopPeer();
+    }
+
+    /** Stops the peer. Later measurements run on Quorate only. */
+    synchronized void stopPeer() throws InterruptedException {
         BenchCluster other = peer;
         if (other != null) {
             other.stop();
+            peer = null;
         }
     }
 }

@@ -1,16 +1,20 @@
 package org.quorate.tools.bench;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.options.Range;
+import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
 import org.quorate.tools.TransportNames;
 import org.quorate.tools.bench.BenchOptions.Part;
@@ -21,10 +25,13 @@ import picocli.CommandLine.Option;
 @Command(
         header = "Measure a cluster on this machine, optionally compared with corosync.",
         description = {
-            "Starts a temporary cluster, prints progress to standard error and the results to standard output. The exit code is 0 even if a target is missed.",
-            "Without a peer, the comparison uses results recorded on another machine, where they exist. A peer requires root and the Debian packages corosync, libcpg-dev, gcc and iproute2. The files part adds libsqlite3-dev and bindfs; packet loss and failover add nftables."
+            "Starts a temporary cluster, prints progress to standard error and the results to standard output. The exit code is 0 even if a target is missed. If a part fails, the others continue on a new cluster, and the exit code is 1.",
+            "Without a peer, the comparison uses results recorded on another machine, where they exist. A peer requires root and the Debian packages corosync, libcpg-dev, gcc and iproute2. The parts files, idle, cold and outage add libsqlite3-dev, and files also bindfs. Packet loss, failover, outage and ha add nftables; ha also needs fence-agents and resource-agents.",
+            "The parts idle (memory and CPU at rest), cold (the first creates), gc (pauses under write load), outage (a machine vanishes), ha (a service is recovered) and join (an empty node fetches 127 MiB) share a separate cluster with default timers."
         })
 public final class BenchCommand implements Callable<Integer> {
+    private static final Pattern WATCHDOG =
+            Pattern.compile("\"watchdog(:[^\"]*)?\"(?!\\s*:\\s*\"\")", Pattern.CASE_INSENSITIVE);
     private static final String COMMAND = "quorate bench";
     private static final String SHIPPED_SCRIPTS = "share/peer-scripts";
     private static final String PEER = "--peer or --peer-scripts DIR";
@@ -78,9 +85,10 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--token",
             paramLabel = "MS",
-            description = "Token timeout (totem.token), 1000 to 10000. Default: 1000.")
+            description =
+                    "Token timeout (totem.token), 1000 to 10000. Default: 1000, but unset for idle, cold, gc, outage, ha and join.")
     @Range(min = 1000, max = 10_000)
-    private int tokenMillis = 1000;
+    private @Nullable Integer tokenMillis;
 
     @Option(
             names = "--transport",
@@ -126,9 +134,7 @@ public final class BenchCommand implements Callable<Integer> {
     static final class PartNames implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return Arrays.stream(Part.values())
-                    .map(part -> part.name().toLowerCase(Locale.ROOT))
-                    .iterator();
+            return Arrays.stream(Part.values()).map(Part::text).iterator();
         }
     }
 
@@ -164,8 +170,19 @@ public final class BenchCommand implements Callable<Integer> {
             throw usage("--only stores needs " + PEER + ", --store-jars DIR, three nodes and no --on-loopback:"
                     + " etcd and ZooKeeper run in namespaces");
         }
-        if (parts.contains(Part.RECOVERY) && nodes < BenchOptions.DEFAULT_NODES) {
-            throw usage("--only recovery needs three nodes or more: one node of two is not quorate");
+        for (Part part : List.of(Part.RECOVERY, Part.OUTAGE, Part.HA, Part.JOIN)) {
+            if (parts.contains(part) && nodes < BenchOptions.DEFAULT_NODES) {
+                throw usage("--only " + part.text() + " needs three nodes or more: one node of two is not quorate");
+            }
+        }
+        for (Part part : List.of(Part.OUTAGE, Part.HA)) {
+            if (parts.contains(part) && !namespaces) {
+                throw usage("--only " + part.text() + " needs " + PEER
+                        + ", and no --on-loopback: a machine is disconnected in its namespace");
+            }
+        }
+        if (settings != null && Files.exists(settings)) {
+            refuseWatchdog(settings);
         }
         return new BenchOptions(
                 nodes,
@@ -174,7 +191,7 @@ public final class BenchCommand implements Callable<Integer> {
                 numbers("--sizes", sizes, MAX_SIZE_BYTES),
                 repeat,
                 transportSettings,
-                tokenMillis,
+                tokenMillis == null ? OptionalInt.empty() : OptionalInt.of(tokenMillis),
                 Optional.ofNullable(settings),
                 Optional.ofNullable(directory),
                 json,
@@ -218,6 +235,18 @@ public final class BenchCommand implements Callable<Integer> {
             // Reported below.
         }
         throw usage(option + ": found " + text + ", must be numbers from 1 to " + maximum + ", separated by commas");
+    }
+
+    /** The benchmark kills nodes, after which an open watchdog would reset this machine. */
+    private static void refuseWatchdog(Path settings) throws StartException {
+        try {
+            if (WATCHDOG.matcher(Files.readString(settings)).find()) {
+                throw usage("--settings " + settings + " configures a watchdog, which could reset this machine;"
+                        + " remove the key \"watchdog\"");
+            }
+        } catch (IOException e) {
+            throw StartException.environment("--settings " + settings + ": " + IoErrors.describe(e));
+        }
     }
 
     private static StartException usage(String problem) {

@@ -2,17 +2,24 @@ package org.quorate.tools.bench;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.IntFunction;
 
 /** Generates the {@code corosync.conf} of the Quorate nodes. The peer uses the same token timeout and encryption. */
 final class BenchConfig {
     private BenchConfig() {}
 
-    /** @param second maps a node to its address on link 1; empty for a single link */
+    /**
+     * Returns the content of the file.
+     *
+     * @param tokenMillis {@code totem.token}; empty to omit the key
+     * @param second maps a node to its address on link 1; empty for a single link
+     */
     static String text(
             Network network,
             TransportSettings transportSettings,
-            int tokenMillis,
+            Timers timers,
+            OptionalInt tokenMillis,
             List<Integer> nodes,
             Optional<IntFunction<String>> second) {
         var text = new StringBuilder("""
@@ -23,9 +30,7 @@ final class BenchConfig {
                     config_version: 1
                     transport: %s
                     crypto_cipher: %s
-                    crypto_hash: %s
-                    token: %d
-                    seqno_unchanged_const: 1
+                    crypto_hash: %s%s%s
                     interface {
                         linknumber: 0
                         mcastport: %d
@@ -37,7 +42,8 @@ final class BenchConfig {
                         transportSettings.transport(),
                         transportSettings.cipher(),
                         transportSettings.hash(),
-                        tokenMillis,
+                        tokenMillis.isPresent() ? "\n    token: " + tokenMillis.getAsInt() : "",
+                        timers == Timers.TUNED ? "\n    seqno_unchanged_const: 1" : "",
                         network.port(),
                         second.isEmpty() ? "" : """
 

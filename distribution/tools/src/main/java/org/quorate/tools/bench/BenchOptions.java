@@ -2,7 +2,9 @@ package org.quorate.tools.bench;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -12,7 +14,7 @@ import java.util.stream.IntStream;
  * @param nodes the cluster size; results for different sizes are not comparable
  * @param seconds the duration of each rate measurement
  * @param sizes message sizes in bytes
- * @param tokenMillis {@code totem.token} of both clusters
+ * @param tokenMillis {@code totem.token} of both clusters; empty without {@code --token}
  * @param settings the file to use as {@code etc/quorate.json}
  * @param directory the work directory; empty for a temporary one
  * @param peerScripts the directory of the scripts that run corosync; empty without a peer
@@ -27,7 +29,7 @@ record BenchOptions(
         List<Integer> sizes,
         int repeat,
         TransportSettings transportSettings,
-        int tokenMillis,
+        OptionalInt tokenMillis,
         Optional<Path> settings,
         Optional<Path> directory,
         boolean json,
@@ -37,15 +39,49 @@ record BenchOptions(
         List<Integer> losses) {
     static final int DEFAULT_NODES = 3;
 
-    /** The parts of the benchmark. The last two run only on request. */
+    private static final int TUNED_TOKEN_MILLIS = 1000;
+
+    /** The parts of the benchmark. Those from {@link #RECOVERY} onward run only on request. */
     enum Part {
-        RING,
-        FILES,
-        START,
-        FAILOVER,
-        FAILURE,
-        RECOVERY,
-        STORES
+        RING(Timers.TUNED),
+        FILES(Timers.TUNED),
+        START(Timers.TUNED),
+        FAILOVER(Timers.TUNED),
+        FAILURE(Timers.TUNED),
+        RECOVERY(Timers.TUNED),
+        STORES(Timers.TUNED),
+        IDLE(Timers.DEFAULT),
+        COLD(Timers.DEFAULT),
+        GC(Timers.DEFAULT),
+        OUTAGE(Timers.DEFAULT),
+        HA(Timers.DEFAULT),
+        JOIN(Timers.DEFAULT);
+
+        private final Timers timers;
+
+        Part(Timers timers) {
+            this.timers = timers;
+        }
+
+        /** Returns the name for {@code --only}. */
+        String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** Returns whether the run needs a cluster with these timers. */
+    boolean uses(Timers timers) {
+        return parts.stream().anyMatch(part -> part.timers == timers) || (timers == Timers.TUNED && !losses.isEmpty());
+    }
+
+    /** Returns {@code totem.token} for {@link Timers#TUNED}. */
+    int tunedTokenMillis() {
+        return tokenMillis.orElse(TUNED_TOKEN_MILLIS);
+    }
+
+    /** Returns whether a part needs the peer's file system. */
+    boolean needsPeerFiles() {
+        return has(Part.FILES) || has(Part.IDLE) || has(Part.COLD) || has(Part.OUTAGE);
     }
 
     /** Returns the node numbers, starting at 1. */

@@ -19,6 +19,7 @@ final class BenchProgram {
      * Runs all measurements, then prints the report.
      *
      * @return 0, even if a target is missed
+     * @throws StartException if the run cannot begin, or after the report if a part failed
      */
     static int run(Path distribution, BenchOptions options) throws StartException {
         var run = new BenchRun(options, distribution.resolve("bin/quorate"), System.err);
@@ -37,6 +38,9 @@ final class BenchProgram {
         try {
             var measurements = run.measure();
             print(measurements);
+            if (!run.failures().isEmpty()) {
+                throw new StartException(StartException.ENVIRONMENT, run.failures());
+            }
             good = true;
             return 0;
         } catch (StartException e) {
@@ -56,10 +60,11 @@ final class BenchProgram {
         var recorded = RecordedResults.of(options.nodes(), options.transportSettings());
         var lines = ResultRow.of(Metric.of(options), measurements, recorded);
         Map<String, String> facts = run.facts();
+        String windows = "measurement windows of " + options.seconds() + " s after " + RingPart.WARM_SECONDS
+                + " s of warm-up, " + 2 * RingPart.FIRST_WARM_SECONDS + " s before the first; ";
         facts.put(
                 "method",
-                "measurement windows of " + options.seconds() + " s after " + RingPart.WARM_SECONDS + " s of warm-up, "
-                        + 2 * RingPart.FIRST_WARM_SECONDS + " s before the first; start times have a resolution of "
+                (options.uses(Timers.TUNED) ? windows : "") + "start times have a resolution of "
                         + QuorateNodes.POLL_MILLIS + " ms, ring changes of 1 ms"
                         + (options.repeat() > 1 ? "; medians of " + options.repeat() + " repetitions" : ""));
         if (lines.stream().anyMatch(line -> line.peer().isPresent() && line.origin() == ResultRow.Origin.RECORDED)) {

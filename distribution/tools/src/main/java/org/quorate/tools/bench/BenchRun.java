@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
 import org.quorate.launcher.StartException;
 import org.quorate.tools.bench.BenchOptions.Part;
@@ -23,11 +23,12 @@ final class BenchRun {
     private final ChildProcesses children = new ChildProcesses();
     private final Measurements measurements = new Measurements();
     private final Map<String, String> facts = new LinkedHashMap<>();
-    private final List<BenchClusters> repetitions = new ArrayList<>();
+    private final List<BenchClusters> repetitions = new CopyOnWriteArrayList<>();
     private final Optional<Namespaces> namespaces;
     private final Optional<FuseBaseline> baseline;
     private final Optional<KeyValueStores> stores;
-    private boolean closed;
+    private final PartRunner runner;
+    private volatile boolean closed;
 
     /**
      * Creates the work directory without starting any process.
@@ -38,6 +39,7 @@ final class BenchRun {
         this.options = options;
         this.program = program;
         this.progress = progress;
+        this.runner = new PartRunner(() -> closed, progress);
         this.directory = WorkDirectory.of(options);
         this.namespaces = options.peerScripts()
                 .map(scripts -> new Namespaces(scripts, directory.path().resolve("net")));
@@ -54,20 +56,23 @@ final class BenchRun {
         return facts;
     }
 
-    /** Runs all selected parts. */
+    /** Runs all selected parts. A part that fails has fewer samples, and is listed in {@link #failures}. */
     Measurements measure() throws StartException, InterruptedException {
         String before = load();
         var began = ProcessorTime.now();
         if (stores.isPresent()) {
             stores.get().check();
         }
-        if (options.has(Part.FILES)) {
+        if (options.has(Part.HA)) {
+            HaPart.check();
+        }
+        if (options.has(Part.FILES) || options.has(Part.COLD)) {
             facts.put("disk", DiskBaseline.of(directory.path()).toString());
         }
         Optional<CorosyncTools> tools = Optional.empty();
         if (options.peerScripts().isPresent()) {
-            tools = Optional.of(CorosyncTools.prepare(
-                    options.peerScripts().get(), directory.path(), options.has(Part.FILES), children));
+            tools = Optional.of(
+                    CorosyncTools.prepare(options.peerScripts().get(), directory.path(), options, children));
         }
         if (namespaces.isPresent()) {
             namespaces.get().up(options.numbers());
@@ -93,94 +98,95 @@ final class BenchRun {
         FileLoad files = tools.flatMap(CorosyncTools::files)
                 .<FileLoad>map(found -> new FileProgram(found.load(), children))
                 .orElseGet(FileThreads::new);
+        var steps =
+                new BenchSteps(options, directory.path(), namespaces, files, baseline, stores, measurements, progress);
         for (int number = 1; number <= options.repeat(); number++) {
             if (options.repeat() > 1) {
                 progress.println("repetition " + number + " of " + options.repeat());
             }
-            var clusters = clusters(number, network, tools, key);
-            repetition(clusters, files);
-            clusters.peerFailure().ifPresent(why -> facts.put("peer", why));
+            for (Timers timers : Timers.values()) {
+                if (options.uses(timers)) {
+                    runner.run(new Repetition(number, timers, network, tools, key), steps.of(timers));
+                }
+            }
         }
         facts.put(
                 "machine",
                 Runtime.getRuntime().availableProcessors() + " cores, load average " + before + " before the run, "
                         + load() + " after it" + ProcessorTime.now().stolenSince(began));
+        if (!failures().isEmpty()) {
+            facts.put("failures", String.join("; ", failures()).replace('\n', ' '));
+        }
         return measurements;
     }
 
-    private synchronized BenchClusters clusters(
-            int number, Network network, Optional<CorosyncTools> tools, Optional<ClusterKey> key) {
-        boolean failover = options.has(Part.FAILOVER);
-        Optional<IntFunction<String>> second = namespaces.filter(_ -> failover).map(found -> found::secondAddress);
-        var quorate = new QuorateNodes(options, directory.homes(number), program, network, key, second, children);
-        var peer = tools.map(
-                found -> new CorosyncNodes(options, namespaces.orElseThrow(), found, key, failover, children));
-        var clusters = new BenchClusters(quorate, peer, progress);
-        repetitions.add(clusters);
-        return clusters;
+    /** Returns one line for each part that failed. */
+    List<String> failures() {
+        return runner.failures();
     }
 
-    private void repetition(BenchClusters clusters, FileLoad files) throws StartException, InterruptedException {
-        clusters.each(cluster -> {
-            progress.println("start: " + cluster.name());
-            measurements.add(cluster.series(), MetricIds.START_ALL, cluster.startAll());
-            cluster.formed().ifPresent(seconds -> measurements.add(cluster.series(), MetricIds.START_RING, seconds));
-            facts.merge(
-                    "token timeout in force", token(cluster), (all, one) -> all.contains(one) ? all : all + ", " + one);
-        });
-        if (options.has(Part.START)) {
-            clusters.each(
-                    cluster -> measurements.add(cluster.series(), MetricIds.START_ONE, cluster.restart(victim())));
+    /** Provides the clusters with one set of timers in one repetition. */
+    private final class Repetition implements PartRunner.Lifecycle<BenchClusters> {
+        private final int number;
+        private final Timers timers;
+        private final Network network;
+        private final Optional<CorosyncTools> tools;
+        private final Optional<ClusterKey> key;
+        private int created;
+
+        Repetition(
+                int number, Timers timers, Network network, Optional<CorosyncTools> tools, Optional<ClusterKey> key) {
+            this.number = number;
+            this.timers = timers;
+            this.network = network;
+            this.tools = tools;
+            this.key = key;
         }
-        if (options.has(Part.RING)) {
-            new RingPart(options, measurements, progress).run(clusters);
+
+        @Override
+        public BenchClusters create() {
+            boolean failover = timers == Timers.TUNED && options.has(Part.FAILOVER);
+            Optional<IntFunction<String>> second =
+                    namespaces.filter(_ -> failover).map(found -> found::secondAddress);
+            Path homes = directory.homes(number, timers, created);
+            var quorate = new QuorateNodes(options, timers, homes, program, network, key, second, children);
+            var peer = tools.map(found ->
+                    new CorosyncNodes(options, timers, namespaces.orElseThrow(), found, key, failover, children));
+            var clusters = new BenchClusters(quorate, peer, created > 0, progress);
+            created++;
+            repetitions.add(clusters);
+            return clusters;
         }
-        if (!options.losses().isEmpty()) {
-            new LossPart(options, measurements, progress, namespaces.orElseThrow()).run(clusters);
-        }
-        if (options.has(Part.FAILOVER)) {
-            new FailoverPart(options, measurements, progress, namespaces.orElseThrow()).run(clusters);
-        }
-        if (options.has(Part.FILES)) {
-            new FilesPart(options, files, baseline, measurements, progress).run(clusters);
-        }
-        if (stores.isPresent()) {
-            new StoresPart(options, stores.get(), measurements, progress).run(clusters.quorate());
-        }
-        clusters.each(this::memory);
-        if (options.has(Part.RECOVERY)) {
-            new RecoveryPart(options, files, namespaces.filter(_ -> options.namespaces()), measurements, progress)
-                    .run(clusters.quorate(), victim());
-        }
-        if (options.has(Part.FAILURE)) {
+
+        @Override
+        public void start(BenchClusters clusters) throws StartException, InterruptedException {
+            boolean tuned = timers == Timers.TUNED;
             clusters.each(cluster -> {
-                progress.println("failure: " + cluster.name());
-                measurements.add(cluster.series(), MetricIds.KILL, cluster.kill(victim()));
+                double seconds = cluster.startAll();
+                progress.printf("start: %s: %.2f s%n", cluster.name(), seconds);
+                if (!clusters.isReplacement()) {
+                    measurements.add(cluster.series(), tuned ? MetricIds.START_ALL : MetricIds.START_DEFAULT, seconds);
+                    if (tuned) {
+                        cluster.formed()
+                                .ifPresent(ring -> measurements.add(cluster.series(), MetricIds.START_RING, ring));
+                    }
+                }
+                facts.merge(
+                        tuned ? "token timeout in force" : "token timeout of the fresh nodes",
+                        cluster.name() + " " + cluster.tokenMillis() + " ms",
+                        (all, one) -> all.contains(one) ? all : all + ", " + one);
+                if (!tuned && cluster instanceof QuorateNodes quorate) {
+                    quorate.awaitSynchronized();
+                    quorate.awaitQuiet(); // Leaves the processors to the peer's start.
+                }
             });
         }
-        clusters.stop();
-    }
 
-    /** Returns the node to restart and kill. Node 1 is the observer and the ring representative. */
-    private int victim() {
-        return options.nodes();
-    }
-
-    private static String token(BenchCluster cluster) throws StartException {
-        return cluster.name() + " " + cluster.tokenMillis() + " ms";
-    }
-
-    /** Records the maximum over all nodes. */
-    private void memory(BenchCluster cluster) throws StartException {
-        List<Memory> all = cluster.memory();
-        all.stream()
-                .mapToDouble(Memory::now)
-                .max()
-                .ifPresent(maximum -> measurements.add(cluster.series(), MetricIds.MEMORY_NOW, maximum));
-        all.stream()
-                .mapToDouble(Memory::peak)
-                .max()
-                .ifPresent(maximum -> measurements.add(cluster.series(), MetricIds.MEMORY_PEAK, maximum));
+        @Override
+        public void stop(BenchClusters clusters) throws InterruptedException {
+            clusters.stop();
+            clusters.peerFailure().ifPresent(why -> facts.put("peer", why));
+        }
     }
 
     private static String load() {

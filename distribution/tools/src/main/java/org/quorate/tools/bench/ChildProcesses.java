@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -65,6 +66,18 @@ final class ChildProcesses {
             Thread.currentThread().interrupt();
             throw StartException.environment("interrupted");
         }
+    }
+
+    /** Returns the user and system time of running processes, without that of their children. */
+    static Duration cpu(Collection<Process> processes) throws StartException {
+        Duration sum = Duration.ZERO;
+        for (Process process : processes) {
+            sum = sum.plus(process.info()
+                    .totalCpuDuration()
+                    .orElseThrow(() -> StartException.environment(
+                            "cannot read the CPU time of process " + process.pid() + ", which may have exited")));
+        }
+        return sum;
     }
 
     /** Sends SIGTERM, then kills the processes that do not exit in time. */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,12 +31,13 @@ final class CorosyncNodes implements BenchCluster {
     private final Optional<Path> treeProgram;
     private final String version;
     private final TransportSettings transportSettings;
-    private final int token;
+    private final OptionalInt token;
     private final Optional<ClusterKey> key;
     private final boolean second;
     private final ChildProcesses children;
     private final Map<Integer, Process> running = new ConcurrentHashMap<>();
     private final List<Process> trees = new ArrayList<>();
+    private final List<Path> mounts = new ArrayList<>();
     private int groups;
 
     /**
@@ -46,6 +48,7 @@ final class CorosyncNodes implements BenchCluster {
      */
     CorosyncNodes(
             BenchOptions options,
+            Timers timers,
             Namespaces namespaces,
             CorosyncTools tools,
             Optional<ClusterKey> key,
@@ -57,7 +60,7 @@ final class CorosyncNodes implements BenchCluster {
         this.treeProgram = tools.files().map(CorosyncTools.FilePrograms::tree);
         this.version = tools.version();
         this.transportSettings = options.transportSettings();
-        this.token = options.tokenMillis();
+        this.token = timers.token(options);
         this.key = key;
         this.second = second;
         this.children = children;
@@ -124,7 +127,8 @@ final class CorosyncNodes implements BenchCluster {
 
     /** Returns extra lines for the totem section. They override those of the script because they come last. */
     private List<String> totem() {
-        List<String> lines = new ArrayList<>(List.of("token: " + token));
+        List<String> lines = new ArrayList<>();
+        token.ifPresent(millis -> lines.add("token: " + millis));
         key.ifPresent(made -> lines.addAll(List.of(
                 "crypto_cipher: " + transportSettings.cipher(),
                 "crypto_hash: " + transportSettings.hash(),
@@ -147,6 +151,11 @@ final class CorosyncNodes implements BenchCluster {
         running.put(node, children.start(builder));
         awaitMembers(node, nodes.size());
         return (System.nanoTime() - beganNanos) / 1e9;
+    }
+
+    @Override
+    public void awaitMembers(int members) throws StartException, InterruptedException {
+        awaitMembers(1, members);
     }
 
     private void awaitMembers(int node, int members) throws StartException, InterruptedException {
@@ -227,14 +236,13 @@ final class CorosyncNodes implements BenchCluster {
             return List.of();
         }
         Path program = treeProgram.get();
-        List<Path> all = new ArrayList<>();
-        for (int node : nodes) {
+        for (int node : nodes.subList(mounts.size(), nodes.size())) { // Only the first call starts them.
             Path directory = newDirectory(program.resolveSibling("trees"));
             Process process = startTree(node, List.of(program.toString(), directory + ".db", directory.toString()));
             trees.add(process);
-            all.add(Path.of("/proc", Long.toString(process.pid()), "root" + directory));
+            mounts.add(Path.of("/proc", Long.toString(process.pid()), "root" + directory));
         }
-        return all;
+        return List.copyOf(mounts);
     }
 
     /** Creates a new directory for each repetition. */
@@ -303,6 +311,11 @@ final class CorosyncNodes implements BenchCluster {
         return all;
     }
 
+    @Override
+    public Duration cpu() throws StartException {
+        return ChildProcesses.cpu(running.values()).plus(ChildProcesses.cpu(trees));
+    }
+
     /** Observes the failure from a client on node 1 that shares a group with a client on the killed node. */
     @Override
     public double kill(int node) throws StartException, InterruptedException {
@@ -340,6 +353,7 @@ final class CorosyncNodes implements BenchCluster {
     public void stop() throws InterruptedException {
         ChildProcesses.stop(trees);
         trees.clear();
+        mounts.clear();
         ChildProcesses.stop(running.values());
         running.clear();
     }

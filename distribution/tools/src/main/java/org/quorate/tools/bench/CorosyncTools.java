@@ -37,11 +37,11 @@ record CorosyncTools(Path program, Optional<FilePrograms> files, String version)
      *
      * @param scripts the directory with {@code cluster.sh} and {@code cpg_bench.c}
      * @param directory the output directory
-     * @param files whether files are measured
      * @throws StartException listing every missing prerequisite
      */
-    static CorosyncTools prepare(Path scripts, Path directory, boolean files, ChildProcesses children)
+    static CorosyncTools prepare(Path scripts, Path directory, BenchOptions options, ChildProcesses children)
             throws StartException {
+        boolean files = options.needsPeerFiles();
         List<String> problems = new ArrayList<>();
         List<String> sources = files ? List.of("cpg_bench.c", "fsbench.c") : List.of("cpg_bench.c");
         for (String file :
@@ -57,7 +57,7 @@ record CorosyncTools(Path program, Optional<FilePrograms> files, String version)
         need(problems, "cc", "gcc", children);
         need(problems, "ip", "iproute2", children);
         need(problems, "nsenter", "util-linux", children);
-        if (files) {
+        if (options.has(BenchOptions.Part.FILES)) {
             need(problems, "bindfs", "bindfs", children);
         }
         if (!problems.isEmpty()) {

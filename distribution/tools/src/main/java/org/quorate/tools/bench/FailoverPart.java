@@ -66,7 +66,7 @@ final class FailoverPart {
 
     /** Returns twice {@code knet_ping_timeout}, which is half the effective token timeout. */
     static double boundSeconds(BenchOptions options) {
-        return (options.tokenMillis() + 650 * Math.max(0, options.nodes() - 2)) / 1000.0;
+        return (options.tunedTokenMillis() + 650 * Math.max(0, options.nodes() - 2)) / 1000.0;
     }
 
     void run(BenchClusters clusters) throws StartException, InterruptedException {

@@ -24,6 +24,17 @@ record Metric(String heading, String id, String text, String unit, int digits, T
     /** Returns the metrics of a run in report order. */
     static List<Metric> of(BenchOptions options) {
         List<Metric> rows = new ArrayList<>();
+        if (options.uses(Timers.TUNED)) {
+            rows.addAll(tuned(options));
+        }
+        if (options.uses(Timers.DEFAULT)) {
+            rows.addAll(DefaultTimerMetrics.of(options));
+        }
+        return rows;
+    }
+
+    private static List<Metric> tuned(BenchOptions options) {
+        List<Metric> rows = new ArrayList<>();
         if (options.has(Part.RING)) {
             options.sizes().forEach(size -> ring(rows, options, size));
             if (options.sizes().contains(RingPart.ROTATION_BYTES)) {

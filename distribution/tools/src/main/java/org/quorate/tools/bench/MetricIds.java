@@ -24,8 +24,26 @@ final class MetricIds {
     static final String STALL = RECOVERY + "stall";
     static final String FETCH = RECOVERY + "fetch";
     static final String FETCH_FROM_START = RECOVERY + "fetch.start";
+    static final String START_DEFAULT = "start.default";
+    static final String REST_MEMORY = "idle.memory";
+    static final String REST_CPU = "idle.cpu";
+    static final String COLD = "cold.create";
+    static final String WRITE_GC_COUNT = "gc.write.count";
+    static final String WRITE_GC_P99 = "gc.write.p99";
+    static final String WRITE_GC_MAX = "gc.write.max";
+    static final String OUTAGE = "outage.stall";
+    static final String HA = "ha.";
+    static final String JOIN = "join.";
+    static final String JOIN_STALL = JOIN + "stall";
+    static final String JOIN_FROM_RING = JOIN + "fetch";
+    static final String JOIN_FROM_START = JOIN + "fetch.start";
 
     private MetricIds() {}
+
+    /** Returns the ID of the time until a service runs on another node. */
+    static String ha(HaPart.Failure failure) {
+        return HA + failure.name().toLowerCase(Locale.ROOT);
+    }
 
     /** Returns the ID of the comparison with a key-value store. */
     static String beside(KeyValueStores.Store store) {

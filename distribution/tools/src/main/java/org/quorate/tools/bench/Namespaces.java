@@ -2,6 +2,7 @@ package org.quorate.tools.bench;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +69,36 @@ final class Namespaces {
     void heal(int node) throws StartException, InterruptedException {
         inside(node, "nft", "add table inet failover");
         inside(node, "nft", "delete table inet failover");
+    }
+
+    /** Drops all IP packets from and to a node, so that the other nodes receive neither replies nor ICMP errors. */
+    void disconnect(int node) throws StartException, InterruptedException {
+        checked("cut", node);
+    }
+
+    /** Reverts {@link #disconnect}, if the node is disconnected. */
+    void reconnect(int node) throws StartException, InterruptedException {
+        inside(node, "nft", "add table inet cut");
+        checked("heal", node);
+    }
+
+    private void checked(String action, int node) throws StartException, InterruptedException {
+        var reply = script(action, Integer.toString(node));
+        if (reply.exitCode() != 0) {
+            throw StartException.environment("cluster.sh " + action + ": "
+                    + reply.text().lines().findFirst().orElse("failed")
+                    + "; check that the package nftables is installed");
+        }
+    }
+
+    /** Returns a node's root directory as seen from this process. */
+    Path root(int node) throws StartException {
+        Path holder = directory(node).resolve("holder.pid");
+        try {
+            return Path.of("/proc", Files.readString(holder).strip(), "root");
+        } catch (IOException e) {
+            throw StartException.environment(holder + ": " + IoErrors.describe(e));
+        }
     }
 
     private void inside(int node, String... command) throws StartException, InterruptedException {

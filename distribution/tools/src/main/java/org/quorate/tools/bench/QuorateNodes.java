@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import org.quorate.cli.client.CommandClient;
@@ -39,13 +40,20 @@ final class QuorateNodes implements BenchCluster {
     /** The timeout for a new ring; much longer than the token and consensus timeouts together. */
     private static final int NEW_RING_SECONDS = 60;
 
+    /** The nodes are quiet when together they use less than {@link #QUIET_CPU} within this time. */
+    private static final Duration QUIET_WINDOW = Duration.ofMillis(500);
+
+    private static final Duration QUIET_CPU = Duration.ofMillis(100);
+    private static final int MAX_QUIET_WINDOWS = 30;
+
     private final List<Integer> nodes;
     private final Optional<Path> settings;
     private final Path directory;
     private final Path program;
     private final Network network;
     private final TransportSettings transportSettings;
-    private final int token;
+    private final Timers timers;
+    private final OptionalInt token;
     private final Optional<ClusterKey> key;
     private final Optional<IntFunction<String>> second;
     private final ChildProcesses children;
@@ -63,6 +71,7 @@ final class QuorateNodes implements BenchCluster {
      */
     QuorateNodes(
             BenchOptions options,
+            Timers timers,
             Path directory,
             Path program,
             Network network,
@@ -75,7 +84,8 @@ final class QuorateNodes implements BenchCluster {
         this.program = program;
         this.network = network;
         this.transportSettings = options.transportSettings();
-        this.token = options.tokenMillis();
+        this.timers = timers;
+        this.token = timers.token(options);
         this.key = key;
         this.second = second;
         this.children = children;
@@ -108,7 +118,7 @@ final class QuorateNodes implements BenchCluster {
             Path config = node(number).config();
             try {
                 Files.createDirectories(config.getParent());
-                Files.writeString(config, BenchConfig.text(network, transportSettings, token, nodes, second));
+                Files.writeString(config, BenchConfig.text(network, transportSettings, timers, token, nodes, second));
             } catch (IOException e) {
                 throw StartException.environment(config + ": " + IoErrors.describe(e) + "; choose another --dir");
             }
@@ -136,17 +146,82 @@ final class QuorateNodes implements BenchCluster {
     @Override
     public double restart(int number) throws StartException, InterruptedException {
         ChildProcesses.stop(List.of(process(number)));
-        ask(1, "bench:await " + (nodes.size() - 1) + " " + NEW_RING_SECONDS);
+        awaitMembers(nodes.size() - 1);
         return start(number);
+    }
+
+    @Override
+    public void awaitMembers(int members) throws StartException {
+        ask(1, "bench:await " + members + " " + NEW_RING_SECONDS);
+    }
+
+    /** Waits until all nodes are quorate in a full ring and have synchronized their file systems. */
+    void awaitSynchronized() throws StartException, InterruptedException {
+        for (int number : nodes) {
+            Poll.until(node(number).name() + " is synchronized", () -> isSynchronized(number));
+        }
+    }
+
+    boolean isSynchronized(int number) {
+        return DemoState.of(node(number))
+                .filter(state -> state.joined(nodes.size()))
+                .isPresent();
+    }
+
+    /**
+     * Waits up to 15 s for background work, such as compilation and writing the history, which would disturb the next
+     * measurement of either cluster.
+     */
+    void awaitQuiet() throws StartException, InterruptedException {
+        for (int window = 0; window < MAX_QUIET_WINDOWS; window++) {
+            Duration before = cpu();
+            Thread.sleep(QUIET_WINDOW);
+            if (cpu().minus(before).compareTo(QUIET_CPU) < 0) {
+                return;
+            }
+        }
+    }
+
+    @Override
+    public Duration cpu() throws StartException {
+        return ChildProcesses.cpu(running.values());
+    }
+
+    boolean isRunning(int number) {
+        return running.containsKey(number);
+    }
+
+    /** Kills a node and waits until its process has exited. */
+    void destroy(int number) throws StartException, InterruptedException {
+        process(number).destroyForcibly().waitFor();
+        running.remove(number);
+    }
+
+    /** Stops a node if it is running, and deletes its data. */
+    void stopAndErase(int number) throws StartException, InterruptedException {
+        if (isRunning(number)) {
+            ChildProcesses.stop(List.of(process(number)));
+            running.remove(number);
+        }
+        awaitMembers(nodes.size() - 1);
+        erase(node(number).home());
+    }
+
+    private static void erase(Path home) throws StartException {
+        try {
+            WorkDirectory.delete(home.resolve("db"));
+            WorkDirectory.delete(home.resolve("state"));
+        } catch (IOException e) {
+            throw StartException.environment(home + ": " + IoErrors.describe(e));
+        }
     }
 
     /** Deletes the data of a stopped node, starts it and waits for the state transfer. */
     StateTransfer startEmpty(int number) throws StartException, InterruptedException {
         Path home = node(number).home();
         Path log = home.resolve(LOG);
+        erase(home);
         try {
-            WorkDirectory.delete(home.resolve("db"));
-            WorkDirectory.delete(home.resolve("state"));
             int known = Files.readAllLines(log).size();
             var started = LocalDateTime.now(ZoneId.systemDefault());
             long beganNanos = System.nanoTime();
@@ -177,7 +252,8 @@ final class QuorateNodes implements BenchCluster {
         return process;
     }
 
-    private double start(int number) throws StartException, InterruptedException {
+    /** Starts a node and returns the seconds until it is quorate in a full ring. */
+    double start(int number) throws StartException, InterruptedException {
         DemoNode node = node(number);
         long beganNanos = System.nanoTime();
         Process process = launch(number);
@@ -303,7 +379,7 @@ final class QuorateNodes implements BenchCluster {
         long[] nanos = new long[2];
         Parallel.on(List.of(1, number), part -> {
             if (part == 1) {
-                ask(1, "bench:await " + (nodes.size() - 1) + " " + NEW_RING_SECONDS);
+                awaitMembers(nodes.size() - 1);
                 nanos[1] = System.nanoTime();
             } else {
                 Thread.sleep(Duration.ofMillis(500));
@@ -334,7 +410,8 @@ final class QuorateNodes implements BenchCluster {
         return all.size() == nodes.size() ? all : List.of();
     }
 
-    private Optional<Path> tree(int number) throws StartException, InterruptedException {
+    /** Returns the mount point of a running node; empty if the file system is not mounted. */
+    Optional<Path> tree(int number) throws StartException, InterruptedException {
         DemoNode node = node(number);
         if (!mounts || DemoState.of(node).map(DemoState::tree).orElse("none").equals("none")) {
             return Optional.empty();
@@ -350,13 +427,24 @@ final class QuorateNodes implements BenchCluster {
         return Optional.of(network.separateMounts() ? process.resolve("root" + node.mount()) : node.mount());
     }
 
-    private KeyValues ask(int number, String command) throws StartException {
+    /** Runs a shell command and parses its output. */
+    KeyValues ask(int number, String command) throws StartException {
+        return KeyValues.parse(shell(number, command));
+    }
+
+    /** Runs a shell command that may fail. */
+    boolean succeeds(int number, String command) throws StartException {
+        return CommandClient.ask(node(number).home(), command).exitCode() == 0;
+    }
+
+    /** Runs a shell command and returns its output. */
+    String shell(int number, String command) throws StartException {
         var reply = CommandClient.ask(node(number).home(), command);
         if (reply.exitCode() != 0) {
             throw StartException.environment(
                     node(number).name() + ": " + command + ": " + reply.errors().strip());
         }
-        return KeyValues.parse(reply.output());
+        return reply.output();
     }
 
     private Process process(int number) throws StartException {

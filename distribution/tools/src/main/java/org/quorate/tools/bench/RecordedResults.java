@@ -11,16 +11,20 @@ import java.util.Properties;
 /** Peer results recorded on another machine, used when no peer runs. */
 final class RecordedResults {
     private static final String RESOURCE = "recorded.properties";
+    private static final String SOURCE = "source";
 
     private final Properties measurements = new Properties();
 
     private RecordedResults() {}
 
-    /** Loads the shipped results; empty if they do not apply to this cluster size and transport. */
+    /** Loads the shipped results that apply. Only those for HA are independent of cluster size and transport. */
     static RecordedResults of(int nodes, TransportSettings transportSettings) {
         var recorded = new RecordedResults();
-        if (nodes == BenchOptions.DEFAULT_NODES && transportSettings.equals(TransportSettings.DEFAULT)) {
-            recorded.load();
+        recorded.load();
+        if (nodes != BenchOptions.DEFAULT_NODES || !transportSettings.equals(TransportSettings.DEFAULT)) {
+            recorded.measurements
+                    .keySet()
+                    .removeIf(id -> !id.equals(SOURCE) && !id.toString().startsWith(MetricIds.HA));
         }
         return recorded;
     }
@@ -38,7 +42,7 @@ final class RecordedResults {
 
     /** Returns a one-line description of their origin. */
     String source() {
-        return measurements.getProperty("source", "");
+        return measurements.getProperty(SOURCE, "");
     }
 
     OptionalDouble value(String id) {

@@ -17,13 +17,15 @@ import org.quorate.tools.demo.DemoNode;
  * @param temporary whether it is deleted after a successful run
  */
 record WorkDirectory(Path path, boolean temporary) {
+    private static final String DEFAULT_TIMERS = "defaults";
+
     static WorkDirectory of(BenchOptions options) throws StartException {
         try {
             if (options.directory().isEmpty()) {
                 return new WorkDirectory(Files.createTempDirectory("quorate-bench-"), true);
             }
             Path path = options.directory().get();
-            if (Files.exists(new DemoNode(path, 1).home())) {
+            if (Files.exists(new DemoNode(path, 1).home()) || Files.exists(path.resolve(DEFAULT_TIMERS))) {
                 throw StartException.environment(
                         path + " already contains nodes; choose another --dir, or remove it if its nodes are stopped");
             }
@@ -34,9 +36,15 @@ record WorkDirectory(Path path, boolean temporary) {
         }
     }
 
-    /** Returns a separate directory per repetition, so that each starts with empty homes. */
-    Path homes(int repetition) {
-        return repetition == 1 ? path : path.resolve("repeat" + repetition);
+    /**
+     * Returns a separate directory per cluster, so that each starts with empty homes.
+     *
+     * @param replacement the number of earlier clusters with these timers in the repetition
+     */
+    Path homes(int repetition, Timers timers, int replacement) {
+        Path parent = repetition == 1 ? path : path.resolve("repeat" + repetition);
+        Path first = timers == Timers.TUNED ? parent : parent.resolve(DEFAULT_TIMERS);
+        return replacement == 0 ? first : first.resolve("new" + replacement);
     }
 
     /** Deletes the directory. All mounts below it must be unmounted first. */

@@ -45,7 +45,8 @@ public record DemoState(String ring, List<String> members, boolean quorate, Stri
                 values.getOrDefault("mounted", "no").equals("yes"));
     }
 
-    boolean joined(int nodes) {
+    /** Returns whether the node is quorate and synchronized in a ring of this size. */
+    public boolean joined(int nodes) {
         return members.size() == nodes && quorate && tree.equals("synced");
     }
 

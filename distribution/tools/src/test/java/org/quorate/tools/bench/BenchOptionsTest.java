@@ -3,9 +3,11 @@ package org.quorate.tools.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.launcher.StartException;
@@ -77,6 +79,40 @@ class BenchOptionsTest {
         assertThat(TestOptions.of(List.of()).peerScripts()).isEmpty();
     }
 
+    @Test
+    void defaultTimersLeaveTheTokenUnsetUnlessItIsGiven() throws StartException {
+        var unset = TestOptions.of(List.of("--only", "start,outage", "--peer"));
+        assertThat(Timers.DEFAULT.token(unset)).isEmpty();
+        assertThat(Timers.TUNED.token(unset)).hasValue(1000);
+        var given = TestOptions.of(List.of("--only", "start,outage", "--peer", "--token", "2475"));
+        assertThat(Timers.DEFAULT.token(given)).hasValue(2475);
+        assertThat(Timers.TUNED.token(given)).hasValue(2475);
+    }
+
+    @Test
+    void aClusterIsStartedOnlyIfAPartUsesIt() throws StartException {
+        assertThat(TestOptions.of(List.of()).uses(Timers.DEFAULT)).isFalse();
+        assertThat(TestOptions.of(List.of("--only", "gc")).uses(Timers.DEFAULT)).isTrue();
+        assertThat(TestOptions.of(List.of("--only", "gc")).uses(Timers.TUNED)).isFalse();
+        assertThat(TestOptions.of(List.of("--only", "gc", "--peer", "--loss", "1"))
+                        .uses(Timers.TUNED))
+                .isTrue();
+    }
+
+    @Test
+    void refusesSettingsWithAWatchdog(@TempDir Path directory) throws Exception {
+        Path settings = Files.writeString(
+                directory.resolve("quorate.json"),
+                "{\"org.quorate.ha\": {\"watchdog\": \"%s/device\"}}".formatted(directory));
+
+        assertThatThrownBy(() -> TestOptions.of(List.of("--settings", settings.toString())))
+                .hasMessageContaining("configures a watchdog");
+
+        Files.writeString(settings, "{\"org.quorate.ha\": {\"watchdog\": \"\", \"watchdog.seconds\": 9}}");
+        assertThat(TestOptions.of(List.of("--settings", settings.toString())).settings())
+                .contains(settings);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     --only rings                         | must be one of ring, files, start, failover, failure
@@ -92,6 +128,9 @@ class BenchOptionsTest {
                     --only stores --store-jars y         | --only stores needs
                     --only stores --peer-scripts x --store-jars y --nodes 5 | --only stores needs
                     --only recovery --nodes 2            | --only recovery needs three nodes
+                    --only join --nodes 2                | --only join needs three nodes
+                    --only outage                        | --only outage needs --peer or --peer-scripts DIR
+                    --only ha --peer --on-loopback       | --only ha needs
                     --token 50                           | --token: found 50
                     --nodes 50                           | --nodes: found 50
                     --transport sctp                     | --transport: found sctp, must be one of udpu, knet, udp

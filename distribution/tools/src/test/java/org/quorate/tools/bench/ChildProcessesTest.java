@@ -35,7 +35,8 @@ class ChildProcessesTest {
     @Test
     void reportsAllMissingPeerPrerequisites() throws Exception {
         Files.createFile(directory.resolve("cluster.sh"));
-        assertThatThrownBy(() -> CorosyncTools.prepare(directory, directory, false, children))
+        assertThatThrownBy(() -> CorosyncTools.prepare(
+                        directory, directory, TestOptions.of(List.of("--only", "ring")), children))
                 .isInstanceOf(StartException.class)
                 .hasMessageContaining("peer script not found: " + directory.resolve("cpg_bench.c"));
         children.close();
@@ -51,8 +52,8 @@ class ChildProcessesTest {
     @Test
     void deletesATemporaryDirectoryRecursively() throws Exception {
         var temporary = WorkDirectory.of(TestOptions.of(List.of()));
-        Files.createDirectories(temporary.homes(2).resolve("n1/log"));
-        Files.createFile(temporary.homes(1).resolve("file"));
+        Files.createDirectories(temporary.homes(2, Timers.TUNED, 0).resolve("n1/log"));
+        Files.createFile(temporary.homes(1, Timers.TUNED, 0).resolve("file"));
         temporary.delete();
         assertThat(temporary.path()).doesNotExist();
     }

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.config.AuthKey;
@@ -111,13 +113,46 @@ class OutputParsingTest {
     void ourConfigurationIsAnOrdinaryOneWithTheTokenTimeoutOfThePeer() throws Exception {
         var network = Network.Loopback.free(4);
         var config = ClusterConfig.parse(
-                BenchConfig.text(network, TransportSettings.DEFAULT, 1500, List.of(1, 2, 3, 4), Optional.empty()),
+                BenchConfig.text(
+                        network,
+                        TransportSettings.DEFAULT,
+                        Timers.TUNED,
+                        OptionalInt.of(1500),
+                        List.of(1, 2, 3, 4),
+                        Optional.empty()),
                 "corosync.conf");
         assertThat(config.warnings()).isEmpty();
         assertThat(config.nodes()).hasSize(4);
         assertThat(config.totem().tokenMillis()).isEqualTo(1500 + 2 * 650);
         assertThat(config.totem().options()).containsEntry("interface.0.mcastport", Integer.toString(network.port()));
         assertThat(config.totem().encrypted()).isFalse();
+    }
+
+    @Test
+    void defaultTimersAreAbsentFromTheConfiguration() throws Exception {
+        String text = BenchConfig.text(
+                Network.Loopback.free(3),
+                TransportSettings.DEFAULT,
+                Timers.DEFAULT,
+                OptionalInt.empty(),
+                List.of(1, 2, 3),
+                Optional.empty());
+        assertThat(text).doesNotContain("token", "seqno_unchanged_const");
+        assertThat(ClusterConfig.parse(text, "corosync.conf").warnings()).isEmpty();
+    }
+
+    @Test
+    void aServiceIsStartedOnlyInThatStateAndOnThatNode() {
+        assertThat(HaPart.isStarted("Service    State    Node\nocf:bench  started  n3\n", "n3"))
+                .isTrue();
+        assertThat(HaPart.isStarted("ocf:bench  started  n12\n", "n1")).isFalse();
+        assertThat(HaPart.isStarted("ocf:bench  relocate  n3\n", "n3")).isFalse();
+    }
+
+    @Test
+    void idleCpuIsAPercentageOfOneCorePerNode() {
+        assertThat(IdlePart.percentPerNode(Duration.ofMillis(300), Duration.ofSeconds(20), 3))
+                .isEqualTo(0.5);
     }
 
     @Test
@@ -128,7 +163,13 @@ class OutputParsingTest {
         var key = ClusterKey.create(directory);
         key.copyBeside(other);
         var config = ClusterConfig.parse(
-                BenchConfig.text(Network.Loopback.free(3), transportSettings, 1000, List.of(1, 2, 3), Optional.empty()),
+                BenchConfig.text(
+                        Network.Loopback.free(3),
+                        transportSettings,
+                        Timers.TUNED,
+                        OptionalInt.of(1000),
+                        List.of(1, 2, 3),
+                        Optional.empty()),
                 "corosync.conf");
         assertThat(config.totem().transport()).isEqualTo("knet");
         assertThat(config.totem().encrypted()).isTrue();

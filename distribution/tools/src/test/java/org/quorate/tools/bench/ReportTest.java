@@ -82,7 +82,12 @@ class ReportTest {
 
     @Test
     void eachRecordedFigureBelongsToARowOrIsAFloor() throws Exception {
-        var rows = Metric.of(TestOptions.of(List.of("--sizes", "64,1024,4096,16384,65536")));
+        var rows = Metric.of(TestOptions.of(List.of(
+                "--sizes",
+                "64,1024,4096,16384,65536",
+                "--only",
+                "ring,files,start,idle,cold,gc,outage,ha,join",
+                "--peer")));
         assertThat(rows).extracting(Metric::id).doesNotHaveDuplicates();
         var floors = Stream.of(Operation.values()).map(FuseBaseline::id).distinct();
         assertThat(Stream.concat(rows.stream().map(Metric::id), floors)
@@ -102,10 +107,10 @@ class ReportTest {
     }
 
     @Test
-    void overAnotherTransportNothingIsRecorded() throws Exception {
+    void overAnotherTransportOnlyPacemakerIsRecorded() throws Exception {
         assertThat(RecordedResults.of(3, TransportSettings.of("bench", "knet", "none", true))
-                        .count())
-                .isZero();
+                        .value(MetricIds.ha(HaPart.Failure.POWER_LOSS)))
+                .hasValue(11);
         assertThat(RecordedResults.of(3, TransportSettings.of("bench", "knet", "none", true))
                         .value(MetricIds.LATENCY_P50))
                 .isEmpty();
@@ -134,6 +139,18 @@ class ReportTest {
                         "loss.5.kept.3 >= 20",
                         "loss.10.kept.1 ",
                         "loss.10.kept.3 ");
+    }
+
+    @Test
+    void partsWithDefaultTimersHaveTheirOwnRows() throws Exception {
+        measurements.add(Series.QUORATE, MetricIds.START_DEFAULT, 4);
+        measurements.add(Series.PEER, MetricIds.START_DEFAULT, 2);
+        measurements.add(Series.QUORATE, MetricIds.ha(HaPart.Failure.POWER_LOSS), 5.5);
+        assertThat(table("--only", "ha", "--peer").replaceAll(" +", " "))
+                .contains("Fresh nodes, default timers")
+                .contains("until quorate s 4.00 2.00 live 2.00 <= 1.5 peer missed")
+                .contains("the device reports off s 5.50 11.00 recorded 0.50 <= 10 met")
+                .doesNotContain("Node resources");
     }
 
     private String table(String... argv) throws Exception {
