@@ -57,6 +57,11 @@ final class TestCluster implements AutoCloseable {
         return cluster;
     }
 
+    /** Starts three nodes without a {@code token} setting, so that they use heartbeats. */
+    static TestCluster startWithDefaultTimers(Path folder) throws IOException, InterruptedException {
+        return start(folder, ofDemo(0).replace("  token: 0\n", ""), new byte[0]);
+    }
+
     /** With another token timeout than that of a demo. */
     static TestCluster start(Path folder, int tokenMillis) throws IOException, InterruptedException {
         return start(folder, ofDemo(tokenMillis), new byte[0]);
@@ -188,6 +193,12 @@ final class TestCluster implements AutoCloseable {
         var process = ProcessHandle.of(pid(node)).orElseThrow();
         process.destroyForcibly();
         process.onExit().join();
+    }
+
+    /** Sends a signal such as {@code STOP} or {@code CONT} to a node. */
+    void signal(int node, String name) throws IOException, InterruptedException {
+        var kill = new ProcessBuilder("sh", "-c", "kill -" + name + " " + pid(node)).start();
+        assertThat(kill.waitFor()).isZero();
     }
 
     /** The end in order. */

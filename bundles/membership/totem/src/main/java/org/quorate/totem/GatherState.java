@@ -213,6 +213,12 @@ final class GatherState {
         return others;
     }
 
+    /** Declares members failed whose heartbeats have stopped. */
+    void fail(List<Integer> members) {
+        candidates.failAll(members);
+        exclusions.recordTimeouts(members);
+    }
+
     /** Declares all nodes failed that have not agreed, and returns the whole failed set. */
     List<Integer> failUnresponsive() {
         exclusions.recordTimeouts(candidates.failTheSilent());

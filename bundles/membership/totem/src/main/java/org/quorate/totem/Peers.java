@@ -9,6 +9,7 @@ import org.quorate.totem.frame.Multicast;
 /** Which members of the ring are known to be Quorate nodes: those of whom a packet with the mark came in its place. */
 final class Peers {
     private final Set<Integer> marked = new HashSet<>();
+    private final Set<Integer> withHeartbeats = new HashSet<>();
     private Collection<Integer> members = List.of();
     private boolean all;
 
@@ -19,6 +20,7 @@ final class Peers {
      */
     void install(Collection<Integer> newMembers, Collection<Integer> together) {
         marked.retainAll(together);
+        withHeartbeats.retainAll(together);
         members = newMembers;
         all = marked.containsAll(members);
     }
@@ -27,6 +29,9 @@ final class Peers {
     void delivered(Multicast multicast) {
         if (!all && multicast.isMarked() && members.contains(multicast.originator())) {
             marked.add(multicast.originator());
+            if (multicast.supportsHeartbeats()) {
+                withHeartbeats.add(multicast.originator());
+            }
             all = marked.containsAll(members);
         }
     }
@@ -34,6 +39,11 @@ final class Peers {
     /** Whether the ring is known to be of Quorate nodes only. */
     boolean areAllOurs() {
         return all;
+    }
+
+    /** Returns whether all members are known to answer heartbeats. */
+    boolean allSupportHeartbeats() {
+        return all && withHeartbeats.containsAll(members);
     }
 
     /** Whether these are members of a ring that is known to be of Quorate nodes only. */

@@ -12,6 +12,7 @@ import org.quorate.totem.RingEvent.FrameReceived;
 import org.quorate.totem.RingEvent.TimerExpired;
 import org.quorate.totem.frame.CommitToken;
 import org.quorate.totem.frame.Frame;
+import org.quorate.totem.frame.Heartbeat;
 import org.quorate.totem.frame.HoldCancel;
 import org.quorate.totem.frame.Join;
 import org.quorate.totem.frame.MergeDetect;
@@ -55,6 +56,7 @@ public final class Ring {
     private final TokenWatch watch;
     private final GatherState gatherState;
     private final Formation formation;
+    private final FailureDetector detector;
     private final Peers peers = new Peers();
     private final List<RingEffect> effects = new ArrayList<>();
 
@@ -77,6 +79,7 @@ public final class Ring {
         this.path = new TokenPath(settings, effects, peers);
         this.formation = new Formation(self, path, peers, effects);
         this.watch = new TokenWatch(settings, path, effects);
+        this.detector = new FailureDetector(settings, peers, effects);
     }
 
     /**
@@ -119,6 +122,7 @@ public final class Ring {
                 }
             }
             case RingEvent.Reconfigured(var next) -> use(next);
+            case RingEvent.TransportChanging() -> detector.suspend(now);
             case RingEvent.Stopping() -> leave();
         }
         return effects;
@@ -198,6 +202,7 @@ public final class Ring {
                     watch.called(now);
                 }
             }
+            case Heartbeat heartbeat -> detector.received(heartbeat, now);
             case Report _, Relayed _ -> {} // the relay's
         }
     }
@@ -265,6 +270,7 @@ public final class Ring {
         if (watch.returned(now)) {
             gatherState.areAllThere();
         }
+        detector.predecessorHeard(now);
         path.returned(token);
         visit(token);
     }
@@ -308,6 +314,7 @@ public final class Ring {
         path.closePacket();
         formation.forgetToken();
         watch.stop();
+        detector.stop();
         gatherState.askAll();
         disarm(RingTimer.MERGE);
         mergeArmed = false;
@@ -469,6 +476,7 @@ public final class Ring {
         formation.install();
         var members = formation.installed();
         gatherState.end(members);
+        detector.start(ring(), List.copyOf(formation.members()), now);
         enter(Phase.OPERATIONAL, members.size() + " members" + gatherState.describeExclusions());
     }
 
@@ -509,7 +517,16 @@ public final class Ring {
                 }
             }
             case PAUSE -> tick();
+            case HEARTBEAT -> checkHeartbeats();
             case REPORT -> {} // the relay's
+        }
+    }
+
+    private void checkHeartbeats() {
+        var failed = detector.tick(now);
+        if (!failed.isEmpty()) {
+            gatherState.fail(failed);
+            gather("no heartbeats; declared failed: " + failed);
         }
     }
 
@@ -573,6 +590,7 @@ public final class Ring {
         gatherState.use(next);
         path.use(next);
         watch.use(next);
+        detector.use(next, now);
         tick();
     }
 

@@ -17,5 +17,7 @@ public enum RingTimer {
     /** Ticks to notice that this process stood still. */
     PAUSE,
     /** The relay tells others whom it hears. */
-    REPORT
+    REPORT,
+    /** The failure detector sends a heartbeat and checks its predecessor. */
+    HEARTBEAT
 }

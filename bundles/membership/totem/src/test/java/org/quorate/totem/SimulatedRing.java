@@ -57,6 +57,9 @@ final class SimulatedRing {
     /** Nodes that, as those of corosync, see no mark in what others send. */
     final Set<Integer> seeNoMark = new HashSet<>();
 
+    /** Nodes that do not announce heartbeats, like those of release 0.1.0. */
+    final Set<Integer> withoutHeartbeats = new HashSet<>();
+
     /** Packets that are lost for a reason of their own. */
     LossRule lossRule = (from, to, packet) -> false;
 
@@ -153,6 +156,11 @@ final class SimulatedRing {
         var target = node(to);
         int life = target.life;
         var packet = leaveNoMark.contains(from) || seeNoMark.contains(to) ? withoutMark(bytes) : bytes;
+        if (withoutHeartbeats.contains(from)
+                && decoded(packet) instanceof Multicast multicast
+                && multicast.originator() == from) {
+            ByteBuffer.wrap(packet).putInt(37, 0);
+        }
         at(now + delay, () -> target.arrived(packet, life));
     }
 

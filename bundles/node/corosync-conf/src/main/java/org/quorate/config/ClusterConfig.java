@@ -36,6 +36,12 @@ public record ClusterConfig(
         return Long.compareUnsigned(configVersion, other.configVersion) > 0;
     }
 
+    /** Returns whether heartbeats may declare a node failed before the token timeout. An explicit {@code totem.token} disables that. */
+    public boolean usesHeartbeats() {
+        return document.sections("totem").stream()
+                .allMatch(section -> section.entry("token").isEmpty());
+    }
+
     /**
      * Checks a document.
      *

@@ -36,6 +36,7 @@ public final class LinkLayer implements AutoCloseable {
     private static final int FRAME_TYPE = 3;
     private static final int TOKEN = 0;
     private static final int COMMIT_TOKEN = 4;
+    private static final int HEARTBEAT = 0x53;
 
     private final LinkOutput output;
     private final RandomGenerator random;
@@ -267,9 +268,8 @@ public final class LinkLayer implements AutoCloseable {
             unreached++;
             return;
         }
-        int type = frame.get(frame.position() + FRAME_TYPE);
         destinations.clear();
-        addRoutes(peer, type == TOKEN || type == COMMIT_TOKEN, frame.remaining(), now);
+        addRoutes(peer, frame, now);
         transmit(frame, nodeId, now);
     }
 
@@ -279,7 +279,7 @@ public final class LinkLayer implements AutoCloseable {
         destinations.clear();
         for (var peer : peers.all()) {
             if (peer.isReachable()) {
-                addRoutes(peer, false, frame.remaining(), now);
+                addRoutes(peer, frame, now);
             } else {
                 unreached++;
             }
@@ -296,15 +296,20 @@ public final class LinkLayer implements AutoCloseable {
     }
 
     /** By all links to a node a frame goes in the same pieces, so that they fit together there. */
-    private void addRoutes(Peer peer, boolean important, int frameBytes, long now) {
+    private void addRoutes(Peer peer, ByteBuffer frame, long now) {
+        int type = frame.get(frame.position() + FRAME_TYPE);
         int from = destinations.size();
-        peer.addRoutes(important, destinations);
+        if (type == HEARTBEAT) {
+            peer.addAllLinks(destinations); // a failed link must not look like a failed node
+        } else {
+            peer.addRoutes(type == TOKEN || type == COMMIT_TOKEN, destinations);
+        }
         peer.sentData = true;
         int least = Integer.MAX_VALUE;
         for (int i = from; i < destinations.size(); i++) {
             var path = destinations.get(i).path();
             least = Math.min(least, path.dataBytes(keys.sending()));
-            if (path.carries(frameBytes, now)) {
+            if (path.carries(frame.remaining(), now)) {
                 wake(peer, path.deadline());
             }
         }

@@ -128,6 +128,15 @@ final class Peer {
         }
     }
 
+    /** Adds every link that is up, whatever the link mode. */
+    void addAllLinks(Destinations to) {
+        for (var link : links) {
+            if (link != null && link.monitor().isUp()) {
+                to.add(link);
+            }
+        }
+    }
+
     /**
      * The sequence in one of its pings: tells that it began anew, or what others got from it.
      *

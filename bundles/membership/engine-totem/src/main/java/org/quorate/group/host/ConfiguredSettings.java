@@ -31,7 +31,7 @@ final class ConfiguredSettings {
                 .toList();
         return new NodeSettings(
                 cluster.configVersion(),
-                ring(members.localNodeId(), totem),
+                ring(members.localNodeId(), totem, cluster.usesHeartbeats()),
                 new TransportSettings(
                         members.localNodeId(),
                         nodes,
@@ -62,7 +62,7 @@ final class ConfiguredSettings {
         return options;
     }
 
-    private static RingSettings ring(int self, TotemOptions totem) {
+    private static RingSettings ring(int self, TotemOptions totem, boolean heartbeats) {
         return new RingSettings(
                 self,
                 TimeUnit.MILLISECONDS.toNanos(totem.tokenMillis()),
@@ -77,6 +77,7 @@ final class ConfiguredSettings {
                 totem.windowSize(),
                 totem.maxMessages(),
                 RingSettings.area(totem.netMtuBytes()),
-                !"no".equals(totem.options().get("relay")));
+                !"no".equals(totem.options().get("relay")),
+                heartbeats);
     }
 }

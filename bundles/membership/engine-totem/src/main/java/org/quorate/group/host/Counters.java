@@ -17,6 +17,7 @@ final class Counters {
         HOLD_CANCELS("token_hold_cancel_rx"),
         REPORTS("report_rx"),
         RELAYED("relayed_rx"),
+        HEARTBEATS("heartbeat_rx"),
         SENT("frames_tx"),
         RETRANSMITS("mcast_retx"),
         RINGS("operational_entered"),

@@ -39,6 +39,7 @@ import org.quorate.totem.RingEvent;
 import org.quorate.totem.cpg.Cpg;
 import org.quorate.totem.frame.CommitToken;
 import org.quorate.totem.frame.Frame;
+import org.quorate.totem.frame.Heartbeat;
 import org.quorate.totem.frame.HoldCancel;
 import org.quorate.totem.frame.Join;
 import org.quorate.totem.frame.MergeDetect;
@@ -115,7 +116,7 @@ final class RingHost implements Executive.Host {
         this.self = settings.nodeId();
         this.reception = new Reception(this, counters, removed, settings);
         this.opener = new SessionOpener(transport -> execute(() -> failed(transport)), fatal);
-        this.wire = new Wire(settings.links(), reception, opener);
+        this.wire = new Wire(settings.links(), reception, opener, () -> event(new RingEvent.TransportChanging()));
         this.transports = transports;
         this.pluginTimeout = SessionOpener.pluginTimeout(settings.links());
         this.journal = journal;
@@ -613,6 +614,7 @@ final class RingHost implements Executive.Host {
                     case HoldCancel _ -> Counter.HOLD_CANCELS;
                     case Report _ -> Counter.REPORTS;
                     case Relayed _ -> Counter.RELAYED;
+                    case Heartbeat _ -> Counter.HEARTBEATS;
                 });
         if ((frame instanceof Relayed relayed ? relayed.frame() : frame) instanceof Token token) {
             replacement.tokenReceived(token.tokenSeq());

@@ -33,6 +33,7 @@ final class Wire {
 
     private final FrameReceiver receiver;
     private final SessionOpener opener;
+    private final Runnable beforeChange;
     private final ByteBuffer encoded =
             ByteBuffer.allocateDirect(FrameCodec.MAX_BYTES).order(ByteOrder.LITTLE_ENDIAN);
 
@@ -52,7 +53,9 @@ final class Wire {
     /** Why the last attempt to open a session failed; null once one is open. */
     private volatile @Nullable OpenFailure failure;
 
-    Wire(TransportSettings settings, FrameReceiver receiver, SessionOpener opener) {
+    /** @param beforeChange runs before a change that may interrupt the traffic, while the active session still sends */
+    Wire(TransportSettings settings, FrameReceiver receiver, SessionOpener opener, Runnable beforeChange) {
+        this.beforeChange = beforeChange;
         this.opener = opener;
         this.settings = settings;
         this.receiver = receiver;
@@ -103,10 +106,18 @@ final class Wire {
 
     /** Another one from the next opening on, or none. */
     void use(@Nullable Transport next, String nextName) {
+        announceChange();
         close();
         failure = null;
         transport = next;
         name = nextName;
+    }
+
+    private void announceChange() {
+        if (isOpen()) {
+            beforeChange.run();
+            flush();
+        }
     }
 
     /** Answers whether it was opened now; it may be open already, or there may be none. */
@@ -162,6 +173,7 @@ final class Wire {
 
     /** Opens a session that is to follow the present one; it is heard, and nothing is sent by it but probes. */
     void openBeside(Transport next, String nextName, TransportSettings with) throws IOException {
+        announceChange();
         closeBeside();
         turned = false;
         beside = open(next, nextName, with);
@@ -170,6 +182,7 @@ final class Wire {
     /** Opens and closes a session alongside the active one, unless one of that name is open already. */
     void tryBeside(Transport next, String nextName) throws IOException {
         if (beside == null || !beside.name().equals(nextName)) {
+            announceChange();
             ProbedSession.open(opener, nextName, next, settings, receiver)
                     .session()
                     .close();
@@ -259,7 +272,7 @@ final class Wire {
 
     /** The session beside takes the place of the present one, which is closed. */
     void succeed() {
-        flush();
+        announceChange();
         handOver();
         turn();
         closeBeside();

@@ -39,7 +39,8 @@ class ReplacementTest {
                 @Override
                 public void dropped(Drop reason) {}
             },
-            new SessionOpener(_ -> {}, _ -> {}));
+            new SessionOpener(_ -> {}, _ -> {}),
+            () -> {});
     private final Fake old = new Fake("old");
     private final Fake newer = new Fake("newer");
 

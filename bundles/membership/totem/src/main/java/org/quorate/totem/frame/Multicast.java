@@ -11,11 +11,11 @@ import java.nio.ByteOrder;
  * <pre>
  * |  0 header, 13: its byte 4 is 1 for a packet of the old ring inside, 2 for messages  |
  * | 13 originator u32 | 17 seq u32 | 21 count of the originator u32 | 25 ring, 12        |
- * | 37 unused u32     | 41 guarantee u32                           | 45 payload         |
+ * | 37 features u32   | 41 guarantee u32                           | 45 payload         |
  * </pre>
  *
  * <p>The guarantee is 0 in what corosync sends, nobody who receives it looks at it, and it stays with a packet that is sent
- * again: there a Quorate node leaves its mark.
+ * again: there a Quorate node leaves its mark. The features count only with that mark; release 0.1.0 sends 0.
  */
 public final class Multicast implements Frame {
     /** Bytes before the payload. */
@@ -25,6 +25,9 @@ public final class Multicast implements Frame {
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     /** "Qrt", and the version of what such a node may be expected to do. */
     private static final int MARK = 0x51727401;
+
+    /** The feature bit of a node that answers a {@link Heartbeat}. */
+    private static final int HEARTBEATS = 1;
 
     private static final int RECOVERED = 1;
     private static final int ORDINARY = 2;
@@ -69,7 +72,7 @@ public final class Multicast implements Frame {
         INT.set(packet, 21, count);
         INT.set(packet, 25, ring.representative());
         LONG.set(packet, 29, ring.sequence());
-        INT.set(packet, 37, 0);
+        INT.set(packet, 37, HEARTBEATS);
         INT.set(packet, 41, MARK);
         return new Multicast(packet);
     }
@@ -102,6 +105,11 @@ public final class Multicast implements Frame {
     /** Whether its originator is a Quorate node. */
     public boolean isMarked() {
         return (int) INT.get(packet, 41) == MARK;
+    }
+
+    /** Returns whether its originator answers heartbeats. */
+    public boolean supportsHeartbeats() {
+        return isMarked() && ((int) INT.get(packet, 37) & HEARTBEATS) != 0;
     }
 
     /** Whether the payload is a packet of an old ring. */

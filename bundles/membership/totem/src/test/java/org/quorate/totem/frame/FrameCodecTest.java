@@ -115,6 +115,29 @@ class FrameCodecTest {
         assertThatThrownBy(() -> FrameCodec.decode(ByteBuffer.wrap(bytes))).hasMessageContaining("count 31");
     }
 
+    @Test
+    void heartbeatsSurviveEncodingAndRelaying() throws MalformedFrameException {
+        for (var kind : Heartbeat.Kind.values()) {
+            var heartbeat = new Heartbeat(2, new RingId(1, 8), kind, List.of(3, -1));
+            var relayed = new Relayed(4, 2, 1, heartbeat);
+
+            assertThat(encode(heartbeat)).hasSize(41);
+            assertThat(FrameCodec.decode(ByteBuffer.wrap(encode(heartbeat)))).isEqualTo(heartbeat);
+            assertThat(FrameCodec.decode(ByteBuffer.wrap(encode(relayed)))).isEqualTo(relayed);
+        }
+    }
+
+    @Test
+    void aHeartbeatWithAnUnknownKindOrTooFewBytesIsRefused() {
+        var bytes = encode(new Heartbeat(2, new RingId(1, 8), Heartbeat.Kind.PLAIN, List.of()));
+        var fields = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+
+        fields.putInt(29, 2);
+        assertThatThrownBy(() -> FrameCodec.decode(ByteBuffer.wrap(bytes))).hasMessageContaining("41 needed");
+        fields.putInt(25, 4);
+        assertThatThrownBy(() -> FrameCodec.decode(ByteBuffer.wrap(bytes))).hasMessageContaining("heartbeat kind 4");
+    }
+
     static byte[] encode(Frame frame) {
         var out = ByteBuffer.allocate(FrameCodec.length(frame));
         FrameCodec.encode(frame, out);

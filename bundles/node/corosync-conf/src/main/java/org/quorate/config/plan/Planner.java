@@ -160,6 +160,11 @@ public final class Planner {
         var from = before.cluster().totem();
         var to = after.cluster().totem();
         raisedFirst("token", from.tokenMillis(), to.tokenMillis());
+        set(
+                after.cluster().usesHeartbeats() ? TOGETHER : AT_ONCE,
+                "failure detection",
+                detection(before),
+                detection(after));
         raisedFirst("consensus", from.consensusMillis(), to.consensusMillis());
         loweredFirst("token_retransmit", from.tokenRetransmitMillis(), to.tokenRetransmitMillis());
         loweredFirst("hold", from.holdMillis(), to.holdMillis());
@@ -172,6 +177,10 @@ public final class Planner {
         set(AT_ONCE, "miss_count_const", from.missCountConst(), to.missCountConst());
         set(AT_ONCE, "link_mode", from.linkMode(), to.linkMode());
         set(RESTART, "netmtu", from.netMtuBytes(), to.netMtuBytes());
+    }
+
+    private static String detection(Configured configured) {
+        return configured.cluster().usesHeartbeats() ? "heartbeats" : "token timeout";
     }
 
     private void raisedFirst(String key, int from, int to) {

@@ -80,6 +80,15 @@ class PlannerTest {
     }
 
     @Test
+    void anExplicitTokenDisablesHeartbeatsEvenAtItsDefault() throws Exception {
+        var unset = TWO_LINKS.replace("  token: 3000\n", "");
+
+        assertThat(plan(unset, TWO_LINKS))
+                .containsExactly("at once: set failure detection: heartbeats -> token timeout");
+        assertThat(plan(TWO_LINKS, unset)).contains("all together: set failure detection: token timeout -> heartbeats");
+    }
+
+    @Test
     void changesOfTheQuorumDiskAreListed() throws Exception {
         var disk = TWO_LINKS
                 + "quorum {\nprovider: corosync_votequorum\ndevice {\nmodel: disk\nvotes: 1\ndisk {\ndevice: /dev/a\n}\n}\n}\n";

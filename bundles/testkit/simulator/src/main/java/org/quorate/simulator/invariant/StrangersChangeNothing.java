@@ -6,6 +6,7 @@ import org.quorate.simulator.world.Network;
 import org.quorate.totem.Ring;
 import org.quorate.totem.frame.CommitToken;
 import org.quorate.totem.frame.Frame;
+import org.quorate.totem.frame.Heartbeat;
 import org.quorate.totem.frame.HoldCancel;
 import org.quorate.totem.frame.Join;
 import org.quorate.totem.frame.MergeDetect;
@@ -62,6 +63,9 @@ final class StrangersChangeNothing {
             case Multicast packet -> isOld(node, packet.ring(), packet.originator());
             case MergeDetect detect -> isOld(node, detect.ring(), detect.originator());
             case HoldCancel cancel -> !cancel.ring().equals(node.ring());
+            case Heartbeat heartbeat ->
+                !node.members().contains(heartbeat.sender())
+                        || !heartbeat.ring().equals(node.ring());
             case CommitToken _ -> true;
             case Report _ -> false; // an old one may make frames go by way of others for a while
             case Relayed relayed -> relayed.target() == node.id() && isNothing(node, relayed.frame());

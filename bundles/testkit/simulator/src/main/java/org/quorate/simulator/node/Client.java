@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.simulator.world.Chance;
@@ -142,6 +143,14 @@ public final class Client {
     /** The number of the checked write that was acknowledged last, anywhere; -1 if none was. */
     int lastAcknowledged() {
         return lastAcknowledged;
+    }
+
+    /** Begins a checked write, and returns a condition that holds once it or a later one has been acknowledged. */
+    public BooleanSupplier writeOn(SimulatedNode node) {
+        int number = nextWrite();
+        node.tree().ask(new Change.Mkdir(path(number)), number);
+        node.afterRequest();
+        return () -> lastAcknowledged >= number;
     }
 
     // ---- the configuration

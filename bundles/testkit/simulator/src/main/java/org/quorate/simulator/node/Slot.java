@@ -5,27 +5,27 @@ import org.quorate.totem.RingTimer;
 /** What a node waits for: the ring's timers by their ordinals, then these. */
 final class Slot {
     /** Of the votes. */
-    static final int VOTE_WINDOW = 8;
+    static final int VOTE_WINDOW = 9;
     /** The thread of the tree has events. */
-    static final int APPLY = 9;
+    static final int APPLY = 10;
     /** The disk has written. */
-    static final int COMMIT = 10;
+    static final int COMMIT = 11;
     /** The replica joins the group again. */
-    static final int REJOIN = 11;
+    static final int REJOIN = 12;
     /** A fresh replica waits for company no longer. */
-    static final int COMPANY = 12;
+    static final int COMPANY = 13;
     /** Of the replica. */
-    static final int REPLICA_SYNC = 13;
+    static final int REPLICA_SYNC = 14;
     /** Of the replica. */
-    static final int REPLICA_VERIFY = 14;
+    static final int REPLICA_VERIFY = 15;
     /** Rows that nobody waits for have waited long enough. */
-    static final int WRITE = 15;
+    static final int WRITE = 16;
     /** Rows that are committed have been unforced long enough. */
-    static final int FORCE = 16;
+    static final int FORCE = 17;
     /** The node starts. */
-    static final int START = 17;
+    static final int START = 18;
 
-    static final int COUNT = 18;
+    static final int COUNT = 19;
 
     static {
         assert RingTimer.values().length == VOTE_WINDOW : "the timer slots do not match RingTimer";

@@ -15,19 +15,28 @@ import org.quorate.simulator.world.World;
  * @param rotationNanos of the token, under load
  * @param noticedNanos from the death of a machine until the first of the others looks for members
  * @param newRingNanos from there until all the others are in one ring
+ * @param stallNanos from the death until a later write is acknowledged
  */
 public record Scale(
-        int nodes, int tokenMillis, long formedNanos, long rotationNanos, long noticedNanos, long newRingNanos) {
+        int nodes,
+        int tokenMillis,
+        long formedNanos,
+        long rotationNanos,
+        long noticedNanos,
+        long newRingNanos,
+        long stallNanos) {
     private static final long STEP = World.MILLISECOND;
+    private static final long LIMIT = 120 * World.SECOND;
     private static final long MEASURED = 2 * World.SECOND;
 
-    /** So many nodes, in one room. */
-    public static Scale of(int nodes) {
+    /** Measures a cluster that detects failures by heartbeats, or by the token timeout alone. */
+    public static Scale of(int nodes, boolean heartbeats) {
         int token = 3000 + Math.max(0, nodes - 2) * 650;
         var ids = IntStream.rangeClosed(1, nodes).boxed().toList();
         var setting = new Setting(
                 ids, token, 100_000, World.MILLISECOND, World.MILLISECOND, Setting.Rules.MAJORITY, Set.of());
-        var world = new World(new Plan(1, 60, nodes, Set.of(), false), setting, false);
+        var world = new World(
+                new Plan(1, 60, nodes, Set.of(), false), heartbeats ? setting.withHeartbeats() : setting, false);
         world.begin(false);
         long formed = await(world, () -> isWhole(world, nodes));
 
@@ -43,13 +52,20 @@ public record Scale(
         for (var other : world.nodes()) {
             world.network().link(victim.index(), other.index()).cuts++; // its machine says nothing either
         }
+        world.client().end();
+        var acknowledged = world.client().writeOn(world.nodes().getFirst());
         long noticed = await(world, () -> world.nodes().stream().anyMatch(Scale::isLooking));
         long whole = await(world, () -> isWhole(world, nodes - 1));
-        return new Scale(nodes, token, formed, rotation, noticed - death, whole - noticed);
+        world.client().writeOn(world.nodes().getFirst()); // the first write may have passed its deadline
+        long resumed = await(world, acknowledged);
+        return new Scale(nodes, token, formed, rotation, noticed - death, whole - noticed, resumed - death);
     }
 
     private static long await(World world, BooleanSupplier condition) {
         while (!condition.getAsBoolean()) {
+            if (world.now() > LIMIT) {
+                throw new IllegalStateException("the simulated cluster did not recover");
+            }
             world.run(world.now() + STEP);
         }
         return world.now();
@@ -76,14 +92,21 @@ public record Scale(
     public String toString() {
         return String.format(
                 "%3d nodes, token %5d ms: one ring after %6.2f s, rotation %6.2f ms, failure detected after %6.2f s, new ring"
-                        + " %6.2f s later",
-                nodes, tokenMillis, formedNanos / 1e9, rotationNanos / 1e6, noticedNanos / 1e9, newRingNanos / 1e9);
+                        + " %6.2f s later, writers stalled for %6.2f s",
+                nodes,
+                tokenMillis,
+                formedNanos / 1e9,
+                rotationNanos / 1e6,
+                noticedNanos / 1e9,
+                newRingNanos / 1e9,
+                stallNanos / 1e9);
     }
 
     /** Prints the table. */
     public static void main(String[] words) {
         for (int nodes : new int[] {2, 3, 5, 8, 16, 32, 64}) {
-            System.out.println(of(nodes));
+            System.out.println("heartbeats:    " + of(nodes, true));
+            System.out.println("token timeout: " + of(nodes, false));
         }
     }
 }

@@ -11,6 +11,7 @@ import org.quorate.totem.RingEvent.FrameReceived;
 import org.quorate.totem.frame.CommitToken;
 import org.quorate.totem.frame.Frame;
 import org.quorate.totem.frame.FrameCodec;
+import org.quorate.totem.frame.Heartbeat;
 import org.quorate.totem.frame.HoldCancel;
 import org.quorate.totem.frame.Join;
 import org.quorate.totem.frame.MalformedFrameException;
@@ -300,6 +301,8 @@ public final class Network {
                         + commit.filled() + " entries filled";
             case MergeDetect detect -> "merge detect of ring " + detect.ring();
             case HoldCancel cancel -> "hold cancel of ring " + cancel.ring();
+            case Heartbeat heartbeat ->
+                "heartbeat " + heartbeat.kind() + " of ring " + heartbeat.ring() + ", silent " + heartbeat.silent();
             case Report report -> "link report, receives from " + report.hears() + ", received by " + report.heardBy();
             case Relayed relayed ->
                 "relayed to " + Integer.toUnsignedString(relayed.target()) + " from "

@@ -24,6 +24,7 @@ import org.quorate.totem.RingSettings;
  * @param writeMeanNanos between writes to the tree, on some node
  * @param messageMeanNanos between bursts of messages to the process group
  * @param withoutRelay nodes that lead no frames around cut links, as corosync's
+ * @param heartbeats whether heartbeats detect failures before the token timeout
  */
 public record Setting(
         List<Integer> ids,
@@ -33,7 +34,8 @@ public record Setting(
         long messageMeanNanos,
         Rules rules,
         Set<FaultClass> faults,
-        Set<Integer> withoutRelay) {
+        Set<Integer> withoutRelay,
+        boolean heartbeats) {
 
     private static final int[] SIZES = {1, 2, 3, 3, 3, 4, 5, 5, 5, 5, 7, 9, 16};
     private static final long LAN_NANOS = 100_000;
@@ -65,6 +67,19 @@ public record Setting(
         LAST_MAN_STANDING
     }
 
+    /** Creates a setting without heartbeats. */
+    public Setting(
+            List<Integer> ids,
+            int tokenMillis,
+            long latencyNanos,
+            long writeMeanNanos,
+            long messageMeanNanos,
+            Rules rules,
+            Set<FaultClass> faults,
+            Set<Integer> withoutRelay) {
+        this(ids, tokenMillis, latencyNanos, writeMeanNanos, messageMeanNanos, rules, faults, withoutRelay, false);
+    }
+
     /** All nodes lead frames around cut links. */
     public Setting(
             List<Integer> ids,
@@ -80,7 +95,21 @@ public record Setting(
     /** The same where no node leads frames around cut links. */
     public Setting withNoRelay() {
         return new Setting(
-                ids, tokenMillis, latencyNanos, writeMeanNanos, messageMeanNanos, rules, faults, Set.copyOf(ids));
+                ids,
+                tokenMillis,
+                latencyNanos,
+                writeMeanNanos,
+                messageMeanNanos,
+                rules,
+                faults,
+                Set.copyOf(ids),
+                heartbeats);
+    }
+
+    /** Returns the same setting with heartbeats. */
+    public Setting withHeartbeats() {
+        return new Setting(
+                ids, tokenMillis, latencyNanos, writeMeanNanos, messageMeanNanos, rules, faults, withoutRelay, true);
     }
 
     /** What the seed of a plan says. */
@@ -98,7 +127,8 @@ public record Setting(
         boolean quick = chance.oneIn(3);
         int token = (quick ? 1000 : 3000) + Math.max(0, count - 2) * 650;
         var ids = ids(count, chance);
-        return new Setting(ids, token, latency, writes, messages, rules, faults, withoutRelay(ids, chance));
+        var setting = new Setting(ids, token, latency, writes, messages, rules, faults, withoutRelay(ids, chance));
+        return !quick && chance.oneIn(2) ? setting.withHeartbeats() : setting;
     }
 
     /** Mostly none; else all, or some. */
@@ -139,7 +169,8 @@ public record Setting(
 
     /** The ring's settings at a node. */
     public RingSettings ring(int self) {
-        var settings = RingSettings.of(self, tokenMillis, 1500);
+        var timers = RingSettings.of(self, tokenMillis, 1500);
+        var settings = heartbeats ? timers.withHeartbeats() : timers;
         return withoutRelay.contains(self) ? settings.withoutRelay() : settings;
     }
 

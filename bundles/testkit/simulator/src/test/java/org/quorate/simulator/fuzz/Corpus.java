@@ -12,6 +12,7 @@ import java.util.Random;
 import org.quorate.totem.frame.CommitToken;
 import org.quorate.totem.frame.Frame;
 import org.quorate.totem.frame.FrameCodec;
+import org.quorate.totem.frame.Heartbeat;
 import org.quorate.totem.frame.HoldCancel;
 import org.quorate.totem.frame.Join;
 import org.quorate.totem.frame.MergeDetect;
@@ -36,7 +37,8 @@ final class Corpus {
         COMMIT_TOKEN,
         HOLD_CANCEL,
         REPORT,
-        RELAYED
+        RELAYED,
+        HEARTBEAT
     }
 
     private final Random random;
@@ -99,6 +101,7 @@ final class Corpus {
             case HoldCancel _ -> Kind.HOLD_CANCEL;
             case Report _ -> Kind.REPORT;
             case Relayed _ -> Kind.RELAYED;
+            case Heartbeat _ -> Kind.HEARTBEAT;
         };
     }
 
@@ -109,6 +112,7 @@ final class Corpus {
             case MergeDetect detect -> detect.ring();
             case CommitToken commit -> commit.ring();
             case HoldCancel cancel -> cancel.ring();
+            case Heartbeat heartbeat -> heartbeat.ring();
             case Relayed relayed -> ring(relayed.frame());
             case Join _, Report _ -> null;
         };

@@ -65,13 +65,14 @@ final class FuzzedCluster {
     FuzzedCluster(long seed, boolean liars) {
         random = new Random(seed);
         var setting = new Setting(
-                List.of(1, 2, 3),
-                TOKEN_MILLIS,
-                LATENCY_NANOS,
-                LOAD_NANOS,
-                LOAD_NANOS,
-                Setting.Rules.MAJORITY,
-                Set.of());
+                        List.of(1, 2, 3),
+                        TOKEN_MILLIS,
+                        LATENCY_NANOS,
+                        LOAD_NANOS,
+                        LOAD_NANOS,
+                        Setting.Rules.MAJORITY,
+                        Set.of())
+                .withHeartbeats();
         world = new World(new Plan(seed, 3600, NODES, Set.of(), false), setting, false, liars);
         corpus = new Corpus(random);
         liar = new Liar(random, corpus, world.nodes());

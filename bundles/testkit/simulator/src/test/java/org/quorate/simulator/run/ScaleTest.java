@@ -13,12 +13,21 @@ class ScaleTest {
     @ParameterizedTest
     @ValueSource(ints = {3, 8, 16, 32})
     void whatItTakesGrowsWithTheNodesAsTheLawsSay(int nodes) {
-        var scale = Scale.of(nodes);
+        var scale = Scale.of(nodes, false);
         System.out.println(scale);
         long token = scale.tokenMillis() * World.MILLISECOND;
         assertThat(scale.rotationNanos()).isBetween(nodes * HOP, 4 * nodes * HOP);
         assertThat(scale.formedNanos()).isLessThan(2 * World.SECOND);
         assertThat(scale.noticedNanos()).isBetween(token * 99 / 100, token * 101 / 100);
         assertThat(scale.newRingNanos()).isBetween(token / 20, token / 20 + World.SECOND / 5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 32})
+    void heartbeatsBoundTheStallAtAnySize(int nodes) {
+        var scale = Scale.of(nodes, true);
+        System.out.println(scale);
+
+        assertThat(scale.stallNanos()).isBetween(World.SECOND, 3 * World.SECOND / 2);
     }
 }

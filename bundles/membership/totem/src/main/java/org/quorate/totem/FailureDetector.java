@@ -1,0 +1,236 @@
+package org.quorate.totem;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.quorate.totem.RingEffect.Arm;
+import org.quorate.totem.RingEffect.Broadcast;
+import org.quorate.totem.RingEffect.Disarm;
+import org.quorate.totem.RingEffect.Send;
+import org.quorate.totem.frame.Heartbeat;
+import org.quorate.totem.frame.Heartbeat.Kind;
+import org.quorate.totem.frame.RingId;
+
+/**
+ * Detects failed members of an operational ring in a time that does not depend on its size; see {@code docs/design/detection.md}.
+ *
+ * <p>Each member monitors its predecessor. It queries a silent predecessor, then starts a roll call, and declares the silent members
+ * failed if all other members miss them too. Silence is measured in the time for which this node was running, so that its own pause
+ * is not blamed on others.
+ */
+final class FailureDetector {
+    private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    /** The interval of queries and of the heartbeats in a roll call. */
+    private static final long SHORT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    private static final long QUERY_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long ROLL_CALL_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(600);
+
+    /** A member that is silent for this long in a roll call is reported as missing. A roll call ends this long after the last request. */
+    private static final long MISSING_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+
+    private static final long FAILED_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(1100);
+
+    /** With two members, no third one could confirm a failure. */
+    private static final int MIN_MEMBERS = 3;
+
+    /** A request to suspend is not acknowledged, so it is repeated. */
+    private static final int SUSPEND_COPIES = 3;
+
+    private final int self;
+    private final Peers peers;
+    private final List<RingEffect> effects;
+
+    private RingSettings settings;
+    private RingId ring = RingId.NONE;
+
+    /** The other members; empty unless the ring is operational. */
+    private List<Integer> others = List.of();
+
+    private int predecessor;
+    private int successor;
+
+    /** The sum of the intervals that have elapsed. It omits the time by which a timer was late. */
+    private long runningNanos;
+
+    private long tickedAtNanos;
+    private long intervalNanos;
+    private long heardNanos;
+    private long sentNanos;
+    private long requestedNanos;
+    private long suspendedUntilNanos = Long.MIN_VALUE;
+    private @Nullable RollCall rollCall;
+
+    FailureDetector(RingSettings settings, Peers peers, List<RingEffect> effects) {
+        this.self = settings.self();
+        this.settings = settings;
+        this.peers = peers;
+        this.effects = effects;
+    }
+
+    void use(RingSettings next, long now) {
+        boolean enabled = next.heartbeats() && !settings.heartbeats();
+        settings = next;
+        if (enabled) {
+            restart(now);
+        }
+    }
+
+    /** Begins to monitor a ring that has become operational. */
+    void start(RingId newRing, List<Integer> members, long now) {
+        int index = members.indexOf(self);
+        ring = newRing;
+        others = members.stream().filter(node -> node != self).toList();
+        predecessor = members.get(Math.floorMod(index - 1, members.size()));
+        successor = members.get((index + 1) % members.size());
+        restart(now);
+    }
+
+    private void restart(long now) {
+        rollCall = null;
+        heardNanos = runningNanos;
+        if (settings.heartbeats() && others.size() + 1 >= MIN_MEMBERS) {
+            schedule(INTERVAL_NANOS, now);
+        }
+    }
+
+    void stop() {
+        if (!others.isEmpty()) {
+            others = List.of();
+            effects.add(new Disarm(RingTimer.HEARTBEAT));
+        }
+    }
+
+    /** Asks all members to rely on the token timeout for the duration of one. */
+    void suspend(long now) {
+        if (isActive()) {
+            suspendedUntilNanos = now + settings.tokenNanos();
+            for (int i = 0; i < SUSPEND_COPIES; i++) {
+                effects.add(new Broadcast(heartbeat(Kind.SUSPEND, List.of())));
+            }
+        }
+    }
+
+    /** Records a sign of life from the predecessor. */
+    void predecessorHeard(long now) {
+        heardNanos = runningAt(now);
+    }
+
+    void received(Heartbeat heartbeat, long now) {
+        int sender = heartbeat.sender();
+        if (!heartbeat.ring().equals(ring) || !others.contains(sender)) {
+            return;
+        }
+        if (sender == predecessor) {
+            predecessorHeard(now);
+        }
+        switch (heartbeat.kind()) {
+            case PLAIN -> {}
+            case QUERY -> answer(sender);
+            case ROLL_CALL -> joinRollCall(sender, now);
+            case SUSPEND -> suspendedUntilNanos = now + settings.tokenNanos();
+        }
+        if (rollCall != null) {
+            rollCall.received(heartbeat, runningAt(now));
+        }
+    }
+
+    private void answer(int node) {
+        effects.add(new Send(node, heartbeat(Kind.PLAIN, missing())));
+    }
+
+    private void joinRollCall(int caller, long now) {
+        if (!isActive()) {
+            answer(caller); // reports no member as missing, which prevents a verdict
+            return;
+        }
+        requestedNanos = runningAt(now);
+        if (rollCall == null) {
+            runningNanos = requestedNanos;
+            rollCall = new RollCall(others, runningNanos);
+            schedule(0, now);
+        }
+    }
+
+    /** Sends what is due, and returns the members that have failed. */
+    List<Integer> tick(long now) {
+        runningNanos = runningAt(now);
+        if (!isActive()) {
+            restart(now);
+            return List.of();
+        }
+        if (now < suspendedUntilNanos) {
+            heardNanos = runningNanos;
+        }
+        long silenceNanos = runningNanos - heardNanos;
+        var call = currentRollCall(silenceNanos >= ROLL_CALL_AFTER_NANOS);
+        if (call != null) {
+            var kind = silenceNanos >= ROLL_CALL_AFTER_NANOS ? Kind.ROLL_CALL : Kind.PLAIN;
+            effects.add(new Broadcast(heartbeat(kind, missing())));
+            // A member that cannot receive the caller knows nothing of the roll call.
+            for (int node : call.silent(2 * SHORT_INTERVAL_NANOS, runningNanos)) {
+                effects.add(new Send(node, heartbeat(Kind.QUERY, missing())));
+            }
+            schedule(SHORT_INTERVAL_NANOS, now);
+            return verdict(call, silenceNanos);
+        }
+        if (runningNanos - sentNanos >= INTERVAL_NANOS) {
+            sentNanos = runningNanos;
+            effects.add(new Send(successor, heartbeat(Kind.PLAIN, List.of())));
+        }
+        boolean overdue = silenceNanos >= QUERY_AFTER_NANOS;
+        if (overdue) {
+            effects.add(new Send(predecessor, heartbeat(Kind.QUERY, List.of())));
+        }
+        schedule(overdue ? SHORT_INTERVAL_NANOS : sentNanos + INTERVAL_NANOS - runningNanos, now);
+        return List.of();
+    }
+
+    private @Nullable RollCall currentRollCall(boolean needed) {
+        if (needed) {
+            requestedNanos = runningNanos;
+            if (rollCall == null) {
+                rollCall = new RollCall(others, runningNanos);
+            }
+        } else if (runningNanos - requestedNanos >= MISSING_AFTER_NANOS) {
+            rollCall = null;
+        }
+        return rollCall;
+    }
+
+    private List<Integer> missing() {
+        return rollCall == null ? List.of() : rollCall.silent(MISSING_AFTER_NANOS, runningNanos);
+    }
+
+    /** Members that are not a majority wait twice as long, because the fault is more likely their own. */
+    private List<Integer> verdict(RollCall call, long predecessorSilenceNanos) {
+        var missing = missing();
+        boolean majority = 2 * missing.size() < others.size() + 1;
+        boolean conclusive = predecessorSilenceNanos >= (majority ? 1 : 2) * FAILED_AFTER_NANOS
+                && missing.contains(predecessor)
+                && missing.stream()
+                        .allMatch(node ->
+                                node == predecessor || call.silenceNanos(node, runningNanos) >= FAILED_AFTER_NANOS)
+                && call.confirms(missing);
+        return conclusive ? missing : List.of();
+    }
+
+    private boolean isActive() {
+        return settings.heartbeats() && others.size() + 1 >= MIN_MEMBERS && peers.allSupportHeartbeats();
+    }
+
+    private long runningAt(long now) {
+        return runningNanos + Math.min(now - tickedAtNanos, intervalNanos);
+    }
+
+    private void schedule(long delayNanos, long now) {
+        tickedAtNanos = now;
+        intervalNanos = delayNanos;
+        effects.add(new Arm(RingTimer.HEARTBEAT, now + delayNanos));
+    }
+
+    private Heartbeat heartbeat(Kind kind, List<Integer> silent) {
+        return new Heartbeat(self, ring, kind, silent);
+    }
+}
