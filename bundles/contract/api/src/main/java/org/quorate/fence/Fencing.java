@@ -1,6 +1,7 @@
 package org.quorate.fence;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -44,6 +45,17 @@ public interface Fencing {
      * @throws FenceRefusedException if the node is a member, or this partition is not quorate
      */
     FenceProof selfFenced(String node, String user, long version) throws FenceRefusedException, InterruptedException;
+
+    /**
+     * Records a proof if the power devices of one level all report that a node is off. Operates no device.
+     *
+     * @return empty if the node is on, or its state is not certain
+     * @throws FenceRefusedException if the node is a member or has no device, or this partition is not quorate
+     */
+    default Optional<FenceProof> confirmPowerLoss(String node, String user)
+            throws FenceRefusedException, InterruptedException {
+        return Optional.empty();
+    }
 
     /** Returns the latest fencing record of each node, newest first. */
     List<FenceProof> proofs();

@@ -376,6 +376,38 @@ public final class FenceService implements Fencing {
         return keep(node, FenceEvidence.WATCHDOG, user, version);
     }
 
+    @Override
+    public Optional<FenceProof> confirmPowerLoss(String node, String user)
+            throws FenceRefusedException, InterruptedException {
+        var request = new FenceRequest(node, FenceAction.OFF, user, false);
+        permit(request);
+        long began = System.nanoTime();
+        long version; // read first: the proof covers only what the node did before it was seen to be off
+        try {
+            version = version();
+        } catch (TreeException e) {
+            throw new FenceRefusedException("cannot record that " + node + " is off: " + e.getMessage());
+        }
+        var witnesses = new PowerLoss(devices, paths::isMiswired).witnesses(node);
+        if (witnesses.isEmpty()) {
+            return Optional.empty();
+        }
+        permit(request);
+        var proof = new FenceProof(
+                node,
+                FenceAction.OFF,
+                FenceEvidence.POWER,
+                witnesses,
+                self.name(),
+                user,
+                version,
+                Instant.now(),
+                Duration.ofNanos(System.nanoTime() - began));
+        LOG.log(Level.INFO, "fence: {0} is already off, as reported by {1}", node, String.join(" and ", witnesses));
+        keep(proof, "");
+        return Optional.of(proof);
+    }
+
     private FenceProof keep(String node, FenceEvidence evidence, String user, long version)
             throws InterruptedException {
         var proof = new FenceProof(

@@ -91,6 +91,13 @@ final class Paths {
                                 && proof.time().isAfter(look.time()));
     }
 
+    /** Returns whether the last probe found the device reporting a running node as off. */
+    boolean isMiswired(String node, String device) {
+        return probes.last(node, device)
+                .filter(look -> look.power() == Power.OFF && !look.problem().isEmpty())
+                .isPresent();
+    }
+
     /** Of these nodes, or of all if none is named. */
     List<FencePath> check(Set<String> wanted) throws FenceRefusedException, InterruptedException {
         for (var node : wanted) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.quorate.ha.control.Ports.Proof;
 import org.quorate.ha.manager.Claim;
 import org.quorate.ha.manager.Report;
@@ -12,11 +13,14 @@ import org.quorate.tree.TreeException;
 /** Fences nodes by their devices or waits for their watchdogs. The results are proofs in the cluster file system. */
 final class Fences {
     private static final long RETRY_NANOS = Duration.ofSeconds(30).toNanos();
+    private static final long QUERY_INTERVAL_NANOS = Duration.ofSeconds(2).toNanos();
 
     private final Ports.Devices devices;
     private final HaStore store;
     private final Ports.Host host;
     private final Map<String, Attempt> attempts = new ConcurrentHashMap<>();
+
+    private final Map<String, Attempt> queries = new ConcurrentHashMap<>();
 
     /** By node: the version of the last proof that this process recorded after waiting for the node's watchdog. */
     private final Map<String, Long> byWatchdog = new ConcurrentHashMap<>();
@@ -38,7 +42,7 @@ final class Fences {
     /** Begins to fence a node, unless an attempt is under way or has just ended. */
     void fence(String node, boolean reboot) {
         var last = attempts.get(node);
-        if (last != null && (!last.ended() || host.nanos() - last.nextNanos() < 0)) {
+        if (!isDue(last)) {
             return;
         }
         attempts.put(node, new Attempt(false, last == null ? "" : last.problem(), 0));
@@ -46,6 +50,21 @@ final class Fences {
             attempts.put(node, new Attempt(true, problem, host.nanos() + RETRY_NANOS));
             host.wake();
         });
+    }
+
+    /** Begins to ask the devices whether a node is already off, unless a query is under way or has just ended. */
+    void confirmPowerLoss(String node) {
+        if (isDue(queries.get(node)) && isDue(attempts.get(node))) {
+            queries.put(node, new Attempt(false, "", 0));
+            devices.confirmPowerLoss(node, () -> {
+                queries.put(node, new Attempt(true, "", host.nanos() + QUERY_INTERVAL_NANOS));
+                host.wake();
+            });
+        }
+    }
+
+    private boolean isDue(@Nullable Attempt last) {
+        return last == null || (last.ended() && host.nanos() - last.nextNanos() >= 0);
     }
 
     /** Returns the seconds after which a node's watchdog has ended its services when it is cut off; 0 if that is not guaranteed. */

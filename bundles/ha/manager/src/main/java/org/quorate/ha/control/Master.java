@@ -158,11 +158,22 @@ final class Master {
             }
         }
         for (var node : partition.nodes()) {
-            if (victims.contains(node.name())
-                    && !fences.confirmEnd(node, exclusiveFor)
-                    && absences.isOver(node.name(), Presence.MISSING, until)) {
-                fences.fence(node.name(), partition.mayRebootOthers());
+            if (victims.contains(node.name()) && !fences.confirmEnd(node, exclusiveFor)) {
+                fenceWhenDue(partition, node.name(), until);
             }
+        }
+    }
+
+    /**
+     * Fences a node after its delay; until then, only a power loss ends the wait. The delay starts when the token timeout would have removed
+     * the node, so that faster detection does not shorten the pause that a node survives.
+     */
+    private void fenceWhenDue(Partition partition, String node, long untilNanos) {
+        if (absences.isOver(
+                node, Presence.MISSING, untilNanos - host.earlyDetection().toNanos())) {
+            fences.fence(node, partition.mayRebootOthers());
+        } else if (absences.isLost(node)) {
+            fences.confirmPowerLoss(node);
         }
     }
 
@@ -170,9 +181,7 @@ final class Master {
     private void fenceUnguarded(Partition partition, Plan plan, Map<String, List<Claim>> claims) {
         long until = host.nanos() - (yields(partition) ? LEAD_NANOS : 0);
         for (var node : fenced(plan, service -> isUnguarded(service, plan, claims))) {
-            if (absences.isOver(node, Presence.MISSING, until)) {
-                fences.fence(node, partition.mayRebootOthers());
-            }
+            fenceWhenDue(partition, node, until);
         }
     }
 

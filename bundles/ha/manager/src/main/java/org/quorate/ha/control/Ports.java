@@ -46,6 +46,11 @@ public record Ports(Host host, HaStore store, Agents agents, Devices devices, Op
         /** Returns for how long a node has certainly been outside this node's quorate ring. */
         Duration lostFor(int nodeId);
 
+        /** Returns by how much heartbeats may remove a node from the ring before the token timeout would. */
+        default Duration earlyDetection() {
+            return Duration.ZERO;
+        }
+
         /** Returns the capacity and usage of the nodes and guests; does not block. */
         default Loads loads() {
             return Loads.UNKNOWN;
@@ -115,6 +120,15 @@ public record Ports(Host host, HaStore store, Agents agents, Devices devices, Op
          * @param done receives the reason of a failure, or an empty string, on any thread
          */
         void begin(String node, boolean reboot, Consumer<String> done);
+
+        /**
+         * Begins to query the node's devices and returns at once. If they report the node as off, a {@link #proof} is recorded.
+         *
+         * @param done runs afterwards, on any thread
+         */
+        default void confirmPowerLoss(String node, Runnable done) {
+            done.run();
+        }
 
         /** Returns the nodes that have a fence device. */
         Set<String> nodes();

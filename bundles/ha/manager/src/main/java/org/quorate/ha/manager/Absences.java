@@ -63,6 +63,11 @@ public final class Absences {
         since.clear();
     }
 
+    /** Returns whether a node was present earlier and is absent now. */
+    public boolean isLost(String node) {
+        return seen.contains(node) && since.containsKey(node);
+    }
+
     /** Whether a node has been away for too long. */
     public boolean isOver(String node, Presence presence, long nowNanos) {
         var began = since.get(node);

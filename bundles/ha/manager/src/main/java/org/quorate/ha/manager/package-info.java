@@ -11,7 +11,7 @@
  * <p>Exported for the simulator only; not a contract.
  */
 @Export(substitution = Substitution.NOIMPORT, attribute = "x-internal:=true")
-@Version("1.0.0")
+@Version("1.1.0")
 @NullMarked
 package org.quorate.ha.manager;
 

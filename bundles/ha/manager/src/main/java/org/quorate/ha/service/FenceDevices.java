@@ -62,6 +62,22 @@ final class FenceDevices implements Ports.Devices {
         Thread.ofVirtual().name("quorate-ha-fence").start(Supervised.logged(() -> done.accept(attempt(node, reboot))));
     }
 
+    @Override
+    public void confirmPowerLoss(String node, Runnable done) {
+        Thread.ofVirtual().name("quorate-ha-power").start(Supervised.logged(() -> {
+            try {
+                var fencing = services.of(TYPE);
+                if (fencing.isPresent() && nodes().contains(node)) {
+                    fencing.get().confirmPowerLoss(node, USER);
+                }
+            } catch (FenceRefusedException | InterruptedException _) {
+                // Fencing reports the reason, if it persists until the delay has elapsed.
+            } finally {
+                done.run();
+            }
+        }));
+    }
+
     /** Repeats an attempt at once if it failed while the fencing service was replaced. */
     private String attempt(String node, boolean reboot) {
         try {

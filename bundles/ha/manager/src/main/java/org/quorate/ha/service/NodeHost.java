@@ -4,9 +4,12 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.quorate.config.ClusterConfig;
 import org.quorate.config.KnownNodes;
 import org.quorate.events.Occurrence;
 import org.quorate.ha.control.Partition;
@@ -27,11 +30,15 @@ record NodeHost(
         ClusterStatus status,
         Rings rings,
         ClusterTree tree,
+        Supplier<Optional<ClusterConfig>> configuration,
         Runnable poll,
         Consumer<Occurrence> events)
         implements Ports.Host {
     private static final System.Logger LOG = System.getLogger(ResourceManager.class.getName());
     private static final String VOTEQUORUM = "corosync_votequorum";
+
+    /** Heartbeats need at least this long to declare a node failed. */
+    private static final Duration HEARTBEAT_DETECTION = Duration.ofSeconds(1);
 
     @Override
     public long nanos() {
@@ -66,6 +73,16 @@ record NodeHost(
     @Override
     public Duration lostFor(int nodeId) {
         return rings.lostFor(nodeId);
+    }
+
+    @Override
+    public Duration earlyDetection() {
+        return configuration
+                .get()
+                .filter(cluster -> cluster.usesHeartbeats() && cluster.nodes().size() > 2)
+                .map(cluster -> Duration.ofMillis(cluster.totem().tokenMillis()).minus(HEARTBEAT_DETECTION))
+                .filter(Duration::isPositive)
+                .orElse(Duration.ZERO);
     }
 
     @Override

@@ -31,6 +31,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
+import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.KnownNodes;
 import org.quorate.events.EventLog;
 import org.quorate.events.Occurrence;
@@ -181,6 +182,7 @@ public final class ResourceManager implements HighAvailability, MetricSource {
 
     private final AtomicBoolean waiting = new AtomicBoolean();
     private final AtomicReference<@Nullable EventLog> events = new AtomicReference<>();
+    private final AtomicReference<@Nullable ActiveConfiguration> configuration = new AtomicReference<>();
 
     /** Takes part as soon as there is something to run, and a quorum. */
     @Activate
@@ -216,7 +218,15 @@ public final class ResourceManager implements HighAvailability, MetricSource {
                 Duration.ofSeconds(config.restart_delay_seconds()));
         var lease = new Lease(
                 Duration.ofSeconds(config.lease_seconds()), timeout, Duration.ofSeconds(config.watchdog_seconds()));
-        var host = new NodeHost(nodes, quorum, members, rings, tree, this::lookSoon, this::record);
+        var host = new NodeHost(
+                nodes,
+                quorum,
+                members,
+                rings,
+                tree,
+                () -> Optional.ofNullable(configuration.get()).map(ActiveConfiguration::cluster),
+                this::lookSoon,
+                this::record);
         this.editor = new ConfigEditor(
                 tree,
                 options,
@@ -287,6 +297,15 @@ public final class ResourceManager implements HighAvailability, MetricSource {
 
     void unbindEvents(EventLog log) {
         events.compareAndSet(log, null);
+    }
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    void bindConfiguration(ActiveConfiguration active) {
+        configuration.set(active);
+    }
+
+    void unbindConfiguration(ActiveConfiguration active) {
+        configuration.compareAndSet(active, null);
     }
 
     private void record(Occurrence occurrence) {

@@ -27,6 +27,17 @@ record SimulatedDevices(HaWorld world, NodeProcess process) implements Ports.Dev
     }
 
     @Override
+    public void confirmPowerLoss(String node, Runnable done) {
+        var victim = world.machine(node);
+        process.after(100, () -> {
+            if (!nodes().isEmpty() && !victim.isOn() && refusal(victim).isEmpty()) {
+                NodeProcess.attempt(() -> prove(victim, process.store.catchUp(), "as its device reports it off"));
+            }
+            done.run();
+        });
+    }
+
+    @Override
     public Set<String> nodes() {
         return world.plan.layout().hasWatchdogs()
                 ? Set.of()

@@ -1,0 +1,77 @@
+package org.quorate.fence.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class PowerLossTest {
+    private static final String ONE_DEVICE = "device pdu pdu\nconnect pdu node=n2 plug=2\n";
+
+    private final TestNode node = new TestNode();
+    private final TestNode.Agent pdu = node.agent("pdu");
+    private final Paths paths = new Paths(node.devices, node.names, List::of, (_, _) -> {});
+
+    private List<String> witnesses() throws Exception {
+        return new PowerLoss(node.devices, paths::isMiswired).witnesses("n2");
+    }
+
+    @Test
+    void onlyAnAnswerOfOffIsProofAndNoDeviceIsOperated() throws Exception {
+        node.write(FenceFile.PATH, ONE_DEVICE);
+        assertThat(witnesses()).isEmpty();
+
+        pdu.power.put("2", false);
+        assertThat(witnesses()).containsExactly("pdu");
+
+        pdu.down = true;
+        assertThat(witnesses()).isEmpty();
+        assertThat(node.calls).hasSize(3).allMatch(call -> call.equalsIgnoreCase("pdu status 2"));
+    }
+
+    @Test
+    void bothPowerSuppliesMustBeOff() throws Exception {
+        node.write(
+                FenceFile.PATH,
+                "device pdu:1 pdu\ndevice pdu:2 pdu\nconnect pdu:1 node=n2 plug=a\nconnect pdu:2 node=n2 plug=b\n");
+        pdu.power.put("a", false);
+        assertThat(witnesses()).isEmpty();
+
+        pdu.power.put("b", false);
+        assertThat(witnesses()).hasSize(2);
+    }
+
+    @Test
+    void aLaterLevelAnswersForOneThatCannot() throws Exception {
+        node.kdump();
+        node.agent("bmc").down = true;
+        node.write(
+                FenceFile.PATH,
+                "device dump kdump\nconnect dump node=n2\ndevice bmc bmc\nconnect bmc node=n2\n" + ONE_DEVICE);
+        pdu.power.put("2", false);
+
+        assertThat(witnesses()).containsExactly("pdu");
+        assertThat(node.calls).noneMatch(call -> call.startsWith("kdump"));
+    }
+
+    @Test
+    void aFabricDeviceProvesNoPowerLoss() throws Exception {
+        pdu.fabric = true;
+        pdu.power.put("2", false);
+        node.write(FenceFile.PATH, ONE_DEVICE);
+
+        assertThat(witnesses()).isEmpty();
+    }
+
+    @Test
+    void aDeviceThatReportedTheRunningNodeAsOffProvesNothing() throws Exception {
+        node.write(FenceFile.PATH, ONE_DEVICE);
+        pdu.power.put("2", false);
+        node.members.add("n2");
+        paths.check(Set.of());
+        node.members.remove("n2");
+
+        assertThat(witnesses()).isEmpty();
+    }
+}
