@@ -59,6 +59,7 @@ record JoinPart(BenchOptions options, Measurements measurements, PrintStream pro
         quorate.awaitQuiet();
         try (var probe = new StallProbe(trees)) {
             Thread.sleep(MARGIN);
+            probe.begin();
             long beganNanos = System.nanoTime();
             double inRing = quorate.start(joiner);
             Poll.until(

@@ -33,6 +33,7 @@ record OutagePart(BenchOptions options, Namespaces namespaces, Measurements meas
                 }
             });
             Thread.sleep(STABLE);
+            probes.values().forEach(StallProbe::begin);
             namespaces.disconnect(victim);
             clusters.each(cluster -> {
                 StallProbe probe = probes.get(cluster.series());

@@ -24,6 +24,7 @@ final class StallProbe implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final List<FutureTask<Double>> writers = new ArrayList<>();
+    private volatile boolean recording;
     private volatile boolean finished;
 
     /** One attempt to write. */
@@ -31,13 +32,14 @@ final class StallProbe implements AutoCloseable {
         void run() throws IOException;
     }
 
-    /** Starts a thread for each mount. */
+    /** Starts a thread for each mount. Its writes are a warm-up until {@link #begin}. */
     StallProbe(List<Path> mounts) {
         for (Path mount : mounts) {
             Path file = mount.resolve(FilesPart.DIRECTORY + "stall" + writers.size());
             var writer = new FutureTask<>(() -> longest(
                     () -> Files.write(file, new byte[Operation.SMALL_BYTES]),
                     () -> Thread.sleep(PAUSE),
+                    () -> recording,
                     () -> finished,
                     System::nanoTime));
             writers.add(writer);
@@ -53,10 +55,12 @@ final class StallProbe implements AutoCloseable {
     /**
      * Writes until {@code finished}, at least once. A failed write is repeated, and counts from its first attempt.
      *
+     * @param recording whether a write that completes now counts
      * @return the longest write in seconds
      * @throws IOException if a write still fails after the timeout
      */
-    static double longest(Write write, Pause pause, BooleanSupplier finished, LongSupplier nanoTime)
+    static double longest(
+            Write write, Pause pause, BooleanSupplier recording, BooleanSupplier finished, LongSupplier nanoTime)
             throws IOException, InterruptedException {
         long longestNanos = 0;
         do {
@@ -72,10 +76,17 @@ final class StallProbe implements AutoCloseable {
                     pause.run();
                 }
             }
-            longestNanos = Math.max(longestNanos, nanoTime.getAsLong() - beganNanos);
+            if (recording.getAsBoolean()) {
+                longestNanos = Math.max(longestNanos, nanoTime.getAsLong() - beganNanos);
+            }
             pause.run();
         } while (!finished.getAsBoolean());
         return longestNanos / 1e9;
+    }
+
+    /** Counts the writes that complete from now on. */
+    void begin() {
+        recording = true;
     }
 
     /** Waits for the outstanding writes and returns the longest write in seconds. */

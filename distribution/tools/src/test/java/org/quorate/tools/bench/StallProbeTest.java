@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class StallProbeTest {
     private long nanos;
+    private long warmUpNanos;
 
     /** Runs attempts on a simulated clock. A negative duration in seconds stands for an attempt that fails. */
     private double longest(Integer... seconds) throws Exception {
@@ -26,6 +27,7 @@ class StallProbeTest {
                     }
                 },
                 () -> nanos += TimeUnit.MILLISECONDS.toNanos(500),
+                () -> nanos > warmUpNanos,
                 attempts::isEmpty,
                 () -> nanos);
     }
@@ -33,6 +35,12 @@ class StallProbeTest {
     @Test
     void reportsTheLongestWriteWithoutThePauses() throws Exception {
         assertThat(longest(1, 4, 2)).isEqualTo(4);
+    }
+
+    @Test
+    void ignoresWritesThatCompleteDuringTheWarmUp() throws Exception {
+        warmUpNanos = TimeUnit.SECONDS.toNanos(10);
+        assertThat(longest(9, 3, 1)).isEqualTo(3);
     }
 
     @Test
