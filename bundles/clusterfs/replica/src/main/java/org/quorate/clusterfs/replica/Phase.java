@@ -68,6 +68,19 @@ sealed interface Phase {
         }
     }
 
+    /** This node is a learner: the other members continue without it. */
+    record Fetching(Snapshot snapshot) implements Phase {
+        @Override
+        public Mode mode() {
+            return Mode.UPDATE;
+        }
+
+        @Override
+        public String text() {
+            return snapshot.text();
+        }
+    }
+
     /** Changes came that were not made for want of quorum: only another round makes the tree good again. */
     record Behind() implements Phase {
         @Override

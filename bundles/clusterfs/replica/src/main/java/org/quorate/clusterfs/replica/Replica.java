@@ -42,6 +42,9 @@ import org.quorate.clusterfs.wire.OperationCodec;
  * the tree goes up to those of that ring, so that the highest version is the one of the last majority; and a member that
  * goes needs no round, since all others are known to have the same tree. Changes that no majority confirms are tracked by
  * {@link Divergence}, and replayed by {@link Merger} if another tree wins. See {@code docs/design/majority.md}.
+ *
+ * <p>A member that lacks most of a large tree first fetches a {@link Snapshot} as one of the {@link Learners}, while the
+ * others continue. See {@code docs/design/snapshot-transfer.md}.
  */
 public final class Replica {
     /** Most bytes of changes that wait for a synchronisation. Beyond it, taking over a whole tree costs less. */
@@ -60,6 +63,9 @@ public final class Replica {
     private final Merger merger;
     private final TreeSet<Member> members = new TreeSet<>();
     private final Set<Member> synced = new HashSet<>();
+    private final Learners learners = new Learners();
+    private final SnapshotPolicy policy;
+    private Snapshot snapshot;
     private Tree tree;
     private Phase phase = new Phase.Left("not started");
     private Member self = new Member(0, 0);
@@ -87,6 +93,13 @@ public final class Replica {
 
     /** A replica with the tree that this node has stored, outside the group. */
     public Replica(Tree tree, Origin origin, Moment now) {
+        this(tree, origin, SnapshotPolicy.DEFAULT, now);
+    }
+
+    /** Creates a replica with another policy than the default. */
+    public Replica(Tree tree, Origin origin, SnapshotPolicy policy, Moment now) {
+        this.policy = policy;
+        this.snapshot = new Snapshot(policy);
         this.divergence = new Divergence(origin);
         this.merger = new Merger(divergence);
         this.tree = tree;
@@ -143,7 +156,12 @@ public final class Replica {
         return self;
     }
 
-    /** The members of the group, ascending. */
+    /** Returns the members, and the learners. A learner has lost an election, so it has no newer tree than the members. */
+    public List<Member> processes() {
+        return learners.processes();
+    }
+
+    /** The members of the group, ascending, without learners; empty while this node is a learner. */
     public List<Member> members() {
         return List.copyOf(members);
     }
@@ -167,7 +185,7 @@ public final class Replica {
         var effects = new Effects(now);
         switch (event) {
             case ReplicaEvent.Joining(var me) -> joining(me, effects);
-            case ReplicaEvent.MembershipChanged changed -> membershipChanged(changed, effects);
+            case ReplicaEvent.MembershipChanged changed -> groupChanged(changed, effects);
             case ReplicaEvent.Delivered(var sender, var message) -> delivered(sender, message, effects);
             case ReplicaEvent.Expelled(var why) -> expelled(why, effects);
             case ReplicaEvent.Counted(var count) -> counted(count, effects);
@@ -182,14 +200,19 @@ public final class Replica {
 
     private void joining(Member me, Effects effects) {
         self = me;
+        learners.clear();
+        forgetMembers();
+        divergence.joining(me.nodeId(), tree, effects);
+        merger.restart();
+        move(new Phase.Start(), "joins as " + me, effects);
+    }
+
+    private void forgetMembers() {
         members.clear();
         synced.clear();
         waiting.take();
         afterUpdate.take();
         confirmation.forget();
-        divergence.joining(me.nodeId(), tree, effects);
-        merger.restart();
-        move(new Phase.Start(), "joins as " + me, effects);
     }
 
     private void expelled(String why, Effects effects) {
@@ -198,11 +221,16 @@ public final class Replica {
         }
     }
 
-    private void membershipChanged(ReplicaEvent.MembershipChanged changed, Effects effects) {
-        boolean member = changed.members().contains(self);
-        if (phase instanceof Phase.Left || phase instanceof Phase.Start && !member) {
+    private void groupChanged(ReplicaEvent.MembershipChanged changed, Effects effects) {
+        if (phase instanceof Phase.Left
+                || phase instanceof Phase.Start && !changed.members().contains(self)) {
             return; // of a membership that is over, or not begun
         }
+        membershipChanged(learners.groupChanged(changed), effects);
+    }
+
+    private void membershipChanged(ReplicaEvent.MembershipChanged changed, Effects effects) {
+        boolean member = changed.members().contains(self);
         boolean known = confirmation.haveSpoken(members) && members.containsAll(changed.members());
         confirmation.forget();
         var staying = new ArrayList<>(changed.members());
@@ -300,7 +328,7 @@ public final class Replica {
                 }
                 confirm(effects);
             }
-            case Phase.StartSync _, Phase.Updating _, Phase.Start _, Phase.Left _ -> {} // of an earlier membership
+            case Phase.StartSync _, Phase.Updating _, Phase.Fetching _, Phase.Start _, Phase.Left _ -> {} // outdated
         }
     }
 
@@ -324,9 +352,12 @@ public final class Replica {
         if (phase instanceof Phase.Left || phase instanceof Phase.Start) {
             return; // not a member
         }
-        if (!members.contains(sender)) {
+        if (!members.contains(sender) && !learners.processes().contains(sender)) {
             leave("received a message from " + sender + ", which is not a member", effects);
             return;
+        }
+        if (phase instanceof Phase.Synced && FrameCodec.isBundle(message)) {
+            return; // for a learner, and expensive to decode
         }
         Frame frame;
         try {
@@ -337,6 +368,10 @@ public final class Replica {
             } else {
                 effects.add(new ReplicaEffect.Report("message of " + sender + " ignored: " + e.getMessage()));
             }
+            return;
+        }
+        if (learners.contains(sender)) {
+            fromLearner(sender, frame, effects);
             return;
         }
         switch (frame) {
@@ -354,7 +389,65 @@ public final class Replica {
             case Frame.UpdateComplete complete -> updateComplete(sender, complete, effects);
             case Frame.VerifyRequest request -> verifyRequest(sender, request, effects);
             case Frame.Verify verify -> verify(sender, verify, effects);
+            case Frame.Offer offer -> told(offer, round -> round.addOffer(sender, offer.bytes()), effects);
+            case Frame.Prefetched held -> told(held, round -> round.addSnapshot(sender, held.version()), effects);
+            case Frame.Defer defer -> deferred(sender, defer, effects);
+            case Frame.Fetched end -> fetched(sender, end, effects);
+            case Frame.Fetch _, Frame.Rejoin _ -> {} // the process group has changed since the sender was a learner
         }
+    }
+
+    private void fromLearner(Member sender, Frame frame, Effects effects) {
+        switch (frame) {
+            case Frame.Normal normal -> drop(sender, normal, Errno.EBUSY, effects);
+            case Frame.Fetch request
+            when request.donor() == self.nodeId() ->
+                Updates.reply(request, tree, policy.batchBytes(), effects.now().seconds())
+                        .forEach(part -> effects.add(new ReplicaEffect.Send(part)));
+            case Frame.Rejoin _ -> {
+                learners.remove(sender);
+                learnersChanged(List.of(sender), effects);
+            }
+            default -> {} // not a request, or one for another donor
+        }
+    }
+
+    private void deferred(Member sender, Frame.Defer defer, Effects effects) {
+        if (!learners.add(sender, defer.epoch())) {
+            return;
+        }
+        if (!sender.equals(self)) {
+            learnersChanged(List.of(), effects);
+            return;
+        }
+        for (var queue : List.of(afterUpdate, waiting)) {
+            queue.take().forEach(change -> drop(change.sender(), change.frame(), Errno.EBUSY, effects));
+        }
+        forgetMembers();
+        divergence.remaining(List.of(), self.nodeId(), tree, effects);
+        move(new Phase.Fetching(snapshot), "fetches a snapshot while the other members continue", effects);
+        fetchNext(effects);
+    }
+
+    private void learnersChanged(List<Member> joined, Effects effects) {
+        if (!learners.contains(self)) {
+            membershipChanged(new ReplicaEvent.MembershipChanged(learners.members(), joined), effects);
+        }
+    }
+
+    private void fetched(Member sender, Frame.Fetched end, Effects effects) {
+        if (phase instanceof Phase.Fetching && snapshot.awaits(sender, end.epoch())) {
+            snapshot.batchEnded(end);
+            fetchNext(effects);
+        }
+    }
+
+    private void fetchNext(Effects effects) {
+        var id = nextEpoch(effects);
+        var request = snapshot.nextRequest(effects.now().seconds(), id);
+        effects.add(new ReplicaEffect.Send(
+                request != null ? request : new Frame.Rejoin(effects.now().seconds(), id)));
+        armSync(SYNC_NANOS, effects);
     }
 
     private void foreign(Member sender, int protocol, Effects effects) {
@@ -374,7 +467,7 @@ public final class Replica {
             case Phase.Updating _ when synced.contains(sender) -> hold(afterUpdate, sender, frame, effects);
             case Phase.Synced _, Phase.Updating _, Phase.StartSync _ -> hold(waiting, sender, frame, effects);
             case Phase.Behind _ -> drop(sender, frame, Errno.EACCES, effects);
-            case Phase.Start _, Phase.Left _ -> {} // not a member
+            case Phase.Fetching _, Phase.Start _, Phase.Left _ -> {} // not a member
         }
     }
 
@@ -432,6 +525,7 @@ public final class Replica {
     }
 
     private void syncStart(Member sender, Frame.SyncStart start, Effects effects) {
+        learners.roundStarted(start.epoch());
         if (!(phase instanceof Phase.StartSync(var round))) {
             return; // the round is over here
         }
@@ -444,6 +538,7 @@ public final class Replica {
             effects.add(new ReplicaEffect.Report(
                     "synchronisation continues without " + round.silent() + ", which sent no state; see its log"));
         }
+        announceSnapshots(effects);
         var summary = tree.index().summary();
         effects.add(
                 new ReplicaEffect.Send(new Frame.Origin(effects.now().seconds(), epoch, divergence.ancestry(tree))));
@@ -452,8 +547,32 @@ public final class Replica {
         armSync(effects);
     }
 
+    private void announceSnapshots(Effects effects) {
+        int time = effects.now().seconds();
+        if (SnapshotPolicy.size(tree) >= policy.minBytes()) {
+            effects.add(new ReplicaEffect.Send(new Frame.Offer(time, epoch, SnapshotPolicy.size(tree))));
+        }
+        if (snapshot.version() > 0) {
+            effects.add(new ReplicaEffect.Send(new Frame.Prefetched(time, epoch, snapshot.version())));
+        }
+    }
+
+    /** Returns whether the other members have enough votes to write without this one. */
+    private boolean isDispensable() {
+        var others = members.stream().filter(member -> !member.equals(self)).toList();
+        return votes.neededBeside(others).isEmpty();
+    }
+
     private void offerState(StateRound round, Effects effects) {
         if (!round.isStateDue(self)) {
+            return;
+        }
+        var source = round.source();
+        if (source != null && snapshot.isWanted(source, tree) && isDispensable()) {
+            // The round cannot complete without this state, so no update has begun when the frame is delivered.
+            round.stateSent();
+            snapshot.fetchFrom(source);
+            effects.add(new ReplicaEffect.Send(new Frame.Defer(effects.now().seconds(), epoch)));
             return;
         }
         var presented = round.hasPmxcfs() ? divergence.presented(tree, round) : tree;
@@ -506,7 +625,8 @@ public final class Replica {
         var own = round.ancestry(self);
         boolean ancestor =
                 leaders != null && own != null && leaders.baseDigest().equals(own.digest());
-        move(new Phase.Updating(new UpdateRound(verdict, ancestor)), why, effects);
+        var prefetched = round.snapshots(verdict).containsKey(self) ? snapshot : null;
+        move(new Phase.Updating(new UpdateRound(verdict, ancestor, prefetched)), why, effects);
         armSync(effects);
         if (verdict.leader().equals(self)) {
             Updates.after(round, verdict, tree, effects.now().seconds(), epoch)
@@ -523,6 +643,10 @@ public final class Replica {
     }
 
     private void update(Member sender, Epoch of, List<Entry> entries, Effects effects) {
+        if (phase instanceof Phase.Fetching && snapshot.awaits(sender, of)) {
+            snapshot.add(entries);
+            return;
+        }
         if (!(phase instanceof Phase.Updating(var round)) || !of.equals(epoch) || !sender.equals(round.leader())) {
             return; // for others, or of another round
         }
@@ -546,6 +670,7 @@ public final class Replica {
             }
             case Phase.Updating _,
                     Phase.StartSync _,
+                    Phase.Fetching _,
                     Phase.Behind _,
                     Phase.Start _,
                     Phase.Left _ -> {} // not for this node
@@ -563,6 +688,7 @@ public final class Replica {
         try {
             replaced = round.finish(tree);
         } catch (DamagedTreeException e) {
+            snapshot.discard(); // it may come from a copy that has lost since
             leave("the copy of " + round.leader() + " cannot be adopted: " + e.getMessage(), effects);
             return;
         }
@@ -587,6 +713,9 @@ public final class Replica {
         followDivergence(base, effects); // before the host acknowledges anything
         effects.add(new ReplicaEffect.Moved(before.mode(), Mode.SYNCED, why));
         syncTimer = 0;
+        if (members.size() > 1) {
+            snapshot = new Snapshot(policy);
+        }
         if (isLowest() && members.size() > 1) {
             armVerify(effects);
         }
@@ -649,6 +778,12 @@ public final class Replica {
                 armSync(effects);
             }
             case Phase.Updating(var round) -> leave("timeout waiting for updates from " + round.leader(), effects);
+            case Phase.Fetching _ -> {
+                effects.add(
+                        new ReplicaEffect.Report("timeout while " + snapshot.text() + "; synchronizing without it"));
+                snapshot.discard();
+                fetchNext(effects);
+            }
             case Phase.Behind _ when votes.quorate() -> leave("quorum has returned, and changes were missed", effects);
             case Phase.Start _, Phase.Synced _, Phase.Behind _, Phase.Left _ -> {} // armed in an earlier phase
         }

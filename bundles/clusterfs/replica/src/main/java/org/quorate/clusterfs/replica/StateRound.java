@@ -42,6 +42,8 @@ final class StateRound {
     private final List<Member> members;
     private final SortedMap<Member, TreeSummary> summaries = new TreeMap<>();
     private final SortedMap<Member, Ancestry> ancestries = new TreeMap<>();
+    private final SortedMap<Member, Long> offers = new TreeMap<>();
+    private final SortedMap<Member, Long> snapshots = new TreeMap<>();
     private final SortedMap<Member, byte[]> states = new TreeMap<>();
     private final SortedMap<Member, byte[]> heads = new TreeMap<>();
     private final SortedSet<Member> silent = new TreeSet<>();
@@ -68,6 +70,8 @@ final class StateRound {
         epoch = next;
         summaries.clear();
         ancestries.clear();
+        offers.clear();
+        snapshots.clear();
         heads.clear();
         states.clear();
         stateSent = false;
@@ -93,6 +97,47 @@ final class StateRound {
     @Nullable
     Ancestry ancestry(Member member) {
         return ancestries.get(member);
+    }
+
+    /** Takes the size of a tree that its member offers as a snapshot. */
+    void addOffer(Member member, long bytes) {
+        offers.putIfAbsent(member, bytes);
+    }
+
+    /** Takes the version of a member's snapshot. */
+    void addSnapshot(Member member, long version) {
+        snapshots.putIfAbsent(member, version);
+    }
+
+    /** Returns whether all members have sent a summary and support snapshots. pmxcfs and release 0.1.0 send no ancestry. */
+    private boolean supportsSnapshots() {
+        return !isFull() && summaries.size() == members.size() && ancestries.size() == members.size();
+    }
+
+    /** Returns the leader's offer, or null if there is none or a member does not support snapshots. */
+    Snapshot.@Nullable Source source() {
+        if (!supportsSnapshots()) {
+            return null;
+        }
+        var leader = Election.leader(summaries, ancestries);
+        var bytes = offers.get(leader);
+        return bytes == null ? null : new Snapshot.Source(leader, bytes);
+    }
+
+    /** Returns the versions of the snapshots on which the update builds. One that is ahead of the leader is of no use. */
+    Map<Member, Long> snapshots(Verdict verdict) {
+        var usable = new TreeMap<>(snapshots);
+        usable.keySet()
+                .removeIf(member -> !supportsSnapshots() || verdict.synced().contains(member));
+        usable.values().removeIf(version -> version > verdict.summary().version());
+        return usable;
+    }
+
+    /** Returns the trees that only these members have. */
+    Set<TreeSummary> treesOnlyOf(Set<Member> these) {
+        var trees = new HashSet<>(summaries.values());
+        without(members, these).forEach(member -> trees.remove(summaries.get(member)));
+        return trees;
     }
 
     /** Returns the members that have sent nothing in this round; none once the round has been restarted for them. */

@@ -16,6 +16,7 @@ final class UpdateRound {
     private final TreeSummary summary;
     private final long minimumVersion;
     private final boolean ancestor;
+    private final @Nullable Snapshot snapshot;
 
     /** Of the leader's tree, ascending; none until they are known. */
     private long[] inodes = {};
@@ -23,8 +24,12 @@ final class UpdateRound {
     /** By the position of their inode. */
     private @Nullable Entry[] received = {};
 
-    /** @param ancestor whether the leader's tree is known to descend from this node's */
-    UpdateRound(Verdict verdict, boolean ancestor) {
+    /**
+     * @param ancestor whether the leader's tree is known to descend from this node's
+     * @param snapshot has the entries that the leader omits; null if this node's tree has them
+     */
+    UpdateRound(Verdict verdict, boolean ancestor, @Nullable Snapshot snapshot) {
+        this.snapshot = snapshot;
         this.minimumVersion = verdict.minimumVersion();
         this.ancestor = ancestor;
         this.leader = verdict.leader();
@@ -97,8 +102,8 @@ final class UpdateRound {
     }
 
     /** What was not sent is as this node has it. */
-    private static Entry kept(Tree own, long inode) throws DamagedTreeException {
-        var entry = own.entry(inode);
+    private Entry kept(Tree own, long inode) throws DamagedTreeException {
+        var entry = snapshot != null ? snapshot.entry(inode) : own.entry(inode);
         if (entry == null) {
             throw new DamagedTreeException("the leader did not send inode " + inode);
         }

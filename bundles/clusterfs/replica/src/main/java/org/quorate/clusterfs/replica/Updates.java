@@ -7,7 +7,7 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.wire.Epoch;
 import org.quorate.clusterfs.wire.Frame;
 
-/** What the leader of a round sends: entries that others lack. */
+/** Packs entries that others lack into frames, for the leader of a round and for the donor of a snapshot. */
 final class Updates {
     /** Large enough that a message costs little for each entry, small enough that it is read while the next one is made. */
     private static final int BUNDLE_BYTES = 64 << 10;
@@ -26,7 +26,30 @@ final class Updates {
         if (!round.isFull()) {
             frames.add(new Frame.Inodes(timeSeconds, epoch, tree.index().inodes()));
         }
-        frames.addAll(of(verdict.lacking(tree), round.allReadBundles(verdict.synced()), timeSeconds, epoch));
+        var snapshots = round.snapshots(verdict);
+        long oldest = snapshots.values().stream().reduce(Long.MAX_VALUE, Math::min);
+        var lacking = verdict.lacking(tree, round.treesOnlyOf(snapshots.keySet()), oldest);
+        frames.addAll(of(lacking, round.allReadBundles(verdict.synced()), timeSeconds, epoch));
+        return frames;
+    }
+
+    /** Returns the donor's reply, in order. The donor keeps no state between requests. */
+    static List<Frame> reply(Frame.Fetch request, Tree tree, long batchBytes, int timeSeconds) {
+        var batch = new ArrayList<Entry>();
+        long bytes = 0;
+        long nextInode = 0;
+        for (var entry : tree.inodesFrom(request.firstInode())) {
+            if (bytes >= batchBytes) {
+                nextInode = entry.inode();
+                break;
+            }
+            if (entry.version() > request.newerThan()) {
+                batch.add(entry);
+                bytes += SnapshotPolicy.size(entry);
+            }
+        }
+        var frames = pack(batch, true, timeSeconds, request.epoch());
+        frames.add(new Frame.Fetched(timeSeconds, request.epoch(), tree.version(), nextInode));
         return frames;
     }
 
@@ -36,6 +59,12 @@ final class Updates {
      * @param bundled whether all who lack something read bundles
      */
     static List<Frame> of(List<Entry> lacking, boolean bundled, int timeSeconds, Epoch epoch) {
+        var frames = pack(lacking, bundled, timeSeconds, epoch);
+        frames.add(new Frame.UpdateComplete(timeSeconds, epoch));
+        return frames;
+    }
+
+    private static List<Frame> pack(List<Entry> lacking, boolean bundled, int timeSeconds, Epoch epoch) {
         var frames = new ArrayList<Frame>();
         var bundle = new ArrayList<Entry>();
         int bytes = 0;
@@ -56,7 +85,6 @@ final class Updates {
         if (!bundle.isEmpty()) {
             frames.add(new Frame.Bundle(timeSeconds, epoch, List.copyOf(bundle)));
         }
-        frames.add(new Frame.UpdateComplete(timeSeconds, epoch));
         return frames;
     }
 }

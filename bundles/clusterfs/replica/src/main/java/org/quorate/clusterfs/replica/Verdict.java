@@ -76,16 +76,25 @@ record Verdict(
         return best.getKey();
     }
 
-    /** Entries of the leader's tree that some member lacks or has otherwise, by ascending inode. */
-    List<Entry> lacking(Tree leaders) {
+    /**
+     * Returns the entries of the leader's tree that some member lacks or has in another state, by ascending inode.
+     *
+     * @param ignored trees whose members build on a snapshot instead
+     * @param oldestSnapshot entries of at least this version are included, and so is the root; {@link Long#MAX_VALUE}
+     *     if no member has a snapshot
+     */
+    List<Entry> lacking(Tree leaders, Set<TreeSummary> ignored, long oldestSnapshot) {
         var others = new HashMap<>(indexes);
+        others.keySet().removeAll(ignored);
         others.remove(summary);
         var index = leaders.index();
         var lacking = new ArrayList<Entry>();
         var entries = leaders.inodes().iterator();
         for (int at = 0; at < index.size(); at++) {
             var entry = at == 0 ? leaders.root() : entries.next();
-            if (!unreadable.isEmpty() || !isKnownToAll(index, at, others.values())) {
+            if (entry.version() >= oldestSnapshot
+                    || !unreadable.isEmpty()
+                    || !isKnownToAll(index, at, others.values())) {
                 lacking.add(entry);
             }
         }

@@ -88,7 +88,7 @@ final class HealthMonitor {
 
     /** Until a majority has confirmed the tree, voters may be plain corosync nodes, and writes do not wait for them. */
     private void countAbsent() {
-        var members = host.members();
+        var members = host.processes();
         var next = new HashMap<Integer, Integer>();
         if (!members.isEmpty() && Tree.ring(host.tree().version()) > 0) {
             votes.get().cast().forEach((id, cast) -> {

@@ -92,6 +92,7 @@ final class ReplicaHost {
     private volatile Tree tree;
     private volatile String text = "not in the group";
     private volatile List<Member> members = List.of();
+    private volatile List<Member> processes = List.of();
     private RingVotes counted = RingVotes.NONE;
     private final WriteGate gate = new WriteGate();
     private boolean swept;
@@ -215,6 +216,11 @@ final class ReplicaHost {
 
     List<Member> members() {
         return members;
+    }
+
+    /** Returns the members, and the nodes that are fetching a snapshot. */
+    List<Member> processes() {
+        return processes;
     }
 
     List<LockAge> locks() {
@@ -608,6 +614,7 @@ final class ReplicaHost {
         }
         text = replica.text();
         members = replica.members();
+        processes = replica.processes();
         LOG.log(Level.INFO, "clusterfs: {0} -> {1}: {2}", moved.from(), moved.to(), moved.why());
         if (moved.to() != Mode.SYNCED) {
             return;
@@ -629,13 +636,13 @@ final class ReplicaHost {
     }
 
     private void opened(Session of) {
-        follow(of, gate.synced(complete.test(members), replica.lacksTrees()));
+        follow(of, gate.synced(complete.test(processes), replica.lacksTrees()));
     }
 
     private void memberTimeout(Session of) {
         try (var _ = guard.enter()) {
             if (of == membership.session() && replica.mode() == Mode.SYNCED && !gate.hasPassed()) {
-                follow(of, gate.timedOut(complete.test(members), replica.lacksTrees()));
+                follow(of, gate.timedOut(complete.test(processes), replica.lacksTrees()));
             }
         }
     }
@@ -679,6 +686,7 @@ final class ReplicaHost {
         gate.left();
         metrics.moved(Mode.LEFT, System.nanoTime());
         members = List.of();
+        processes = List.of();
         text = replica.text();
         armed.values().forEach(future -> future.cancel(false));
         armed.clear();

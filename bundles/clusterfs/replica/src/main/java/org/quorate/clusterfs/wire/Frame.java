@@ -73,4 +73,36 @@ public sealed interface Frame {
 
     /** The checksum that the requester remembered. */
     record Verify(int timeSeconds, Epoch epoch, long id, byte[] checksum) implements Sync {}
+
+    /** Part of a snapshot transfer. pmxcfs and release 0.1.0 neither send nor read these frames. */
+    sealed interface Transfer extends Sync {}
+
+    /** Precedes the {@link Summary} of a member whose tree, of this size, is large enough for a snapshot. */
+    record Offer(int timeSeconds, Epoch epoch, long bytes) implements Transfer {}
+
+    /** Precedes the {@link Summary} of a member that has fetched all entries that are unchanged since this version. */
+    record Prefetched(int timeSeconds, Epoch epoch, long version) implements Transfer {}
+
+    /** Replaces a member's {@link State}: the sender becomes a learner, and the others synchronize without it. */
+    record Defer(int timeSeconds, Epoch epoch) implements Transfer {}
+
+    /**
+     * Requests a batch of entries. The reply consists of {@link Bundle}s, {@link Update}s and a {@link Fetched}.
+     *
+     * @param epoch identifies the request and its reply
+     * @param donor id of the node that replies
+     * @param newerThan entries up to this version are omitted
+     */
+    record Fetch(int timeSeconds, Epoch epoch, int donor, long firstInode, long newerThan) implements Transfer {}
+
+    /**
+     * Ends the reply to a {@link Fetch}.
+     *
+     * @param version of the tree from which the batch was read
+     * @param nextInode where the next batch begins; 0 after the last entry
+     */
+    record Fetched(int timeSeconds, Epoch epoch, long version, long nextInode) implements Transfer {}
+
+    /** The sender, a learner, becomes a member again. The epoch is not used. */
+    record Rejoin(int timeSeconds, Epoch epoch) implements Transfer {}
 }

@@ -25,6 +25,7 @@ import org.quorate.clusterfs.tree.TreeSummary;
  * 4: {@link Frame.Inodes}: epoch of the round, inodes as {@link InodesCodec} packs them
  * 5: {@link Frame.StateHead}: epoch of the round, bytes
  * 6: {@link Frame.Origin}: epoch of the round, ancestry as {@link AncestryCodec} packs it
+ * 7 to 12: {@link Frame.Transfer}: epoch, fields as {@link SnapshotCodec} packs them
  * </pre>
  */
 public final class FrameCodec {
@@ -68,6 +69,11 @@ public final class FrameCodec {
                 parts(syncHeader(STATE, time, BUNDLE), epoch(epoch), BundleCodec.encode(entries));
             case Frame.StateHead(int time, var epoch, var bytes) ->
                 parts(syncHeader(STATE, time, STATE_HEAD), epoch(epoch), ByteBuffer.wrap(bytes));
+            case Frame.Transfer transfer -> {
+                var encoded = SnapshotCodec.encode(transfer);
+                var header = syncHeader(STATE, transfer.timeSeconds(), new Epoch(0, 0, 0, encoded.kind()));
+                yield parts(header, epoch(transfer.epoch()), encoded.body());
+            }
             case Frame.SyncStart start -> parts(syncHeader(SYNC_START, start));
             case Frame.State state -> parts(syncHeader(STATE, state), ByteBuffer.wrap(state.index()));
             case Frame.Update update -> parts(syncHeader(UPDATE, update), EntryCodec.encode(update.entry()));
@@ -148,6 +154,15 @@ public final class FrameCodec {
                 && message.get(message.position() + 1) == 0;
     }
 
+    /** Returns whether a message is a {@link Frame.Bundle}, without inflating it. */
+    public static boolean isBundle(ByteBuffer message) {
+        var in = message.slice().order(ByteOrder.LITTLE_ENDIAN);
+        return in.remaining() >= SYNC_BYTES
+                && in.getShort(0) == STATE
+                && in.getInt(2 * Short.BYTES) == Frame.PROTOCOL
+                && epochAt(in.position(BASE_BYTES)).equals(BUNDLE);
+    }
+
     /** The count of a change, which begins with 1; 0 if the message ends before it. */
     public static long count(ByteBuffer normal) {
         return normal.remaining() < NORMAL_BYTES
@@ -193,6 +208,10 @@ public final class FrameCodec {
 
     private static Epoch readEpoch(ByteBuffer in) throws MalformedException {
         need(in, EPOCH_BYTES, "epoch");
+        return epochAt(in);
+    }
+
+    private static Epoch epochAt(ByteBuffer in) {
         return new Epoch(in.getInt(), in.getInt(), in.getInt(), in.getInt());
     }
 
@@ -212,6 +231,9 @@ public final class FrameCodec {
         }
         if (kind.equals(STATE_HEAD)) {
             return new Frame.StateHead(time, readEpoch(in), rest(in));
+        }
+        if (kind.timeSeconds() == 0 && kind.nodeId() == 0 && SnapshotCodec.isKind(kind.pid())) {
+            return SnapshotCodec.decode(kind.pid(), time, readEpoch(in), in);
         }
         return kind.equals(BUNDLE)
                 ? new Frame.Bundle(time, readEpoch(in), BundleCodec.decode(in))

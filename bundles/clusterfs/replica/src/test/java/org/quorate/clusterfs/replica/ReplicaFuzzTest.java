@@ -24,7 +24,8 @@ class ReplicaFuzzTest {
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3, 4})
     void whateverMembersSayTheTreesAreOneAfterwards(long seed) throws Exception {
-        var group = new SimulatedGroup(seed, 1, 2, 3, 4, 5).start();
+        var group = new SimulatedGroup(seed, 1, 2, 3, 4, 5);
+        (seed % 2 == 0 ? group.withSnapshots() : group).start();
         long before = usedBytes();
         var random = group.random;
         var changes = new RandomChanges(random);
@@ -75,6 +76,7 @@ class ReplicaFuzzTest {
         assertThat(asked.done).isTrue();
         assertThat(asked.acknowledged()).as("%s", group).isTrue();
         group.nodes.values().forEach(node -> node.asked.clear());
+        group.nodes.values().forEach(node -> node.sent.clear());
         group.log.clear();
         group.nodes.values().forEach(node -> node.reports.clear());
     }

@@ -29,6 +29,7 @@ final class SimulatedGroup {
     final TreeMap<Integer, SimulatedNode> nodes = new TreeMap<>();
     final List<String> log = new ArrayList<>();
     final Random random;
+    SnapshotPolicy policy = SnapshotPolicy.DEFAULT;
     private long nanos = 1_000_000_000_000L;
     private long ring;
     private final Set<Integer> forced = new HashSet<>();
@@ -48,6 +49,12 @@ final class SimulatedGroup {
     /** The nodes know their configuration, so that they confirm their rings. */
     SimulatedGroup configured() {
         configured = nodes.keySet().stream().collect(Collectors.toMap(id -> id, _ -> 1));
+        return this;
+    }
+
+    /** Every tree is offered as a snapshot, in batches of two entries. Call this before the nodes start. */
+    SimulatedGroup withSnapshots() {
+        policy = new SnapshotPolicy(1, 100);
         return this;
     }
 
@@ -94,7 +101,8 @@ final class SimulatedGroup {
             quorate |= together.stream().anyMatch(other -> forced.contains(other.id));
             var cast = new HashMap<>(configured);
             cast.keySet().removeIf(id -> !together.contains(node(id)) || !node(id).inGroup);
-            node.votes(new RingVotes(quorate, ring, configured, cast, 0));
+            int spare = Math.max(0, cast.size() - nodes.size() / 2 - 1);
+            node.votes(new RingVotes(quorate, ring, configured, cast, spare));
             if (node.inGroup) {
                 node.membership(together.stream()
                         .filter(other -> other.inGroup)

@@ -62,6 +62,9 @@ final class SimulatedNode {
 
     int bundles;
 
+    /** All frames of rounds and transfers that it sent. */
+    final List<Frame> sent = new ArrayList<>();
+
     int part;
     Member member;
     Replica replica;
@@ -125,6 +128,7 @@ final class SimulatedNode {
                     tree,
                     new Replica.Origin(
                             resumed, original, () -> beforeUnacknowledged, copy -> copy.find(FOREIGN) != null),
+                    group.policy,
                     group.now());
         } catch (MalformedException e) {
             throw new AssertionError("what was stored must load", e);
@@ -257,6 +261,7 @@ final class SimulatedNode {
             return event instanceof ReplicaEvent.Delivered(var _, var message)
                     && switch (FrameCodec.decode(message)) {
                         case Frame.Origin _, Frame.Summary _, Frame.StateHead _, Frame.Inodes _, Frame.Bundle _ -> true;
+                        case Frame.Transfer _ -> true;
                         default -> false;
                     };
         } catch (MalformedException e) {
@@ -281,7 +286,8 @@ final class SimulatedNode {
     private void perform(ReplicaEffect effect) {
         switch (effect) {
             case ReplicaEffect.Send(Frame.Confirm _) when original -> {} // it does not know how
-            case ReplicaEffect.Send(Frame.Origin _) when original || withoutAncestry -> {}
+            case ReplicaEffect.Send(Frame.Origin _), ReplicaEffect.Send(Frame.Transfer _)
+            when original || withoutAncestry -> {}
             case ReplicaEffect.Send(Frame.Summary(int time, var epoch, var _))
             when original -> send(new Frame.State(time, epoch, tree().index().bytes()));
             case ReplicaEffect.Send(Frame.State _) when original -> {} // it has sent it at once
@@ -336,6 +342,7 @@ final class SimulatedNode {
     }
 
     private void send(Frame frame) {
+        sent.add(frame);
         rounds += frame instanceof Frame.Summary || original && frame instanceof Frame.State ? 1 : 0;
         states += frame instanceof Frame.State ? 1 : 0;
         updates += frame instanceof Frame.Update ? 1 : 0;

@@ -23,6 +23,31 @@ class FrameCodecTest {
     }
 
     @Test
+    void snapshotFramesAreStatesOfNoRound() throws MalformedException {
+        int time = 0x65000001;
+        golden(new Frame.Offer(time, EPOCH, 0x1234), transfer(7) + "3412000000000000");
+        golden(new Frame.Prefetched(time, EPOCH, 9), transfer(8) + "0900000000000000");
+        golden(new Frame.Defer(time, EPOCH), transfer(9));
+        golden(
+                new Frame.Fetch(time, EPOCH, 0xC0A80001, 5, 6),
+                transfer(10) + "0100a8c000000000 0500000000000000 0600000000000000");
+        golden(new Frame.Fetched(time, EPOCH, 7, 8), transfer(11) + "0700000000000000 0800000000000000");
+        golden(new Frame.Rejoin(time, EPOCH), transfer(12));
+    }
+
+    @Test
+    void aSnapshotFrameWithATruncatedOrNegativeNumberIsMalformed() {
+        for (var number : new String[] {"", "01000000", "ffffffffffffffff"}) {
+            assertThatThrownBy(() -> FrameCodec.decode(Bytes.of(transfer(8) + number)))
+                    .isInstanceOf(MalformedException.class);
+        }
+    }
+
+    private static String transfer(int kind) {
+        return "0200 0000 01000000 01000065 00000000 00000000 00000000 00000000 %02x000000".formatted(kind) + EPOCH_HEX;
+    }
+
+    @Test
     void aStateCarriesTheIndex() throws MalformedException {
         var bytes = Bytes.of("0200 0000 01000000 01000065 00000000" + EPOCH_HEX + "aabbcc");
         var state = (Frame.State) FrameCodec.decode(bytes);

@@ -43,7 +43,7 @@ class MessageFuzzTest {
                         .usingRecursiveComparison()
                         .isEqualTo(operation);
             }
-            case Frame.Confirm _, Frame.Summary _ ->
+            case Frame.Confirm _, Frame.Summary _, Frame.Transfer _ ->
                 assertThat(FrameCodec.decode(Bytes.join(FrameCodec.encode(frame))))
                         .isEqualTo(frame);
             case Frame.State state -> {

@@ -83,7 +83,7 @@ public final class Mutations {
         }
         count++;
         return copy(Bytes.join(
-                switch (random.nextInt(KINDS + 7)) {
+                switch (random.nextInt(KINDS + 8)) {
                     case 0 -> FrameCodec.encode(new Frame.SyncStart(time, epoch));
                     case 1 ->
                         FrameCodec.encode(
@@ -106,8 +106,21 @@ public final class Mutations {
                     case 11 ->
                         FrameCodec.encode(
                                 new Frame.StateHead(time, epoch, tree.index().bytes()));
+                    case 12 -> FrameCodec.encode(transfer(time, epoch));
                     default -> OperationCodec.encode(new Operation.Make(change), time, count);
                 }));
+    }
+
+    private Frame transfer(int time, Epoch epoch) {
+        return switch (random.nextInt(6)) {
+            case 0 -> new Frame.Offer(time, epoch, tree.bytes());
+            case 1 -> new Frame.Prefetched(time, epoch, tree.version());
+            case 2 -> new Frame.Defer(time, epoch);
+            case 3 ->
+                new Frame.Fetch(time, epoch, 1 + random.nextInt(5), anyEntry().inode(), random.nextInt(5));
+            case 4 -> new Frame.Fetched(time, epoch, tree.version(), anyEntry().inode());
+            default -> new Frame.Rejoin(time, epoch);
+        };
     }
 
     private org.quorate.clusterfs.tree.Entry anyEntry() {

@@ -24,6 +24,7 @@ import org.quorate.clusterfs.replica.ReplicaEffect;
 import org.quorate.clusterfs.replica.ReplicaEvent;
 import org.quorate.clusterfs.replica.ReplicaTimer;
 import org.quorate.clusterfs.replica.RingVotes;
+import org.quorate.clusterfs.replica.SnapshotPolicy;
 import org.quorate.clusterfs.tree.DamagedTreeException;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Guests;
@@ -49,6 +50,7 @@ public final class TreeProcess implements CpgListener {
     private static final long REJOIN_NANOS = 5 * World.SECOND;
     private static final long MAX_REJOIN_NANOS = 300 * World.SECOND;
     private static final int MAX_HELD = 10_000;
+    private static final long SNAPSHOT_STREAM = 67;
 
     private final SimulatedNode node;
     private final ConfigurationFollower configuration;
@@ -89,7 +91,10 @@ public final class TreeProcess implements CpgListener {
             tree = TreeLoader.load(node.disk().rows(), Guests.NONE);
             var lineage = Lineage.resume(node.disk().lineage(), node.disk().reached(), tree);
             replica = new Replica(
-                    tree, new Replica.Origin(lineage, false, this::beforeUnacknowledged, _ -> false), now());
+                    tree,
+                    new Replica.Origin(lineage, false, this::beforeUnacknowledged, _ -> false),
+                    snapshotPolicy(),
+                    now());
             node.world().judge().loaded(node, tree);
             configuration.look(tree);
         } catch (DamagedTreeException e) {
@@ -98,6 +103,11 @@ public final class TreeProcess implements CpgListener {
         }
         completeness = new Completeness(node.disk().reached(), tree.version());
         return node.disk().reached() == 0;
+    }
+
+    /** Simulated trees are small, so one run in three transfers every tree as a snapshot, a few entries at a time. */
+    private SnapshotPolicy snapshotPolicy() {
+        return node.world().chance(SNAPSHOT_STREAM).oneIn(3) ? new SnapshotPolicy(1, 200) : SnapshotPolicy.DEFAULT;
     }
 
     private @Nullable Tree beforeUnacknowledged() {
@@ -424,7 +434,7 @@ public final class TreeProcess implements CpgListener {
         var core = replica;
         return core != null
                 && node.members().stream()
-                        .allMatch(id -> core.members().stream().anyMatch(member -> member.nodeId() == id));
+                        .allMatch(id -> core.processes().stream().anyMatch(member -> member.nodeId() == id));
     }
 
     private void memberTimeout() {
