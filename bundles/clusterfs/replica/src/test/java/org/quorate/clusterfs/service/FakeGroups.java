@@ -11,6 +11,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.quorate.group.GroupException;
 import org.quorate.group.GroupListener;
 import org.quorate.group.GroupMember;
@@ -29,6 +30,9 @@ final class FakeGroups {
 
     /** Each message, in order. */
     final Queue<ByteBuffer> sent = new ConcurrentLinkedQueue<>();
+
+    /** Receives each message before the members do. */
+    volatile Consumer<ByteBuffer> beforeDelivery = _ -> {};
 
     private boolean full;
     private boolean slow;
@@ -142,6 +146,7 @@ final class FakeGroups {
             TimeUnit.NANOSECONDS.timedWait(this, left);
         }
         sent.add(message.asReadOnlyBuffer().order(ByteOrder.LITTLE_ENDIAN));
+        beforeDelivery.accept(message.asReadOnlyBuffer());
         for (var member : members) {
             var copy = message.asReadOnlyBuffer().order(ByteOrder.LITTLE_ENDIAN);
             if (!member.isIdle() || !member.listener.take(sender, copy)) {
