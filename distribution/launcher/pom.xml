@@ -13,7 +13,7 @@
   <description>Starts a node. A plain jar on the class path, not a bundle.</description>
 
   <properties>
-    <!-- CompilersTest needs both compilers. -->
+    <!-- JitPriorityTest needs both compilers. -->
     <tests.compiler.level>4</tests.compiler.level>
   </properties>
 

@@ -3,7 +3,7 @@
 #
 # Packages the distribution TARGET/quorate with a Java runtime. Writes the tar archive and the two Debian packages into TARGET.
 #   --fast         compress with the lowest level
-#   --no-archives  do not start a node to record the class archives
+#   --no-archives  do not start a node to record the AOT caches
 set -eu
 umask 022
 export LC_ALL=C.UTF-8
@@ -43,8 +43,8 @@ fi
 cp -a "$work/runtime" "$program/runtime"
 rm "$program/runtime/.key"
 
-# A class archive is valid only for the runtime that recorded it.
-rm -f "$program/lib/node.jsa" "$program/lib/client.aot"
+# An AOT cache is valid only for the runtime that recorded it.
+rm -f "$program"/lib/*.aot "$program"/lib/*.aot.cksum
 if $archives; then
     "$here/../src/build/archive.sh" "$program" "$work/archive"
 fi

@@ -44,7 +44,7 @@ build() {
     (cd "$1" && find usr -type f -print0 | sort -z | xargs -0 md5sum >DEBIAN/md5sums)
     sed -i -e "s/@VERSION@/$version/" -e "s/@ARCHITECTURE@/$2/" -e "s/@MAINTAINER@/$maintainer/" \
         -e "s/@SIZE@/$(du -sk --apparent-size "$1" | cut -f1)/" -e "s/@RUNTIME@/$runtime/" "$1/DEBIAN/control"
-    # SOURCE_DATE_EPOCH would change the times of the jars, which the class archives record.
+    # SOURCE_DATE_EPOCH would change the times of the jars, which the AOT caches record.
     env -u SOURCE_DATE_EPOCH dpkg-deb --root-owner-group $compression --build "$1" "$output/${name}_${version}_$2.deb"
 }
 

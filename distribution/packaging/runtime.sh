@@ -25,6 +25,6 @@ rm -rf "$output"
 # A node is headless, and these libraries would need X11 and ALSA.
 rm -f "$output/lib/libawt_xawt.so" "$output/lib/libjawt.so" "$output/lib/libjsound.so" "$output/lib/libsplashscreen.so"
 
-# The base of lib/node.jsa. The object layout must be the one that bin/quorate selects for a node.
+# The JDK classes for a node that cannot use its AOT cache. The object layout must be the one that bin/quorate selects for a node.
 "$output/bin/java" -Xshare:dump -XX:+UseCompactObjectHeaders -Xmx128m >/dev/null
 echo "$key" >"$output/.key"

@@ -29,6 +29,7 @@
       <directory>src/bin</directory>
       <outputDirectory>bin</outputDirectory>
       <excludes>
+        <exclude>aot.sh</exclude>
         <exclude>java25.sh</exclude>
       </excludes>
       <fileMode>0755</fileMode>
@@ -37,6 +38,7 @@
       <directory>src/bin</directory>
       <outputDirectory>lib</outputDirectory>
       <includes>
+        <include>aot.sh</include>
         <include>java25.sh</include>
       </includes>
       <fileMode>0644</fileMode>

@@ -58,6 +58,7 @@ public final class NodeProgram {
             throw StartException.environment("--metrics needs the bundles in " + metrics
                     + ", which does not exist; reinstall the distribution, or start without --metrics");
         }
+        JitPriority.lower();
         disableNameCache();
         var initial = new JvmState();
         var service = SystemdNotifier.start();
@@ -150,7 +151,7 @@ public final class NodeProgram {
                 framework.start(logging);
                 service.started(framework.probe());
                 HeapLimit.guard();
-                JitPriority.raise();
+                JitPriority.restoreAfterJoin();
                 framework.awaitStop();
             } finally {
                 signal.forget();

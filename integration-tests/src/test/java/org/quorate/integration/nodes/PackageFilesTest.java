@@ -62,7 +62,7 @@ class PackageFilesTest {
             assertThat(run(quorate, "shell", "-c", "bundle:list")).doesNotContainIgnoringCase("installed");
             assertThat(Files.readString(Path.of("/proc/" + node.pid() + "/maps")))
                     .contains(program().resolve("runtime/lib/server/libjvm.so").toString())
-                    .contains(program().resolve("lib/node.jsa").toString());
+                    .contains(program().resolve("lib/node-rest.aot").toString());
             // With this option, the JVM fails instead of ignoring an unusable client.aot.
             run("env", "JAVA_TOOL_OPTIONS=-XX:AOTMode=on", quorate, "--version");
             assertThat(run(quorate, "export", directory.resolve("export.db").toString()))
