@@ -101,8 +101,7 @@ final class GuestTour {
                 () -> Optional.of(CommandClient.ask(first.home(), "ha-manager:status")
                                 .output())
                         .filter(status -> status.contains("vm:100 (" + second.name() + ", started)")));
-        out.println("Killing " + second.name() + " and its VM. The other nodes fence it after " + FENCE_DELAY_SECONDS
-                + " s.");
+        out.println("Killing " + second.name() + " and its VM. The fence device then reports the node as off.");
         long killed = System.nanoTime();
         second.process().ifPresent(ProcessHandle::destroyForcibly);
         DemoGuests.processes(second).forEach(ProcessHandle::destroyForcibly);
