@@ -217,7 +217,7 @@ final class Exclusions {
         var text = new StringBuilder();
         excluded.forEach((node, by) -> text.append(text.isEmpty() ? "; excluded: node " : ", node ")
                 .append(Integer.toUnsignedString(node))
-                .append(by.equals(node) ? ", which disagrees with this node" : ", which does not receive from node ")
+                .append(by.equals(node) ? ", which disagrees with this node" : ", declared failed by node ")
                 .append(by.equals(node) ? "" : Integer.toUnsignedString(by)));
         return text.toString();
     }
