@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +26,7 @@ class AotCacheTest {
 
     @BeforeEach
     void copyTheDistribution() throws Exception {
-        var bin = Program.ofDistribution().path().getParent();
+        var bin = Objects.requireNonNull(Program.ofDistribution().path().getParent());
         var result = new Program(Path.of("cp"))
                 .run("-a", bin.toString(), bin.resolveSibling("lib").toString(), copy.toString());
         assertThat(result.exitCode()).as("%s", result).isZero();
