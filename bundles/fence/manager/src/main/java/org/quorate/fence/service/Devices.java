@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import org.quorate.fence.FenceAction;
 import org.quorate.fence.FencePath.Look;
 import org.quorate.fence.FencePath.Power;
 import org.quorate.fence.FenceRefusedException;
@@ -20,6 +21,28 @@ import org.quorate.spi.fence.AgentAnswer;
  * @param member whether the named node is in the current membership
  */
 record Devices(FenceFile file, Agents agents, Duration timeout, Predicate<String> member) {
+    MiswiredDevices miswired() {
+        return new MiswiredDevices(file.tree(), member);
+    }
+
+    /** Probes a device of the active file, and records for all nodes whether it is miswired. */
+    Look check(String node, Step step, Call call) throws InterruptedException {
+        var look = probe(node, call);
+        if (look.power() == Power.ON) {
+            miswired().clear(node, step);
+        } else if (look.power() == Power.OFF && !look.problem().isEmpty()) {
+            miswired().suspect(node, step);
+        }
+        return withRecord(node, step, look);
+    }
+
+    /** Replaces a successful probe if the device is recorded as miswired. */
+    Look withRecord(String node, Step step, Look look) {
+        return look.problem().isEmpty() && miswired().contains(node, step)
+                ? new Look(look.time(), Power.OFF, MiswiredDevices.problem(node))
+                : look;
+    }
+
     /** Prepares the calls to a device, without contacting it. */
     Call prepare(Step step) throws FenceRefusedException, InterruptedException {
         return prepare(List.of(step), timeout).getFirst();
@@ -35,6 +58,18 @@ record Devices(FenceFile file, Agents agents, Duration timeout, Predicate<String
                     available.minusNanos(System.nanoTime() - began)));
         }
         return calls;
+    }
+
+    /** Returns the levels of a node. A level with a miswired device cannot fence, because it would confirm without stopping the node. */
+    List<Attempt.Preparation> levels(String node, FenceAction action) throws FenceRefusedException {
+        return file.levels(node).stream()
+                .<Attempt.Preparation>map(level -> available -> {
+                    if (action != FenceAction.ON) {
+                        miswired().refuse(node, level.steps());
+                    }
+                    return prepare(level.steps(), available);
+                })
+                .toList();
     }
 
     /** Queries the power state. If the agent has no such query, only its required parameters are checked. */

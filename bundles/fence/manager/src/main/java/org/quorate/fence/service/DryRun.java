@@ -88,7 +88,7 @@ final class DryRun {
                 var call = devices.prepare(step);
                 calls.add(call);
                 long began = System.nanoTime();
-                paths.add(path(step, devices.probe(node, call)));
+                paths.add(path(step, devices.check(node, step, call)));
                 // A fence is two calls: the action and its verification, or a failure and its retry.
                 var twoCalls = Duration.ofNanos(System.nanoTime() - began).multipliedBy(2);
                 var wait = call.agent().waitTime(AgentAction.OFF, devices.timeout());

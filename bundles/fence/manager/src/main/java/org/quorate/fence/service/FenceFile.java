@@ -38,6 +38,10 @@ final class FenceFile {
         this.staged = staged;
     }
 
+    ClusterTree tree() {
+        return tree;
+    }
+
     /** Changes with the file; {@link #MISSING} if there is none. */
     long version() {
         try {

@@ -253,7 +253,8 @@ public final class FenceService implements Fencing {
             permit(request); // meanwhile the node may have come back
             long version = version();
             long began = System.nanoTime();
-            var attempt = new Attempt(levels(request.node()), timeout, lock::refresh, () -> permit(request));
+            var attempt = new Attempt(
+                    devices.levels(request.node(), request.action()), timeout, lock::refresh, () -> permit(request));
             boolean counted = admit(request);
             // The only trace if this process is killed before the devices answer.
             LOG.log(
@@ -331,12 +332,6 @@ public final class FenceService implements Fencing {
                 || request.action() == FenceAction.REBOOT && proof.action() == FenceAction.OFF;
     }
 
-    private List<Attempt.Preparation> levels(String node) throws FenceRefusedException {
-        return file.levels(node).stream()
-                .<Attempt.Preparation>map(level -> available -> devices.prepare(level.steps(), available))
-                .toList();
-    }
-
     /** It is done, and known: that it cannot be written down does not undo it. */
     private void keep(FenceProof proof, String started) throws InterruptedException {
         var how = switch (proof.evidence()) {
@@ -388,7 +383,7 @@ public final class FenceService implements Fencing {
         } catch (TreeException e) {
             throw new FenceRefusedException("cannot record that " + node + " is off: " + e.getMessage());
         }
-        var witnesses = new PowerLoss(devices, paths::isMiswired).witnesses(node);
+        var witnesses = new PowerLoss(devices).witnesses(node);
         if (witnesses.isEmpty()) {
             return Optional.empty();
         }

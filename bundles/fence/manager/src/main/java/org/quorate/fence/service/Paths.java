@@ -47,7 +47,8 @@ final class Paths {
                 for (var step : levels.get(level).steps()) {
                     var look = unknownNode(node, step)
                             .or(() -> probes.last(node, step.device())
-                                    .map(probe -> afterActions(probe, node, step, actions))
+                                    .map(probe ->
+                                            devices.withRecord(node, step, afterActions(probe, node, step, actions)))
                                     .filter(last -> !isContradicted(last, node, actions)));
                     paths.add(new FencePath(node, level + 1, step.device(), step.agent(), look));
                 }
@@ -91,13 +92,6 @@ final class Paths {
                                 && proof.time().isAfter(look.time()));
     }
 
-    /** Returns whether the last probe found the device reporting a running node as off. */
-    boolean isMiswired(String node, String device) {
-        return probes.last(node, device)
-                .filter(look -> look.power() == Power.OFF && !look.problem().isEmpty())
-                .isPresent();
-    }
-
     /** Of these nodes, or of all if none is named. */
     List<FencePath> check(Set<String> wanted) throws FenceRefusedException, InterruptedException {
         for (var node : wanted) {
@@ -120,7 +114,7 @@ final class Paths {
     private void look(String node, Step step) throws InterruptedException {
         try {
             names.id(node);
-            probes.put(node, step.device(), devices.probe(node, devices.prepare(step)));
+            probes.put(node, step.device(), devices.check(node, step, devices.prepare(step)));
         } catch (FenceRefusedException e) {
             probes.put(node, step.device(), Devices.unknown(String.valueOf(e.getMessage())));
         }

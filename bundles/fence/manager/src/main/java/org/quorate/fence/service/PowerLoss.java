@@ -2,18 +2,13 @@ package org.quorate.fence.service;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.function.BiPredicate;
 import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.config.Step;
 import org.quorate.spi.fence.AgentAction;
 import org.quorate.spi.fence.AgentAnswer;
 
-/**
- * Queries the devices of a node for proof that it has no power. Operates no device. Thread safe.
- *
- * @param miswired whether a device, the second argument, reported a node as off while that node was running
- */
-record PowerLoss(Devices devices, BiPredicate<String, String> miswired) {
+/** Queries the devices of a node for proof that it has no power. Operates no device. Thread safe. */
+record PowerLoss(Devices devices) {
     /** A BMC that lost power with its machine does not answer, and must not delay the next level for long. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -30,11 +25,12 @@ record PowerLoss(Devices devices, BiPredicate<String, String> miswired) {
     private boolean allOff(String node, List<Step> steps) throws InterruptedException {
         List<Call> calls;
         try {
+            devices.miswired().refuse(node, steps);
             calls = devices.prepare(steps, TIMEOUT);
         } catch (FenceRefusedException _) {
             return false; // fencing reports the reason after the delay
         }
-        if (!calls.stream().allMatch(call -> reportsPower(call.traits()) && !miswired.test(node, call.device()))) {
+        if (!calls.stream().allMatch(call -> reportsPower(call.traits()))) {
             return false;
         }
         for (var call : calls) {

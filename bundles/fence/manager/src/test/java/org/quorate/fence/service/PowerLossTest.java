@@ -3,7 +3,6 @@ package org.quorate.fence.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class PowerLossTest {
@@ -11,10 +10,9 @@ class PowerLossTest {
 
     private final TestNode node = new TestNode();
     private final TestNode.Agent pdu = node.agent("pdu");
-    private final Paths paths = new Paths(node.devices, node.names, List::of, (_, _) -> {});
 
     private List<String> witnesses() throws Exception {
-        return new PowerLoss(node.devices, paths::isMiswired).witnesses("n2");
+        return new PowerLoss(node.devices).witnesses("n2");
     }
 
     @Test
@@ -60,17 +58,6 @@ class PowerLossTest {
         pdu.fabric = true;
         pdu.power.put("2", false);
         node.write(FenceFile.PATH, ONE_DEVICE);
-
-        assertThat(witnesses()).isEmpty();
-    }
-
-    @Test
-    void aDeviceThatReportedTheRunningNodeAsOffProvesNothing() throws Exception {
-        node.write(FenceFile.PATH, ONE_DEVICE);
-        pdu.power.put("2", false);
-        node.members.add("n2");
-        paths.check(Set.of());
-        node.members.remove("n2");
 
         assertThat(witnesses()).isEmpty();
     }

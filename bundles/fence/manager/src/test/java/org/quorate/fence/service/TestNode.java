@@ -36,6 +36,9 @@ final class TestNode implements KnownNodes {
     /** The nodes in the current membership. */
     final Set<String> members = ConcurrentHashMap.newKeySet();
 
+    /** Runs while a caller waits for the other members. */
+    Runnable onSync = () -> {};
+
     final Agents agents = new Agents();
     final ClusterTree tree = (ClusterTree) Proxy.newProxyInstance(
             ClusterTree.class.getClassLoader(),
@@ -187,7 +190,7 @@ final class TestNode implements KnownNodes {
             case "makeFolders" -> write(path, "");
             case "put" -> write(path, new String((byte[]) arguments[1], UTF_8));
             case "delete" -> files.remove(path);
-            case "sync" -> {}
+            case "sync" -> onSync.run();
             default -> throw new UnsupportedOperationException(method);
         }
         return CompletableFuture.completedFuture(version);
