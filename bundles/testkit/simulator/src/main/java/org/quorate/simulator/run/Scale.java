@@ -29,7 +29,7 @@ public record Scale(
     private static final long LIMIT = 120 * World.SECOND;
     private static final long MEASURED = 2 * World.SECOND;
 
-    /** Measures a cluster that detects failures by heartbeats, or by the token timeout alone. */
+    /** Measures three or more nodes that detect failures by heartbeats, or by the token timeout alone. */
     public static Scale of(int nodes, boolean heartbeats) {
         int token = 3000 + Math.max(0, nodes - 2) * 650;
         var ids = IntStream.rangeClosed(1, nodes).boxed().toList();
@@ -104,7 +104,7 @@ public record Scale(
 
     /** Prints the table. */
     public static void main(String[] words) {
-        for (int nodes : new int[] {2, 3, 5, 8, 16, 32, 64}) {
+        for (int nodes : new int[] {3, 5, 8, 16, 32, 64}) {
             System.out.println("heartbeats:    " + of(nodes, true));
             System.out.println("token timeout: " + of(nodes, false));
         }
