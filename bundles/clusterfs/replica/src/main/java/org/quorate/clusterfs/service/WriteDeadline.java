@@ -5,7 +5,7 @@ import org.quorate.config.ActiveConfiguration;
 
 /** The time after which an undecided change fails. By default it outlasts the replacement of a ring that has lost a node. Thread safe. */
 final class WriteDeadline {
-    /** The value of {@code deadline.ms} that selects the default. */
+    /** The value of {@code deadline.ms} that selects the default. A negative value does so too. */
     static final int AUTOMATIC = 0;
 
     private static final long MIN_EXPLICIT_MILLIS = 100;
@@ -18,7 +18,7 @@ final class WriteDeadline {
     private volatile long millis;
 
     WriteDeadline(int configuredMillis) {
-        automatic = configuredMillis == AUTOMATIC;
+        automatic = configuredMillis <= AUTOMATIC;
         millis = automatic ? MIN_AUTOMATIC_MILLIS : Math.max(configuredMillis, MIN_EXPLICIT_MILLIS);
     }
 

@@ -23,6 +23,11 @@ class WriteDeadlineTest {
     }
 
     @Test
+    void aNegativeValueSelectsTheDefault() {
+        assertThat(millis(new WriteDeadline(-1))).isEqualTo(10_000);
+    }
+
+    @Test
     void anExplicitValueStaysFixed() {
         var deadline = new WriteDeadline(10_000);
         deadline.follow(new Configured(16));

@@ -56,7 +56,11 @@ record SettingType(
         } catch (IllegalArgumentException _) {
             // reported below
         }
-        throw new BadSettingsException(key + ": found '" + (isSecret() ? MASK : text) + "', must be " + expected());
+        var limit = type == Integer.class && max == null && text.matches("[1-9][0-9]{9,}")
+                ? ", and at most " + Integer.MAX_VALUE
+                : "";
+        throw new BadSettingsException(
+                key + ": found '" + (isSecret() ? MASK : text) + "', must be " + expected() + limit);
     }
 
     private Object convert(String text) {
