@@ -38,6 +38,7 @@ public final class Client {
     private final Map<SimulatedNode, Long> holders = new HashMap<>();
     private int created;
     private int lastAcknowledged = -1;
+    private int highestAcknowledged = -1;
     private boolean ended;
 
     /** Idle until it begins. */
@@ -150,7 +151,7 @@ public final class Client {
         int number = nextWrite();
         node.tree().ask(new Change.Mkdir(path(number)), number);
         node.afterRequest();
-        return () -> lastAcknowledged >= number;
+        return () -> highestAcknowledged >= number;
     }
 
     // ---- the configuration
@@ -235,6 +236,7 @@ public final class Client {
     public void acknowledged(SimulatedNode node, Request request) {
         if (request.number() >= 0) {
             lastAcknowledged = request.number();
+            highestAcknowledged = Math.max(highestAcknowledged, lastAcknowledged);
         }
         if (request.change() instanceof Change.Mkdir(var path) && path.equals(LOCK)) {
             holders.put(node, request.askedNanos() + HOLDS_NANOS);
