@@ -56,7 +56,9 @@ final class Recovery {
 
     /** Counts a visit. */
     void visited(boolean recovering, int seq, int tokenAru) {
-        standstill = recovering && seq == lastSeq && tokenAru == lastAru ? standstill + 1 : 0;
+        // A token below the final number is corrupt, and no member would ever reach that number.
+        boolean unfinished = recovering || Sequences.less(seq, installSeq);
+        standstill = unfinished && seq == lastSeq && tokenAru == lastAru ? standstill + 1 : 0;
         lastSeq = seq;
         lastAru = tokenAru;
         quietVisits = recovering ? 0 : quietVisits + 1;
@@ -71,7 +73,7 @@ final class Recovery {
         return quietVisits >= QUIET_VISITS && Sequences.atMost(installSeq, aru);
     }
 
-    /** Visits on which somebody was said to recover, and nothing came: it was not true, or is not any more. */
+    /** Returns the number of consecutive visits in which an unfinished recovery made no progress. */
     int standstill() {
         return standstill;
     }
