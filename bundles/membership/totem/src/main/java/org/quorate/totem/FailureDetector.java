@@ -1,12 +1,12 @@
 package org.quorate.totem;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.quorate.totem.RingEffect.Arm;
 import org.quorate.totem.RingEffect.Broadcast;
-import org.quorate.totem.RingEffect.Disarm;
 import org.quorate.totem.RingEffect.Send;
+import org.quorate.totem.frame.Frame;
 import org.quorate.totem.frame.Heartbeat;
 import org.quorate.totem.frame.Heartbeat.Kind;
 import org.quorate.totem.frame.RingId;
@@ -40,9 +40,11 @@ final class FailureDetector {
 
     private final int self;
     private final Peers peers;
+    private final PeriodicTimer timer;
     private final List<RingEffect> effects;
 
     private RingSettings settings;
+    private boolean enabled;
     private RingId ring = RingId.NONE;
 
     /** The other members; empty unless the ring is operational. */
@@ -62,17 +64,21 @@ final class FailureDetector {
     private long suspendedUntilNanos = Long.MIN_VALUE;
     private @Nullable RollCall rollCall;
 
-    FailureDetector(RingSettings settings, Peers peers, List<RingEffect> effects) {
+    FailureDetector(RingSettings settings, Peers peers, PeriodicTimer timer, List<RingEffect> effects) {
         this.self = settings.self();
         this.settings = settings;
         this.peers = peers;
+        this.timer = timer;
         this.effects = effects;
     }
 
+    void enable(boolean newEnabled) {
+        enabled = newEnabled;
+    }
+
     void use(RingSettings next, long now) {
-        boolean enabled = next.heartbeats() && !settings.heartbeats();
         settings = next;
-        if (enabled) {
+        if (enabled && !timer.isHeartbeatScheduled()) {
             restart(now);
         }
     }
@@ -90,26 +96,23 @@ final class FailureDetector {
     private void restart(long now) {
         rollCall = null;
         heardNanos = runningNanos;
-        if (settings.heartbeats() && others.size() + 1 >= MIN_MEMBERS) {
+        if (enabled && others.size() + 1 >= MIN_MEMBERS) {
             schedule(INTERVAL_NANOS, now);
         }
     }
 
     void stop() {
-        if (!others.isEmpty()) {
-            others = List.of();
-            effects.add(new Disarm(RingTimer.HEARTBEAT));
-        }
+        others = List.of();
+        timer.cancelHeartbeat();
     }
 
-    /** Asks all members to rely on the token timeout for the duration of one. */
-    void suspend(long now) {
-        if (isActive()) {
-            suspendedUntilNanos = now + settings.tokenNanos();
-            for (int i = 0; i < SUSPEND_COPIES; i++) {
-                effects.add(new Broadcast(heartbeat(Kind.SUSPEND, List.of())));
-            }
+    /** Returns the frames that ask all members to rely on the token timeout for the duration of one. */
+    List<Frame> suspend(long now) {
+        if (!isActive()) {
+            return List.of();
         }
+        suspendedUntilNanos = now + settings.tokenNanos();
+        return Collections.nCopies(SUSPEND_COPIES, heartbeat(Kind.SUSPEND, List.of()));
     }
 
     /** Records a sign of life from the predecessor. */
@@ -217,7 +220,7 @@ final class FailureDetector {
     }
 
     private boolean isActive() {
-        return settings.heartbeats() && others.size() + 1 >= MIN_MEMBERS && peers.allSupportHeartbeats();
+        return enabled && others.size() + 1 >= MIN_MEMBERS && peers.allSupportHeartbeats();
     }
 
     private long runningAt(long now) {
@@ -227,10 +230,10 @@ final class FailureDetector {
     private void schedule(long delayNanos, long now) {
         tickedAtNanos = now;
         intervalNanos = delayNanos;
-        effects.add(new Arm(RingTimer.HEARTBEAT, now + delayNanos));
+        timer.scheduleHeartbeat(now + delayNanos);
     }
 
-    private Heartbeat heartbeat(Kind kind, List<Integer> silent) {
-        return new Heartbeat(self, ring, kind, silent);
+    private Frame heartbeat(Kind kind, List<Integer> silent) {
+        return new Heartbeat(self, ring, kind, silent).toFrame();
     }
 }

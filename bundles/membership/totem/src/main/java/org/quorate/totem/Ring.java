@@ -59,6 +59,7 @@ public final class Ring {
     private final FailureDetector detector;
     private final Peers peers = new Peers();
     private final List<RingEffect> effects = new ArrayList<>();
+    private final PeriodicTimer periodic = new PeriodicTimer(effects);
 
     private RingSettings settings;
     private Phase phase = Phase.OPERATIONAL;
@@ -79,7 +80,7 @@ public final class Ring {
         this.path = new TokenPath(settings, effects, peers);
         this.formation = new Formation(self, path, peers, effects);
         this.watch = new TokenWatch(settings, path, effects);
-        this.detector = new FailureDetector(settings, peers, effects);
+        this.detector = new FailureDetector(settings, peers, periodic, effects);
     }
 
     /**
@@ -122,10 +123,19 @@ public final class Ring {
                 }
             }
             case RingEvent.Reconfigured(var next) -> use(next);
-            case RingEvent.TransportChanging() -> detector.suspend(now);
             case RingEvent.Stopping() -> leave();
         }
         return effects;
+    }
+
+    /** Enables or disables failure detection by heartbeats; the default is off. Call it before {@link RingEvent.Started} or {@link RingEvent.Reconfigured}. */
+    public void useHeartbeats(boolean enabled) {
+        detector.enable(enabled);
+    }
+
+    /** Suspends detection by heartbeats for one token timeout, and returns the frames that the host must broadcast. */
+    public List<Frame> suspendHeartbeats(long nowNanos) {
+        return detector.suspend(nowNanos);
     }
 
     /** What the ring does now. */
@@ -202,8 +212,13 @@ public final class Ring {
                     watch.called(now);
                 }
             }
-            case Heartbeat heartbeat -> detector.received(heartbeat, now);
-            case Report _, Relayed _ -> {} // the relay's
+            case Report report -> {
+                var heartbeat = Heartbeat.of(report);
+                if (heartbeat != null) {
+                    detector.received(heartbeat, now);
+                }
+            }
+            case Relayed _ -> {} // the relay's
         }
     }
 
@@ -516,8 +531,7 @@ public final class Ring {
                     effects.add(new Broadcast(new MergeDetect(self, self, ring())));
                 }
             }
-            case PAUSE -> tick();
-            case HEARTBEAT -> checkHeartbeats();
+            case PAUSE -> periodic.expired(now, this::tick, this::checkHeartbeats);
             case REPORT -> {} // the relay's
         }
     }
@@ -601,7 +615,7 @@ public final class Ring {
     private void tick() {
         doubtsNanos = hasStoodStill() ? now + settings.joinNanos() : now;
         lastTickNanos = now;
-        arm(RingTimer.PAUSE, settings.tokenNanos() / 5);
+        periodic.schedulePauseCheck(now + settings.tokenNanos() / 5);
     }
 
     private void arm(RingTimer timer, long delayNanos) {

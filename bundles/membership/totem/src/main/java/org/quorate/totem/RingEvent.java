@@ -48,9 +48,6 @@ public sealed interface RingEvent {
     /** Other times and counts hold from now on; the node and the room in its packets stay. */
     record Reconfigured(RingSettings settings) implements RingEvent {}
 
-    /** The host is about to replace its transport, so that this node may be silent for up to a token timeout. */
-    record TransportChanging() implements RingEvent {}
-
     /** The node is going: it says goodbye and takes no further part. */
     record Stopping() implements RingEvent {}
 }

@@ -8,7 +8,6 @@ import java.util.concurrent.TimeUnit;
  * @param self this node, not 0
  * @param areaBytes room for blocks and their lengths in a packet
  * @param relays whether Quorate nodes lead frames around links that are cut
- * @param heartbeats whether heartbeats may declare a member failed before the token timeout
  */
 public record RingSettings(
         int self,
@@ -24,8 +23,7 @@ public record RingSettings(
         int windowSize,
         int maxMessages,
         int areaBytes,
-        boolean relays,
-        boolean heartbeats) {
+        boolean relays) {
 
     /** Rotations without traffic before the token rests, while corosync nodes may be in the ring. */
     private static final int SEQNO_UNCHANGED = 30;
@@ -47,40 +45,6 @@ public record RingSettings(
 
     /** Joins that may be lost on their way. */
     private static final int SILENT_JOINS = 2;
-
-    /** Creates settings without heartbeats. */
-    public RingSettings(
-            int self,
-            long tokenNanos,
-            long tokenRetransmitNanos,
-            long holdNanos,
-            long joinNanos,
-            long consensusNanos,
-            long mergeNanos,
-            int failRecvConst,
-            int seqnoUnchangedConst,
-            int missCountConst,
-            int windowSize,
-            int maxMessages,
-            int areaBytes,
-            boolean relays) {
-        this(
-                self,
-                tokenNanos,
-                tokenRetransmitNanos,
-                holdNanos,
-                joinNanos,
-                consensusNanos,
-                mergeNanos,
-                failRecvConst,
-                seqnoUnchangedConst,
-                missCountConst,
-                windowSize,
-                maxMessages,
-                areaBytes,
-                relays,
-                false);
-    }
 
     /** corosync's defaults for that many nodes: {@code token} 3000 and {@code token_coefficient} 650 ms. */
     public static RingSettings defaults(int self, int nodes) {
@@ -109,15 +73,6 @@ public record RingSettings(
 
     /** The same for a node that leads no frames around cut links, as corosync's. */
     public RingSettings withoutRelay() {
-        return with(false, heartbeats);
-    }
-
-    /** Returns the same settings with failure detection by heartbeats. */
-    public RingSettings withHeartbeats() {
-        return with(relays, true);
-    }
-
-    private RingSettings with(boolean newRelays, boolean newHeartbeats) {
         return new RingSettings(
                 self,
                 tokenNanos,
@@ -132,8 +87,7 @@ public record RingSettings(
                 windowSize,
                 maxMessages,
                 areaBytes,
-                newRelays,
-                newHeartbeats);
+                false);
     }
 
     /**
@@ -155,8 +109,7 @@ public record RingSettings(
                 Math.min(windowSize, other.windowSize),
                 Math.min(maxMessages, other.maxMessages),
                 other.areaBytes,
-                other.relays,
-                heartbeats && other.heartbeats);
+                other.relays);
     }
 
     /** How long a member may be silent in a search that began as the token was lost. */

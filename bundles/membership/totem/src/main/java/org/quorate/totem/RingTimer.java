@@ -17,7 +17,5 @@ public enum RingTimer {
     /** Ticks to notice that this process stood still. */
     PAUSE,
     /** The relay tells others whom it hears. */
-    REPORT,
-    /** The failure detector sends a heartbeat and checks its predecessor. */
-    HEARTBEAT
+    REPORT
 }

@@ -88,7 +88,7 @@ class HeartbeatScenarioTest {
     void aTransportSwapMayTakeLongerThanTheHeartbeatTimeout() {
         var cluster = start(cluster(1, 3));
         int rings = cluster.node(1).rings;
-        cluster.node(2).on(new RingEvent.TransportChanging());
+        cluster.node(2).transportChanging();
         cluster.node(2).pauseMillis(2500);
         cluster.advanceMillis(10_000);
         assertNoNewRing(cluster, rings);
@@ -100,10 +100,11 @@ class HeartbeatScenarioTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aMemberWithoutSupportReceivesNoHeartbeatAndKeepsTheTokenTimeout(boolean corosync) {
-        var cluster = new SimulatedRing(1, 3, self -> self == 3 ? RingSettings.defaults(self, 3) : settings(self, 3));
+        var cluster = cluster(1, 3);
+        cluster.usesHeartbeats = self -> self != 3;
         (corosync ? cluster.leaveNoMark : cluster.withoutHeartbeats).add(3);
         cluster.lossRule = (_, to, packet) -> {
-            assertThat(to == 3 && SimulatedRing.decoded(packet) instanceof Heartbeat)
+            assertThat(to == 3 && Heartbeat.of(SimulatedRing.decoded(packet)) != null)
                     .isFalse();
             return false;
         };
@@ -114,11 +115,23 @@ class HeartbeatScenarioTest {
 
     @Test
     void aMemberWithAnExplicitTokenPreventsAVerdict() {
-        var cluster =
-                start(new SimulatedRing(1, 3, self -> self == 1 ? RingSettings.defaults(self, 3) : settings(self, 3)));
-        cluster.node(2).crash();
+        var cluster = cluster(1, 3);
+        cluster.usesHeartbeats = self -> self != 1;
+        start(cluster).node(2).crash();
 
         assertThat(millisUntilAllHave(cluster, 2)).isGreaterThan(TOKEN_MILLIS_OF_THREE * 2 / 3);
+    }
+
+    @Test
+    void heartbeatsCanBeEnabledInARunningRing() {
+        var cluster = start(new SimulatedRing(1, 3));
+        for (var node : cluster.alive()) {
+            node.executive.ring().useHeartbeats(true);
+            node.on(new RingEvent.Reconfigured(node.settings));
+        }
+        cluster.node(2).crash();
+
+        assertThat(millisUntilAllHave(cluster, 2)).isLessThan(1300);
     }
 
     @Test
@@ -167,12 +180,10 @@ class HeartbeatScenarioTest {
         assertThat(cluster.alive()).allSatisfy(node -> assertThat(node.ring).isEqualTo(cluster.node(1).ring));
     }
 
-    private static RingSettings settings(int self, int count) {
-        return RingSettings.defaults(self, count).withHeartbeats();
-    }
-
     private static SimulatedRing cluster(long seed, int count) {
-        return new SimulatedRing(seed, count, self -> settings(self, count));
+        var cluster = new SimulatedRing(seed, count);
+        cluster.usesHeartbeats = _ -> true;
+        return cluster;
     }
 
     private static SimulatedRing start(SimulatedRing cluster) {

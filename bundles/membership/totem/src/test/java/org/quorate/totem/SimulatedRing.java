@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import org.quorate.totem.cpg.Cpg;
 import org.quorate.totem.cpg.CpgListener;
 import org.quorate.totem.cpg.CpgProcess;
@@ -59,6 +60,9 @@ final class SimulatedRing {
 
     /** Nodes that do not announce heartbeats, like those of release 0.1.0. */
     final Set<Integer> withoutHeartbeats = new HashSet<>();
+
+    /** Nodes that detect failures by heartbeats. */
+    IntPredicate usesHeartbeats = _ -> false;
 
     /** Packets that are lost for a reason of their own. */
     LossRule lossRule = (from, to, packet) -> false;
@@ -223,6 +227,7 @@ final class SimulatedRing {
             ring = RingId.NONE;
             settings = ownSettings();
             executive = new Executive(settings, this);
+            executive.ring().useHeartbeats(usesHeartbeats.test(id));
             cpg = new Cpg(id, executive::send);
             executive.add(cpg);
             executive.add(new QuorumBarrier());
@@ -278,6 +283,10 @@ final class SimulatedRing {
                     Cpg.encode(id, GROUP, 100 + id, ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)))) {
                 executive.on(new RingEvent.Submitted(message.array(), sequel), now);
             }
+        }
+
+        void transportChanging() {
+            executive.transportChanging(now);
         }
 
         void on(RingEvent event) {

@@ -31,7 +31,7 @@ final class ConfiguredSettings {
                 .toList();
         return new NodeSettings(
                 cluster.configVersion(),
-                ring(members.localNodeId(), totem, cluster.usesHeartbeats()),
+                ring(members.localNodeId(), totem),
                 new TransportSettings(
                         members.localNodeId(),
                         nodes,
@@ -40,7 +40,8 @@ final class ConfiguredSettings {
                         totem.linkMode(),
                         encryption(cluster, home),
                         options(totem)),
-                totem.transport());
+                totem.transport(),
+                cluster.usesHeartbeats());
     }
 
     private static Optional<Encryption> encryption(ClusterConfig cluster, NodeHome home) throws ConfigurationException {
@@ -62,7 +63,7 @@ final class ConfiguredSettings {
         return options;
     }
 
-    private static RingSettings ring(int self, TotemOptions totem, boolean heartbeats) {
+    private static RingSettings ring(int self, TotemOptions totem) {
         return new RingSettings(
                 self,
                 TimeUnit.MILLISECONDS.toNanos(totem.tokenMillis()),
@@ -77,7 +78,6 @@ final class ConfiguredSettings {
                 totem.windowSize(),
                 totem.maxMessages(),
                 RingSettings.area(totem.netMtuBytes()),
-                !"no".equals(totem.options().get("relay")),
-                heartbeats);
+                !"no".equals(totem.options().get("relay")));
     }
 }

@@ -8,7 +8,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.config.plan.Relocation;
 import org.quorate.spi.transport.Transport;
-import org.quorate.totem.RingEvent;
 import org.quorate.totem.service.Cfg;
 import org.quorate.totem.service.Changeover;
 
@@ -87,7 +86,7 @@ final class LiveSettings implements Changeover.Steps {
             refuse(wanted, String.valueOf(e.getMessage()));
             return;
         }
-        host.event(new RingEvent.Reconfigured(both.ring()));
+        host.reconfigureRing(both);
         if (both.equals(wanted)) {
             settle(wanted);
         } else {
@@ -126,7 +125,7 @@ final class LiveSettings implements Changeover.Steps {
                     "a member runs corosync, which cannot change its transport or addresses at run time;"
                             + " restart all nodes");
         } else if (openBeside(wanted)) {
-            host.event(new RingEvent.Reconfigured(current.ring().between(wanted.ring())));
+            host.reconfigureRing(current.beside(wanted));
             next = wanted;
             awaitOthers(wanted);
             host.schedule(PATIENCE, () -> remind(wanted, () -> wire.probe(wanted.fingerprint(), host.members())));
@@ -247,7 +246,7 @@ final class LiveSettings implements Changeover.Steps {
             host.schedule(RETRY, this::useNext);
             return;
         }
-        host.event(new RingEvent.Reconfigured(wanted.ring()));
+        host.reconfigureRing(wanted);
         changeover.activated();
     }
 

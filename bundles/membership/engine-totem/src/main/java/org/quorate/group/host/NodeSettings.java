@@ -25,8 +25,13 @@ import org.quorate.totem.RingSettings;
  *
  * @param version of the configuration
  * @param transport name of the transport
+ * @param heartbeats whether heartbeats may declare a member failed before the token timeout
  */
-record NodeSettings(long version, RingSettings ring, TransportSettings links, String transport) {
+record NodeSettings(long version, RingSettings ring, TransportSettings links, String transport, boolean heartbeats) {
+
+    NodeSettings(long version, RingSettings ring, TransportSettings links, String transport) {
+        this(version, ring, links, transport, false);
+    }
 
     int nodeId() {
         return links.localNodeId();
@@ -39,7 +44,11 @@ record NodeSettings(long version, RingSettings ring, TransportSettings links, St
     NodeSettings beside(NodeSettings next) {
         boolean sameTransport = transport.equals(next.transport);
         return new NodeSettings(
-                next.version, ring.between(next.ring), sameTransport ? linksBeside(next.links) : links, transport);
+                next.version,
+                ring.between(next.ring),
+                sameTransport ? linksBeside(next.links) : links,
+                transport,
+                heartbeats && next.heartbeats);
     }
 
     private TransportSettings linksBeside(TransportSettings next) {
@@ -90,7 +99,8 @@ record NodeSettings(long version, RingSettings ring, TransportSettings links, St
                                 links.encryption(),
                                 links.options(),
                                 Optional.of(key(others.links))),
-                        transport);
+                        transport,
+                        heartbeats);
     }
 
     private static Encryption key(TransportSettings links) {

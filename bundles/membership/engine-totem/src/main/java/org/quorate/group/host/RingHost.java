@@ -116,12 +116,13 @@ final class RingHost implements Executive.Host {
         this.self = settings.nodeId();
         this.reception = new Reception(this, counters, removed, settings);
         this.opener = new SessionOpener(transport -> execute(() -> failed(transport)), fatal);
-        this.wire = new Wire(settings.links(), reception, opener, () -> event(new RingEvent.TransportChanging()));
+        this.wire = new Wire(settings.links(), reception, opener, this::transportChanging);
         this.transports = transports;
         this.pluginTimeout = SessionOpener.pluginTimeout(settings.links());
         this.journal = journal;
         this.fatal = fatal;
         this.executive = new Executive(settings.ring(), this);
+        executive.ring().useHeartbeats(settings.heartbeats());
         this.engines = new Engines(this, executive);
         this.cpg = new Cpg(self, executive::send);
         this.clients = new RingClients(this, cpg);
@@ -543,6 +544,15 @@ final class RingHost implements Executive.Host {
         executive.on(event, System.nanoTime());
     }
 
+    void reconfigureRing(NodeSettings next) {
+        executive.ring().useHeartbeats(next.heartbeats());
+        event(new RingEvent.Reconfigured(next.ring()));
+    }
+
+    private void transportChanging() {
+        executive.transportChanging(System.nanoTime());
+    }
+
     private void reform() {
         if (started) {
             event(new RingEvent.Reform());
@@ -612,9 +622,8 @@ final class RingHost implements Executive.Host {
                     case CommitToken _ -> Counter.COMMIT_TOKENS;
                     case MergeDetect _ -> Counter.MERGE_DETECTS;
                     case HoldCancel _ -> Counter.HOLD_CANCELS;
-                    case Report _ -> Counter.REPORTS;
+                    case Report _ -> Heartbeat.of(frame) == null ? Counter.REPORTS : Counter.HEARTBEATS;
                     case Relayed _ -> Counter.RELAYED;
-                    case Heartbeat _ -> Counter.HEARTBEATS;
                 });
         if ((frame instanceof Relayed relayed ? relayed.frame() : frame) instanceof Token token) {
             replacement.tokenReceived(token.tokenSeq());

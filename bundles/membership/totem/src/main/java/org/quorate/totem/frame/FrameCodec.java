@@ -21,10 +21,9 @@ import java.util.List;
  *
  * report       | 13 h | 17 b | 21 h nodes heard | b nodes by whom it is heard |
  * relayed      | 13 origin | 17 target | 21 the frame |
- * heartbeat    | 13 ring, 12 | 25 kind | 29 n | 33 n silent members |
  * </pre>
  *
- * All fields are u32 unless said otherwise. {@link Multicast} draws its own. The last three are not corosync's, and only
+ * All fields are u32 unless said otherwise. {@link Multicast} draws its own. The last two are not corosync's, and only
  * go to nodes that are known to be Quorate's: by byte 4 of their joins, where corosync has 0 and receives whatever is there.
  */
 public final class FrameCodec {
@@ -36,9 +35,6 @@ public final class FrameCodec {
     static final int HOLD_CANCEL = 5;
     static final int REPORT = 0x51;
     static final int RELAYED = 0x52;
-    static final int HEARTBEAT = 0x53;
-
-    private static final List<Heartbeat.Kind> HEARTBEAT_KINDS = List.of(Heartbeat.Kind.values());
 
     /** In byte 4 of a join. */
     private static final int MARK = 0x51;
@@ -103,7 +99,6 @@ public final class FrameCodec {
             }
             case REPORT -> report(in, sender);
             case RELAYED -> relayed(in, sender);
-            case HEARTBEAT -> heartbeat(in, sender);
             default -> throw new MalformedFrameException("type " + type, 3);
         };
     }
@@ -122,7 +117,6 @@ public final class FrameCodec {
             case Report report ->
                 21 + Integer.BYTES * (report.hears().size() + report.heardBy().size());
             case Relayed relayed -> RELAYED_BYTES + length(relayed.frame());
-            case Heartbeat heartbeat -> 33 + Integer.BYTES * heartbeat.silent().size();
         };
     }
 
@@ -138,7 +132,6 @@ public final class FrameCodec {
             case CommitToken commit -> encode(commit, out);
             case HoldCancel cancel -> putRing(header(out, HOLD_CANCEL, cancel.sender()), cancel.ring());
             case Report report -> encode(report, out);
-            case Heartbeat heartbeat -> encode(heartbeat, out);
             case Relayed relayed -> {
                 header(out, RELAYED, relayed.sender()).putInt(relayed.origin()).putInt(relayed.target());
                 encode(relayed.frame(), out);
@@ -226,7 +219,11 @@ public final class FrameCodec {
         int hears = count(in, 13, MAX_NODES);
         int heardBy = count(in, 17, MAX_NODES);
         need(in, 21 + Integer.BYTES * (hears + heardBy));
-        return new Report(sender, nodes(in, 21, hears), nodes(in, 21 + Integer.BYTES * hears, heardBy));
+        var report = new Report(sender, nodes(in, 21, hears), nodes(in, 21 + Integer.BYTES * hears, heardBy));
+        if (hears > 0 && report.hears().getFirst() == 0 && Heartbeat.of(report) == null) {
+            throw new MalformedFrameException("heartbeat of unknown kind or length", 21);
+        }
+        return report;
     }
 
     private static void encode(Report report, ByteBuffer out) {
@@ -237,32 +234,17 @@ public final class FrameCodec {
         report.heardBy().forEach(out::putInt);
     }
 
-    private static Heartbeat heartbeat(ByteBuffer in, int sender) throws MalformedFrameException {
-        need(in, 33);
-        int kind = in.getInt(25);
-        if (kind < 0 || kind >= HEARTBEAT_KINDS.size()) {
-            throw new MalformedFrameException("heartbeat kind " + Integer.toUnsignedString(kind), 25);
-        }
-        int silent = count(in, 29, MAX_NODES);
-        need(in, 33 + Integer.BYTES * silent);
-        return new Heartbeat(sender, ring(in, 13), HEARTBEAT_KINDS.get(kind), nodes(in, 33, silent));
-    }
-
-    private static void encode(Heartbeat heartbeat, ByteBuffer out) {
-        putRing(header(out, HEARTBEAT, heartbeat.sender()), heartbeat.ring())
-                .putInt(HEARTBEAT_KINDS.indexOf(heartbeat.kind()))
-                .putInt(heartbeat.silent().size());
-        heartbeat.silent().forEach(out::putInt);
-    }
-
     /** One of the ring's own: nothing is led around twice. */
     private static Relayed relayed(ByteBuffer in, int sender) throws MalformedFrameException {
         need(in, RELAYED_BYTES + HEADER_BYTES);
         int type = in.get(RELAYED_BYTES + 3);
-        if ((type < TOKEN || type > HOLD_CANCEL) && type != HEARTBEAT) {
+        if ((type < TOKEN || type > HOLD_CANCEL) && type != REPORT) {
             throw new MalformedFrameException("type " + type + " in a relayed frame", RELAYED_BYTES + 3);
         }
         var frame = decode(in.slice(RELAYED_BYTES, in.limit() - RELAYED_BYTES));
+        if (type == REPORT && Heartbeat.of(frame) == null) {
+            throw new MalformedFrameException("type " + type + " in a relayed frame", RELAYED_BYTES + 3);
+        }
         return new Relayed(sender, in.getInt(13), in.getInt(17), frame);
     }
 

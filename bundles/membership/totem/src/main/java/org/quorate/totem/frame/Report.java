@@ -3,7 +3,7 @@ package org.quorate.totem.frame;
 import java.util.List;
 
 /**
- * Whom a node hears of late. Only Quorate nodes send and understand it.
+ * Whom a node hears of late. Only Quorate nodes send and understand it. A report can contain a {@link Heartbeat} instead.
  *
  * @param hears whose reports came
  * @param heardBy those of them who hear the sender

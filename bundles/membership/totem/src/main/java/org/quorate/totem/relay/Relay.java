@@ -14,6 +14,7 @@ import org.quorate.totem.RingSettings;
 import org.quorate.totem.RingTimer;
 import org.quorate.totem.frame.Frame;
 import org.quorate.totem.frame.FrameCodec;
+import org.quorate.totem.frame.Heartbeat;
 import org.quorate.totem.frame.Join;
 import org.quorate.totem.frame.Relayed;
 import org.quorate.totem.frame.Report;
@@ -115,7 +116,8 @@ public final class Relay {
     /** A frame that came; answers what of it is for the ring. */
     public @Nullable Frame received(Frame frame, long now) {
         return switch (frame) {
-            case Report report -> {
+            case Report report
+            when Heartbeat.of(report) == null -> {
                 heard(report, now);
                 yield null;
             }

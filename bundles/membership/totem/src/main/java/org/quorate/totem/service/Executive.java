@@ -121,6 +121,11 @@ public final class Executive {
         }
     }
 
+    /** Tells the members that the host is about to replace its transport, so that this node may be silent for up to a token timeout. */
+    public void transportChanging(long nowNanos) {
+        ring.suspendHeartbeats(nowNanos).forEach(frame -> apply(new RingEffect.Broadcast(frame)));
+    }
+
     /** Puts a service's message into the order; it was begun with {@link Message#begin}. */
     public void send(ByteBuffer message) {
         on(

@@ -118,24 +118,26 @@ class FrameCodecTest {
     @Test
     void heartbeatsSurviveEncodingAndRelaying() throws MalformedFrameException {
         for (var kind : Heartbeat.Kind.values()) {
-            var heartbeat = new Heartbeat(2, new RingId(1, 8), kind, List.of(3, -1));
-            var relayed = new Relayed(4, 2, 1, heartbeat);
+            var heartbeat = new Heartbeat(2, new RingId(1, 0x1_8000_0008L), kind, List.of(3, -1));
+            var relayed = new Relayed(4, 2, 1, heartbeat.toFrame());
 
-            assertThat(encode(heartbeat)).hasSize(41);
-            assertThat(FrameCodec.decode(ByteBuffer.wrap(encode(heartbeat)))).isEqualTo(heartbeat);
+            assertThat(encode(heartbeat.toFrame())).hasSize(49);
+            assertThat(Heartbeat.of(FrameCodec.decode(ByteBuffer.wrap(encode(heartbeat.toFrame())))))
+                    .isEqualTo(heartbeat);
             assertThat(FrameCodec.decode(ByteBuffer.wrap(encode(relayed)))).isEqualTo(relayed);
         }
     }
 
     @Test
     void aHeartbeatWithAnUnknownKindOrTooFewBytesIsRefused() {
-        var bytes = encode(new Heartbeat(2, new RingId(1, 8), Heartbeat.Kind.PLAIN, List.of()));
+        var bytes = encode(new Heartbeat(2, new RingId(1, 8), Heartbeat.Kind.PLAIN, List.of()).toFrame());
         var fields = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
 
-        fields.putInt(29, 2);
-        assertThatThrownBy(() -> FrameCodec.decode(ByteBuffer.wrap(bytes))).hasMessageContaining("41 needed");
-        fields.putInt(25, 4);
-        assertThatThrownBy(() -> FrameCodec.decode(ByteBuffer.wrap(bytes))).hasMessageContaining("heartbeat kind 4");
+        fields.putInt(17, 2);
+        assertThatThrownBy(() -> FrameCodec.decode(ByteBuffer.wrap(bytes))).hasMessageContaining("49 needed");
+        fields.putInt(17, 0).putInt(25, 4);
+        assertThatThrownBy(() -> FrameCodec.decode(ByteBuffer.wrap(bytes)))
+                .hasMessageContaining("heartbeat of unknown kind");
     }
 
     static byte[] encode(Frame frame) {

@@ -63,7 +63,8 @@ final class StrangersChangeNothing {
             case Multicast packet -> isOld(node, packet.ring(), packet.originator());
             case MergeDetect detect -> isOld(node, detect.ring(), detect.originator());
             case HoldCancel cancel -> !cancel.ring().equals(node.ring());
-            case Heartbeat heartbeat ->
+            case Report report
+            when Heartbeat.of(report) instanceof Heartbeat heartbeat ->
                 !node.members().contains(heartbeat.sender())
                         || !heartbeat.ring().equals(node.ring());
             case CommitToken _ -> true;

@@ -115,6 +115,7 @@ public final class SimulatedNode implements Executive.Host {
         operational = false;
         world.note(() -> this + " starts; last ring sequence " + disk.ringSequence());
         executive = new Executive(world.setting().ring(id), this);
+        executive.ring().useHeartbeats(world.setting().heartbeats());
         cpg = new Cpg(id, executive::send);
         world.judge().started(this);
         tree = new TreeProcess(this);

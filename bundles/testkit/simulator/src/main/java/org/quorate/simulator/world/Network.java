@@ -301,7 +301,8 @@ public final class Network {
                         + commit.filled() + " entries filled";
             case MergeDetect detect -> "merge detect of ring " + detect.ring();
             case HoldCancel cancel -> "hold cancel of ring " + cancel.ring();
-            case Heartbeat heartbeat ->
+            case Report report
+            when Heartbeat.of(report) instanceof Heartbeat heartbeat ->
                 "heartbeat " + heartbeat.kind() + " of ring " + heartbeat.ring() + ", silent " + heartbeat.silent();
             case Report report -> "link report, receives from " + report.hears() + ", received by " + report.heardBy();
             case Relayed relayed ->

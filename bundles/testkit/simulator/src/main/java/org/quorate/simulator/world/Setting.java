@@ -169,8 +169,7 @@ public record Setting(
 
     /** The ring's settings at a node. */
     public RingSettings ring(int self) {
-        var timers = RingSettings.of(self, tokenMillis, 1500);
-        var settings = heartbeats ? timers.withHeartbeats() : timers;
+        var settings = RingSettings.of(self, tokenMillis, 1500);
         return withoutRelay.contains(self) ? settings.withoutRelay() : settings;
     }
 

@@ -99,9 +99,8 @@ final class Corpus {
             case Join _ -> Kind.JOIN;
             case CommitToken _ -> Kind.COMMIT_TOKEN;
             case HoldCancel _ -> Kind.HOLD_CANCEL;
-            case Report _ -> Kind.REPORT;
+            case Report _ -> Heartbeat.of(frame) == null ? Kind.REPORT : Kind.HEARTBEAT;
             case Relayed _ -> Kind.RELAYED;
-            case Heartbeat _ -> Kind.HEARTBEAT;
         };
     }
 
@@ -112,7 +111,7 @@ final class Corpus {
             case MergeDetect detect -> detect.ring();
             case CommitToken commit -> commit.ring();
             case HoldCancel cancel -> cancel.ring();
-            case Heartbeat heartbeat -> heartbeat.ring();
+            case Report report when Heartbeat.of(report) instanceof Heartbeat heartbeat -> heartbeat.ring();
             case Relayed relayed -> ring(relayed.frame());
             case Join _, Report _ -> null;
         };
