@@ -5,15 +5,11 @@
   <parent>
     <groupId>org.quorate</groupId>
     <artifactId>bundles</artifactId>
-    <version>0.2.0-SNAPSHOT</version>
+    <version>0.3.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>org.quorate.guest.qemu</artifactId>
   <name>Quorate :: virtual machines with QEMU</name>
-
-  <properties>
-    <baseline.phase>none</baseline.phase>
-  </properties>
 
   <dependencies>
     <dependency>
