@@ -10,9 +10,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every shell command of every bundle is either audited or listed here as exempt. */
+@Tag("slow")
 class CommandAuditTest {
     private static final String COMMANDS = "org.apache.felix.service.command.annotations.GogoCommand";
     private static final String AUDITED = "org.quorate.spi.command.Audited";

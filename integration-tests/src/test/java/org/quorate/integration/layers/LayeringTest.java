@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 
 /** Enforces the dependency rules of docs/architecture.md. */
+@Tag("slow")
 class LayeringTest {
     private static final Path BUNDLES = Path.of("../bundles");
     private static final JavaClasses ALL = importAll();

@@ -10,12 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The start script uses an AOT cache only while it matches the distribution. Each test changes its own copy. */
+@Tag("slow")
 class AotCacheTest {
     private static final String LOG_CLASSES = "-Xlog:class+load";
     private static final String FROM_CACHE = "org.quorate.cli.Main source: shared objects file";

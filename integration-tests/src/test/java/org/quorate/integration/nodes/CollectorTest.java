@@ -3,10 +3,12 @@ package org.quorate.integration.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node with a large heap is not stopped for a collection of all of it: the others would go on without it. */
+@Tag("slow")
 class CollectorTest {
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource({

@@ -9,10 +9,12 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that cannot run says so in clear lines, and does not start. */
+@Tag("slow")
 class RefusedStartTest {
     private final Program program = Program.ofDistribution();
 

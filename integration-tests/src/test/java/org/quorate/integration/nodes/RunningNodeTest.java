@@ -12,10 +12,12 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a running node makes of bad input. A datagram can be lost, so as many are sent as it takes. */
+@Tag("slow")
 class RunningNodeTest {
     private static final String ADDRESS = "127.91.5.1";
     private static final String OTHER = "127.91.5.2";

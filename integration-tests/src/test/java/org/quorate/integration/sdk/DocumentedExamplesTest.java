@@ -15,12 +15,14 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compiles the Java blocks in docs/plugins that start with {@code package}. The blocks of one page may use each other. */
+@Tag("slow")
 class DocumentedExamplesTest {
     private static final Path DOCS = Path.of("../docs/plugins");
     private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```java *\\n(\\s*package .*?)^ *```");

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How soon a dead node is noticed, and that a live one is not taken for dead: token is 1650 ms, consensus 1980. */
+@Tag("slow")
 class DetectionScenarioTest {
     private static final int TOKEN_MILLIS = 1650;
     private static final int CONSENSUS_MILLIS = 1980;

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.totem.frame.Heartbeat;
 
 /** Checks failure detection by heartbeats at the default timers. All times are simulated. */
+@Tag("slow")
 class HeartbeatScenarioTest {
     private static final long TOKEN_MILLIS_OF_THREE = 3650;
 

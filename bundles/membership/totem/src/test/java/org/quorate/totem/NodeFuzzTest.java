@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,6 +14,7 @@ import org.quorate.totem.frame.FrameCodec;
 import org.quorate.totem.frame.Join;
 
 /** Whole nodes that hear packets of real nodes which were spoiled on their way. */
+@Tag("slow")
 class NodeFuzzTest {
     /** {@code -Dquorate.long=true}: ten million packets in all instead of a hundred thousand. */
     private static final int PACKETS = Boolean.getBoolean("quorate.long") ? 1_250_000 : 12_500;

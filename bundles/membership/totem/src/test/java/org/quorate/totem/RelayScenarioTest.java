@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.totem.frame.FrameCodec;
 
 /** Links that are cut though the nodes live: token is 1650 ms. */
+@Tag("slow")
 class RelayScenarioTest {
     private static final int TOKEN_MILLIS = 1650;
     private static final int TYPE_AT = 3;

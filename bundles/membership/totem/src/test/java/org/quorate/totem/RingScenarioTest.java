@@ -6,12 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.totem.frame.RingId;
 
+@Tag("slow")
 class RingScenarioTest {
     static LongStream seeds() {
         return LongStream.rangeClosed(1, Boolean.getBoolean("quorate.long") ? 300 : 40);

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.totem.frame.Multicast;
 
 /** Four programs of one node make files in one folder, and the token waits for all of them. */
+@Tag("slow")
 class WriterBatchingScenarioTest {
     private static final int PROGRAMS = 4;
 

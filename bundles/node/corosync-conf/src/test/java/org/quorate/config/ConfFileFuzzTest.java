@@ -11,10 +11,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever stands in a file, the answer is a configuration or a list of problems. */
+@Tag("slow")
 class ConfFileFuzzTest {
     /** {@code -Dquorate.long=true}: a hundred thousand files in all instead of three thousand. */
     private static final int ROUNDS = Boolean.getBoolean("quorate.long") ? 33_334 : 1000;

@@ -24,6 +24,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ import org.quorate.peers.Message.Offer;
 import org.quorate.peers.Message.Request;
 
 @Timeout(60)
+@Tag("slow")
 class RingPeersTest {
     private static final Map<String, Object> ECHO = Map.of(PeerService.NAME, "echo");
     private static final char[] PASSWORD = "secret".toCharArray();

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.EnumSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many seeds. {@code -Dquorate.simulate.hours=300} simulates so many hours. */
+@Tag("slow")
 class CampaignTest {
     private static final int SECONDS = 300;
     private static final long FIRST = 100_000;

@@ -7,6 +7,7 @@ import static org.quorate.link.SimulatedNetwork.address;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.link.compress.CompressionSettings;
@@ -16,6 +17,7 @@ import org.quorate.link.crypto.CryptoKey;
 import org.quorate.link.crypto.CryptoSettings;
 
 /** Packets that were spoiled on their way, or that nobody has sent. */
+@Tag("slow")
 class LinkFuzzTest {
     /** {@code -Dquorate.long=true}: ten million packets in all instead of four hundred thousand. */
     private static final int PACKETS = Boolean.getBoolean("quorate.long") ? 1_250_000 : 50_000;

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import org.quorate.link.crypto.CryptoKey;
 import org.quorate.link.crypto.CryptoSettings;
 
 /** Much traffic, while links and keys change. */
+@Tag("slow")
 class LinkLoadTest {
     private static final int PACKETS = 200_000;
 

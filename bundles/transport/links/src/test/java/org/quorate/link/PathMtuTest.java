@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +17,7 @@ import org.quorate.link.crypto.CryptoKey;
 import org.quorate.link.crypto.CryptoSettings;
 import org.quorate.link.crypto.Envelope;
 
+@Tag("slow")
 class PathMtuTest {
     private static final long INTERVAL = TimeUnit.SECONDS.toNanos(30);
     private static final long WAIT = TimeUnit.MILLISECONDS.toNanos(100);

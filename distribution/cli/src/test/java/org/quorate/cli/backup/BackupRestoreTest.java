@@ -24,6 +24,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.cli.transfer.Counters;
@@ -32,6 +33,7 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.launcher.FileTrees;
 import org.quorate.launcher.StartException;
 
+@Tag("slow")
 class BackupRestoreTest {
     private static final String KEY = "k".repeat(256);
 

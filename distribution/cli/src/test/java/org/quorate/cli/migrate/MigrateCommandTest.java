@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.launcher.StartException;
 
 /** Runs against a stand-in systemctl that starts no process. {@code MigrationTest} has the successful takeover with real nodes. */
+@Tag("slow")
 class MigrateCommandTest {
     @TempDir
     Path root;

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.launcher.StartException;
@@ -26,6 +27,7 @@ import org.quorate.provisioning.ProvisioningException;
 import org.quorate.provisioning.home.HomeDatabase;
 
 /** A tree between folders, files of a database, and nodes that are stopped. */
+@Tag("slow")
 class TransferProgramTest {
     private static final String SCHEMA = "CREATE TABLE tree (inode INTEGER PRIMARY KEY NOT NULL,parent INTEGER NOT NULL"
             + " CHECK(typeof(parent)=='integer'),version INTEGER NOT NULL CHECK(typeof(version)=='integer'),"

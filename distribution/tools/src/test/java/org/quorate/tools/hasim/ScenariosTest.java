@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the scenarios in {@code scenarios.txt}. The property {@value #CASES} adds a directory of Proxmox VE's regression cases, except
  * those in its {@code internal.tsv}.
  */
+@Tag("slow")
 class ScenariosTest {
     private static final String CASES = "quorate.ha.cases";
 

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +26,7 @@ import org.quorate.history.service.Backlog.Waiting;
 import org.quorate.spi.history.PastEntry;
 
 /** Random changes, written in batches of random length and forgotten, against copies of the trees. */
+@Tag("slow")
 class PrunerTest {
     private static final int DAYS = 36_500;
     private static final int NAMES = 40;

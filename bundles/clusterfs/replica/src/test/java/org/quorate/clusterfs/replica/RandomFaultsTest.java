@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -13,6 +14,7 @@ import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.RandomChanges;
 import org.quorate.clusterfs.tree.Trees;
 
+@Tag("slow")
 class RandomFaultsTest {
     @ParameterizedTest
     @MethodSource("seeds")

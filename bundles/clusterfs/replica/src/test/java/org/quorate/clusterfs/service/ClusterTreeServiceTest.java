@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.quorate.spi.store.StoredEntry;
@@ -20,6 +21,7 @@ import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeError;
 
 @Timeout(300)
+@Tag("slow")
 class ClusterTreeServiceTest {
     private final FakeGroups medium = new FakeGroups();
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.quorate.tree.TreeError;
 
 /** A vote stands for a tree: when a node casts it, and what others may do by it. */
 @Timeout(300)
+@Tag("slow")
 class VotesAndTreesTest {
     private final FakeGroups medium = new FakeGroups();
 

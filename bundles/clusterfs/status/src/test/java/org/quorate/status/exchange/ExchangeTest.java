@@ -7,11 +7,13 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.status.wire.Frame;
 
+@Tag("slow")
 class ExchangeTest {
     private final SimulatedStatusGroup group = new SimulatedStatusGroup();
 

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class MergedLogTest {
     private static LogEntry entry(String node, int time, int uid) {
         return LogEntry.of(uid, time, 6, node, "root@pam", "test", 1, node + " " + time + " " + uid);

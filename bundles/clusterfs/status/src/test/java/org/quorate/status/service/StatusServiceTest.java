@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.node.NodeIdentity;
 import org.quorate.status.ClusterLog;
@@ -19,6 +20,7 @@ import org.quorate.status.LogRecord;
 import org.quorate.status.NodeRelease;
 import org.quorate.status.NodeValues;
 
+@Tag("slow")
 class StatusServiceTest {
     private static final int PATIENCE_SECONDS = 90;
 

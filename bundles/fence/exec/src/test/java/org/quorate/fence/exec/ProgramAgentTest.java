@@ -10,6 +10,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.quorate.spi.fence.AgentAnswer;
 import org.quorate.spi.fence.FenceAgentException;
 import org.quorate.spi.fence.ParameterRule;
 
+@Tag("slow")
 class ProgramAgentTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.HashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +16,7 @@ import org.quorate.spi.fence.AgentAnswer;
 import org.quorate.spi.fence.FenceAgentException;
 
 /** The BMCs and options that the built-in agent handles, and those that it leaves to the program. */
+@Tag("slow")
 class BmcModelsTest {
     private static AgentAnswer run(FakeBmc bmc, AgentAction action, String option) throws Exception {
         var parameters = new HashMap<>(bmc.parameters());

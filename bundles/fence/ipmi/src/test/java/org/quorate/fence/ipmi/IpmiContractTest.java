@@ -2,11 +2,13 @@ package org.quorate.fence.ipmi;
 
 import java.io.IOException;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.quorate.plugin.kit.FenceAgentContract;
 import org.quorate.plugin.kit.TestDevice;
 import org.quorate.spi.fence.FenceAgent;
 
 /** The agent against a BMC on loopback. */
+@Tag("slow")
 class IpmiContractTest extends FenceAgentContract {
     @Override
     protected FenceAgent agent() {

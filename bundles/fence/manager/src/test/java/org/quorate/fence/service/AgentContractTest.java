@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,7 @@ import org.quorate.spi.fence.ParameterRule;
 
 /** Parameter rules, and agents that throw, return null or block. */
 @SuppressWarnings("NullAway") // the agents violate their contract
+@Tag("slow")
 class AgentContractTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Map<String, String> COMPLETE = Map.of("host", "h", "token", "hunter2");

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.quorate.plugin.kit.redfish.RedfishMock;
 
 /** Checks the mock, and the agent's parameter names, against Debian's program. */
 @Timeout(120)
+@Tag("slow")
 class DebianProgramTest {
     private static final Path PROGRAM = Path.of("/usr/sbin/fence_redfish");
     private static final String INSECURE = "ssl_insecure=1";

@@ -11,6 +11,7 @@ import static org.quorate.spi.fence.AgentAction.ON;
 import static org.quorate.spi.fence.AgentAction.STATUS;
 
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,6 +23,7 @@ import org.quorate.spi.fence.AgentAnswer.Done;
 import org.quorate.spi.fence.AgentAnswer.Power;
 import org.quorate.spi.fence.FenceAgentException;
 
+@Tag("slow")
 class PowerTest extends WithBmc {
     @ParameterizedTest
     @EnumSource

@@ -2,6 +2,7 @@ package org.quorate.fence.redfish;
 
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.quorate.plugin.kit.FenceAgentContract;
 import org.quorate.plugin.kit.TestDevice;
 import org.quorate.plugin.kit.redfish.BmcModel;
@@ -10,6 +11,7 @@ import org.quorate.plugin.kit.redfish.RedfishMock.Response;
 import org.quorate.spi.fence.FenceAgent;
 
 /** The agent against a BMC on loopback. */
+@Tag("slow")
 class RedfishContractTest extends FenceAgentContract {
     @Override
     protected FenceAgent agent() {

@@ -12,6 +12,7 @@ import java.net.http.HttpHeaders;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +23,7 @@ import org.quorate.spi.fence.AgentAnswer.Done;
 import org.quorate.spi.fence.AgentAnswer.Power;
 import org.quorate.spi.fence.AgentAnswer.Silent;
 
+@Tag("slow")
 class SessionTest extends WithBmc {
     @Test
     void aWrongPasswordIsTriedOnce() throws Exception {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -30,6 +31,7 @@ import org.quorate.tree.TreeLock;
 import org.quorate.tree.TreeProblem;
 import org.quorate.tree.TreeStatus;
 
+@Tag("slow")
 class ResultConverterTest {
     private static final List<LinkStatus> LINKS =
             List.of(new LinkStatus(0, 1, "127.1.1.1", true), new LinkStatus(0, 2, "127.1.1.2", false));

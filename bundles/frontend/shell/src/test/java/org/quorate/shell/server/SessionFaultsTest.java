@@ -21,6 +21,7 @@ import org.apache.felix.gogo.runtime.threadio.ThreadIOImpl;
 import org.apache.felix.service.command.CommandSession;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ import org.quorate.threads.Supervised;
 
 /** A session stays usable after mistakes of the user and faults of plugins. */
 @Timeout(60)
+@Tag("slow")
 class SessionFaultsTest {
     private static final String CTRL_C = "\u0003";
     private static final String PROMPT = "quorate@n1> ";

@@ -36,6 +36,7 @@ import org.apache.sshd.core.CoreModuleProperties;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.access.AccessControl;
@@ -48,6 +49,7 @@ import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 
 /** Who gets the shell of a node, as an SSH client meets it. */
+@Tag("slow")
 class SshShellTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String HERE = " from 127.0.0.1";

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.quorate.pve.formats.GuestType;
 
 /** Runs the real source and target with a fault at every step. The short run gives each step one fault, and the long run all of them. */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class FaultTest {
     private static final boolean LONG = Boolean.getBoolean("quorate.long");
     private static final Map<String, String> ALL =

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.ha.RequestedState;
 import org.quorate.ha.config.Rules;
 import org.quorate.ha.config.Rules.ResourceAffinity;
 
 /** Invariant I10: a service runs on one node at most, and elsewhere only after its node was fenced. */
+@Tag("slow")
 class ManagerSimulationTest {
     private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 10_000 : 300;
     private static final int SERVICES = 4;

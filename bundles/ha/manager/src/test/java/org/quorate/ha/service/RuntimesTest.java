@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +36,7 @@ import org.quorate.spi.ha.RuntimeMetadata.Option;
 
 /** Options, updates, and runtimes that throw, return null or block. */
 @SuppressWarnings("NullAway") // the runtimes violate their contract
+@Tag("slow")
 class RuntimesTest {
     private static final Map<String, String> PROPERTIES = Map.of(ResourceRuntime.TYPE, "vm");
     private static final Duration SHORT = Duration.ofMillis(10);

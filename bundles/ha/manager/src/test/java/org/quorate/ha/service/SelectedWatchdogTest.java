@@ -14,6 +14,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.quorate.spi.watchdog.Watchdog;
 import org.quorate.spi.watchdog.WatchdogProvider;
 
 @SuppressWarnings("NullAway") // the plugins violate their contract
+@Tag("slow")
 class SelectedWatchdogTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

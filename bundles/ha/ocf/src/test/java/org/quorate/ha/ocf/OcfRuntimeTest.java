@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.quorate.spi.ha.ResourceAnswer.Running;
  * would be a wait without end.
  */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class OcfRuntimeTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Resource WEB = new Resource("web", Map.of("agent", "test:Web"));

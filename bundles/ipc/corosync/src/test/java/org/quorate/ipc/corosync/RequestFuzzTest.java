@@ -8,11 +8,13 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.ipc.Messages;
 
 /** Whatever a client sends, a session does not throw, and sends at most one well-formed reply. */
+@Tag("slow")
 class RequestFuzzTest {
     private static final int[] SIZES = {16, 24, 32, 40, 56, 152, 160, 168, 280, 288, 296, 304, 2000};
 

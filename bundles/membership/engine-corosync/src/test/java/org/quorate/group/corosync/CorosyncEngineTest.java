@@ -22,6 +22,7 @@ import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,6 +39,7 @@ import org.quorate.ring.LinkStatus;
 import org.quorate.ring.RingId;
 import org.quorate.ring.RingPhase;
 
+@Tag("slow")
 class CorosyncEngineTest {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 

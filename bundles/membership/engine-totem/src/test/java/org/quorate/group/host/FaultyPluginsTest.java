@@ -22,6 +22,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -41,6 +42,7 @@ import org.quorate.totem.RingSettings;
  * Two nodes, of which the first has a faulty plugin. The fault is logged, and the ring keeps delivering. The cases mostly wait for
  * deadlines, so they run concurrently; annotating the class would also overlap them with other classes.
  */
+@Tag("slow")
 class FaultyPluginsTest {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.group.GroupMember;
@@ -28,6 +29,7 @@ import org.quorate.spi.transport.TransportSettings;
 import org.quorate.totem.RingSettings;
 
 /** Three nodes whose settings change; the transport tells what it was told to use. */
+@Tag("slow")
 class LiveSettingsTest {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final int TOKEN_MILLIS = 20_000;

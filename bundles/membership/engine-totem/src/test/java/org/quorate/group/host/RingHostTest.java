@@ -28,6 +28,7 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.group.GroupException;
@@ -42,6 +43,7 @@ import org.quorate.totem.RingSettings;
 import org.quorate.totem.cpg.CpgProcess;
 
 @SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
+@Tag("slow")
 class RingHostTest {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 

@@ -30,6 +30,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -50,6 +51,7 @@ import org.quorate.transport.session.LinkSession;
 import org.quorate.transport.session.UnicastWire;
 
 /** Two nodes on loopback sockets, and a plugin that is built on {@link LinkSession} and uses the port of the built-in transport. */
+@Tag("slow")
 class SharedPortTest {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import org.quorate.spi.transport.TransportSettings;
 import org.quorate.totem.RingSettings;
 
 /** Two nodes, of which the first gets another version of its transport plugin. The ring id never changes. */
+@Tag("slow")
 class TransportUpdateTest {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final int TOKEN_MILLIS = 4000;

@@ -7,10 +7,12 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.totem.frame.RingId;
 
 /** What peers say about processes and their messages, and what a node keeps of it. */
+@Tag("slow")
 class CpgTest {
     private static final int PREFIX_BYTES = 5;
     private static final String GROUP = "g";

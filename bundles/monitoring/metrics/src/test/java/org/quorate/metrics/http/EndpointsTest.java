@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.health.CheckResult;
 import org.quorate.health.ClusterFinding;
@@ -24,6 +25,7 @@ import org.quorate.health.Health;
 import org.quorate.health.Severity;
 import org.quorate.metrics.scrape.Scraper;
 
+@Tag("slow")
 class EndpointsTest {
     private static final Duration LONG = Duration.ofMinutes(1);
     private static final Health HEALTH = new Health() {

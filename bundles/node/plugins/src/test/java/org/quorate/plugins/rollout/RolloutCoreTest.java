@@ -6,8 +6,10 @@ import java.util.ArrayList;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class RolloutCoreTest {
     private static final String PLUGIN = SimulatedCluster.PLUGIN;
     private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 1_000 : 20;

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.quorate.spi.quorum.ImpairedVoters;
 
 /** Faulty plugins do not disturb the vote tally. The test's thread is the ring thread. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class ContainmentTest {
     @AutoClose
     private final FaultyPlugins plugins = new FaultyPlugins();

@@ -11,10 +11,12 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Splits, deaths and restarts from a seed, thousands of them, under each set of rules that must never let two act. */
+@Tag("slow")
 class OneQuorateRingTest {
     private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 500 : 100;
     private static final int STEPS = 40;

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.access.Realm;
@@ -33,6 +34,7 @@ import org.quorate.spi.access.RealmException;
 import org.quorate.spi.access.RealmPasswords;
 
 /** Against a directory server in this process. */
+@Tag("slow")
 class DirectoryPasswordsTest {
     private static final String ADDRESS = "127.0.0.1";
     private static final String PEOPLE = "ou=people,dc=example,dc=com";

@@ -6,9 +6,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code -Pextended} runs 1500 seeds; {@code -Dquorate.seeds} sets another number. */
+@Tag("slow")
 class DiskSimulationTest {
     private static final int SEEDS =
             Integer.getInteger("quorate.seeds", Boolean.getBoolean("quorate.long") ? 1500 : 150);

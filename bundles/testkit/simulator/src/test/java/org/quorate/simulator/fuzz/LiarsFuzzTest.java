@@ -2,10 +2,12 @@ package org.quorate.simulator.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Somebody speaks in the name of nodes, in their present ring. Without authentication he is believed. */
+@Tag("slow")
 class LiarsFuzzTest {
     /** {@code -Pextended}: a million packets in all instead of ten thousand. */
     private static final int ROUNDS = Boolean.getBoolean("quorate.long") ? 100 : 1;

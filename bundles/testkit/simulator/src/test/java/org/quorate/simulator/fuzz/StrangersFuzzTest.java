@@ -2,10 +2,12 @@ package org.quorate.simulator.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Packets of older rings, and of somebody outside: a ring that works is not touched by them. */
+@Tag("slow")
 class StrangersFuzzTest {
     /** {@code -Pextended}: a million packets in all instead of ten thousand. */
     private static final int PACKETS = Boolean.getBoolean("quorate.long") ? 250_000 : 2500;

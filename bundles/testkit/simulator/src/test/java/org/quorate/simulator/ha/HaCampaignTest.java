@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.EnumSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code -Pextended} runs 5000 seeds. */
+@Tag("slow")
 class HaCampaignTest {
     private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 5000 : 80;
 

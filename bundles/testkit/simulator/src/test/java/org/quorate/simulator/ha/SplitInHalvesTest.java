@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cluster with watchdogs splits in halves, whose quorum then changes without a new ring. */
+@Tag("slow")
 class SplitInHalvesTest {
     private static final long SETTLE_MILLIS = 90_000;
 

@@ -5,12 +5,14 @@ import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.simulator.disk.DiskRun;
 
 /** Removes safety measures from the lease protocol of the quorum disk. The simulation must notice each. */
+@Tag("slow")
 class DiskMutantTest {
     private static final int SEEDS = 1000;
     private static final String PROTOCOL = "quorum.disk.lease.LeaseProtocol";

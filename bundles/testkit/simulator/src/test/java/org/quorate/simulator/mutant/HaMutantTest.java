@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -20,6 +21,7 @@ import org.quorate.simulator.ha.HaSimulator;
 import org.quorate.simulator.ha.Layout;
 
 /** Reverts safety measures of the HA and fencing cores in their byte code. The simulation must notice each. */
+@Tag("slow")
 class HaMutantTest {
     private static final int SEEDS = 300;
     private static final int SECONDS = 300;

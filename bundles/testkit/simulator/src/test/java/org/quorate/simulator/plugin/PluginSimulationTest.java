@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ import org.quorate.spi.ha.ResourceAnswer;
 import org.quorate.spi.ha.ResourceRuntime;
 
 /** Correct plugins pass 1000 seeds with {@code -Pextended}, and each planted bug is found and reproduced. */
+@Tag("slow")
 class PluginSimulationTest {
     private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 1000 : 16;
 

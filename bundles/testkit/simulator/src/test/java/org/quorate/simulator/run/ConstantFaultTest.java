@@ -2,6 +2,7 @@ package org.quorate.simulator.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -9,6 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.simulator.run.ConstantFault.Shape;
 import org.quorate.simulator.world.World;
 
+@Tag("slow")
 class ConstantFaultTest {
     private static final int MINUTES = 10;
     private static final int MOST_CHANGES = 2;

@@ -2,11 +2,13 @@ package org.quorate.simulator.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.simulator.world.World;
 
 /** The laws that docs/design/scale.md names; all times are the simulated world's. */
+@Tag("slow")
 class ScaleTest {
     private static final long HOP = 100_000;
 

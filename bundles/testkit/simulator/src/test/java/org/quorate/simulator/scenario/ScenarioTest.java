@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Objects;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +16,7 @@ import org.quorate.simulator.Simulator;
 import org.quorate.simulator.world.World;
 
 /** Corner cases of the protocol, by name. The invariants are checked all the while: a violation is an exception. */
+@Tag("slow")
 class ScenarioTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 5, 8, 16})

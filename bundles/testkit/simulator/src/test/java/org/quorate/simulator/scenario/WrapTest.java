@@ -2,12 +2,14 @@ package org.quorate.simulator.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.simulator.mutant.Wrapped;
 
 /** The numbers of packets and of the token begin a little before they wrap, on each new ring. */
+@Tag("slow")
 class WrapTest {
     private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 50 : 2;
     private static final int BEFORE_THE_HIGHEST_BIT = 0x7FFFFFC0;

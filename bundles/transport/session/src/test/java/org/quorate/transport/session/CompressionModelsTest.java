@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,6 +18,7 @@ import org.quorate.link.compress.ZlibCompression;
 import org.quorate.spi.compression.Compression;
 
 /** The plugins are proxies that claim to be lzma, and work as zlib does. */
+@Tag("slow")
 class CompressionModelsTest {
     private static final byte[] FRAME = new byte[1000];
 

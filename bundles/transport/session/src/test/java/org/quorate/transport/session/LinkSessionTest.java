@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.datagram.DatagramListener;
 import org.quorate.datagram.DatagramLoop;
@@ -34,6 +35,7 @@ import org.quorate.transport.kit.Received;
 import org.quorate.transport.kit.TestNodes;
 import org.quorate.transport.session.metrics.LinkMetrics;
 
+@Tag("slow")
 class LinkSessionTest {
     private static final int TOKEN_MILLIS = 1000;
     private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(10);

@@ -2,11 +2,13 @@ package org.quorate.transport.udp;
 
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.quorate.spi.transport.Encryption;
 import org.quorate.spi.transport.Transport;
 import org.quorate.transport.kit.TransportContract;
 
 /** With what corosync has over knet only. */
+@Tag("slow")
 class UdpOverLinksContractTest extends TransportContract {
     @Override
     protected Transport transport() {

@@ -1,11 +1,13 @@
 package org.quorate.transport.udpu;
 
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.quorate.spi.transport.Encryption;
 import org.quorate.spi.transport.Transport;
 import org.quorate.transport.kit.TransportContract;
 
 /** With what corosync has over knet only. */
+@Tag("slow")
 class UdpuOverLinksContractTest extends TransportContract {
     @Override
     protected Transport transport() {

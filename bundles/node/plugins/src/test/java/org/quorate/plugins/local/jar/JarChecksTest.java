@@ -26,10 +26,12 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import jdk.security.jarsigner.JarSigner;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.plugin.PluginException;
 
+@Tag("slow")
 class JarChecksTest {
     private static final String MANIFEST =
             "Manifest-Version: 1.0\r\nBundle-SymbolicName: com.example.a;singleton:=true\r\nBundle-Version: 1.2\r\n\r\n";

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,7 @@ import org.quorate.quorum.disk.lease.Decision.Reason;
 import org.quorate.spi.quorum.Heuristics;
 
 @Timeout(15)
+@Tag("slow")
 class DiskWorkerTest {
     private final TestDisks disks;
     private final Path disk;
