@@ -182,10 +182,14 @@ class QemuRuntimeTest {
     @ParameterizedTest
     @CsvSource({"pc,qcow2,0", "q35,raw,1"})
     void uefiReachesItsBootManager(String machine, String format, String keys) throws Exception {
-        runtime.start(uefi(machine, format, ",pre-enrolled-keys=" + keys), log::add);
+        var guest = uefi(machine, format, ",pre-enrolled-keys=" + keys);
+        var template = Files.copy(directory.resolve("efi"), directory.resolve("template"));
+        runtime.start(guest, log::add);
         TinyGuest.awaitLine(machines.files(ID).serial("serial0"), "BdsDxe");
-        assertThat(runtime.activity(ID).orElseThrow().counters().get("diskwrite"))
-                .isPositive();
+        // QEMU's block statistics do not count writes to flash.
+        assertThat(Files.mismatch(template, directory.resolve("efi")))
+                .as("the offset of the first variable that the firmware stored")
+                .isNotNegative();
     }
 
     private GuestSpec uefi(String machine, String format, String options) throws Exception {
