@@ -28,9 +28,9 @@
   </modules>
 
   <properties>
-    <!-- JUnit tags. The profiles "system" and "extended" select the other tests (docs/contributing.md). -->
+    <!-- JUnit tags. The profiles "full", "system" and "extended" select the other tests (docs/contributing.md). -->
     <tests.included />
-    <tests.excluded>system,extended</tests.excluded>
+    <tests.excluded>slow,system,extended</tests.excluded>
     <tests.suffix />
     <quorate.long>false</quorate.long>
     <!-- With false the resolver writes -runbundles into the bndrun files. -->
@@ -59,7 +59,6 @@
     <assertj.version>3.27.7</assertj.version>
     <!-- Most tests are over before the second compiler pays. Modules whose tests compute for long set 4. -->
     <tests.compiler.level>1</tests.compiler.level>
-    <errorprone.arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</errorprone.arg>
     <argLine>-XX:TieredStopAtLevel=${tests.compiler.level} -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
   </properties>
 
@@ -587,24 +586,8 @@
             <compilerArgs>
               <arg>-Xlint:all,-processing,-classfile,-requires-automatic,-options</arg>
               <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
               <arg>-XDstringConcat=inline</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>${errorprone.arg}</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>2.50.0</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>0.14.3</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
@@ -731,29 +714,93 @@
             <removeUnusedImports/>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <id>format</id>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
-      <!-- Builds the distribution without tests, formatter and static checks. -->
+      <!-- Builds the distribution without tests and without the SDK's Javadoc. -->
       <id>quick</id>
       <properties>
-        <errorprone.arg>-proc:none</errorprone.arg>
         <maven.test.skip>true</maven.test.skip>
         <sdk.javadoc>false</sdk.javadoc>
-        <spotless.check.skip>true</spotless.check.skip>
       </properties>
+    </profile>
+    <profile>
+      <!-- Adds the slow tests, the format check, Error Prone and NullAway. -->
+      <id>full</id>
+      <properties>
+        <tests.excluded>system,extended</tests.excluded>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- Error Prone checks only what is compiled, and the compiler would keep the classes of a build without it. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>unchecked-classes</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>classes/**</include>
+                        <include>test-classes/**</include>
+                        <include>maven-status/**</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>2.50.0</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>0.14.3</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format</id>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Runs only the tests that need root, namespaces, installed programs or several node processes. -->

@@ -22,21 +22,21 @@ import org.quorate.integration.corosync.EngineCluster.Engine;
 import org.quorate.integration.corosync.Peers;
 
 /**
- * Clients on all nodes write, read and lock while nodes die, stand still, are cut off and have no disk space. What they hear
- * must be what was promised. It goes on for {@code -Dquorate.consistency.minutes}, 30 unless given; {@code -Dquorate.consistency.seed}
- * repeats the faults of another run.
+ * Clients on all nodes write, read and lock while nodes are killed, paused, cut off and run out of disk space. The results must be
+ * linearizable. Each fault occurs once; the extended run takes 30 minutes with a random seed. {@code docs/design/consistency.md} has the
+ * properties that change this.
  */
-@Tag("extended")
 @Tag("system")
 class ConsistencyTest {
+    private static final boolean LONG = Boolean.getBoolean("quorate.long");
     private static final long SECONDS =
-            TimeUnit.MINUTES.toSeconds(Integer.getInteger("quorate.consistency.minutes", 30));
+            TimeUnit.MINUTES.toSeconds(Integer.getInteger("quorate.consistency.minutes", LONG ? 30 : 0));
     private static final int CLIENTS_A_NODE = 2;
 
     /** The shell of a node gives a change up after two. */
     private static final int PATIENCE_MINUTES = 3;
 
-    private final long seed = Long.getLong("quorate.consistency.seed", System.nanoTime());
+    private final long seed = Long.getLong("quorate.consistency.seed", LONG ? System.nanoTime() : 1);
     private final History history = new History();
     private final AtomicBoolean over = new AtomicBoolean();
 
@@ -44,7 +44,7 @@ class ConsistencyTest {
     Path folder;
 
     @Test
-    void whateverHappensToNodesClientsHearWhatWasPromised() throws Exception {
+    void resultsAreLinearizableUnderFaults() throws Exception {
         Peers.assume();
         try (var disk = SmallDisk.at(folder.resolve("n" + Faults.SMALL));
                 var cluster = new EngineCluster(folder, Collections.nCopies(Faults.NODES, Engine.TOTEM))) {
@@ -59,11 +59,16 @@ class ConsistencyTest {
             var violations = history.violations(Map.of(Client.FILE, Client.ABSENT, Client.LOCK, Client.FREE));
             System.out.printf(
                     "consistency: seed %d, %d s, %d calls, %d faults, %d violations%n",
-                    seed, SECONDS, history.size(), faults.count(), violations.size());
+                    seed,
+                    TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begin),
+                    history.size(),
+                    faults.count(),
+                    violations.size());
             if (!violations.isEmpty()) {
                 keep(faults.log(), violations);
             }
             assertThat(violations).as("seed %d", seed).isEmpty();
+            assertThat(history.acknowledgedChanges()).isPositive();
         }
     }
 

@@ -2,6 +2,7 @@ package org.quorate.integration.consistency;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -55,30 +56,37 @@ final class Faults {
         return log;
     }
 
+    /** Runs rounds until the time since the beginning has passed, and at least one. A round has each fault once, in random order. */
     void runFor(long nanos) throws IOException {
-        while (System.nanoTime() - beginNanos < nanos) {
-            var fault = Fault.values()[random.nextInt(Fault.values().length)];
-            int victim = 1 + random.nextInt(NODES);
-            pass();
-            count++;
-            switch (fault) {
-                case KILL -> kill(victim);
-                case PAUSE -> {
-                    note("n" + victim + " stands still");
-                    cluster.node(victim).pause();
-                    pass();
-                    cluster.node(victim).resume();
-                    note("n" + victim + " goes on");
-                }
-                case CUT_OFF -> cut(victim, List.of(victim % NODES + 1, (victim + 1) % NODES + 1));
-                case CUT_LINK -> cut(victim, List.of(victim % NODES + 1));
-                case FILL_DISK -> {
-                    note("the disk of n" + SMALL + " is full");
-                    disk.fill();
-                    pass();
-                    disk.makeRoom();
-                    kill(SMALL);
-                }
+        var round = new ArrayList<>(List.of(Fault.values()));
+        do {
+            Collections.shuffle(round, random);
+            for (var fault : round) {
+                pass();
+                inject(fault, 1 + random.nextInt(NODES));
+            }
+        } while (System.nanoTime() - beginNanos < nanos);
+    }
+
+    private void inject(Fault fault, int victim) throws IOException {
+        count++;
+        switch (fault) {
+            case KILL -> kill(victim);
+            case PAUSE -> {
+                note("n" + victim + " is paused");
+                cluster.node(victim).pause();
+                pass();
+                cluster.node(victim).resume();
+                note("n" + victim + " is resumed");
+            }
+            case CUT_OFF -> cut(victim, List.of(victim % NODES + 1, (victim + 1) % NODES + 1));
+            case CUT_LINK -> cut(victim, List.of(victim % NODES + 1));
+            case FILL_DISK -> {
+                note("the disk of n" + SMALL + " is full");
+                disk.fill();
+                pass();
+                disk.makeRoom();
+                kill(SMALL);
             }
         }
     }

@@ -38,6 +38,13 @@ final class History {
         return calls.values().stream().mapToInt(ConcurrentLinkedQueue::size).sum();
     }
 
+    long acknowledgedChanges() {
+        return calls.values().stream()
+                .flatMap(ConcurrentLinkedQueue::stream)
+                .filter(call -> call.answered() && call.after() != null)
+                .count();
+    }
+
     /**
      * Everything that breaks a promise, in words.
      *

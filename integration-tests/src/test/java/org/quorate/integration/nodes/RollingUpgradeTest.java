@@ -12,14 +12,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Upgrades a cluster of the last release node by node, while a client writes and an HA service runs. The property
- * {@code quorate.previous} names the distribution of that release; see {@code docs/contributing.md}.
- */
-@Tag("extended")
+/** Upgrades a cluster of a release node by node, while a client writes and an HA service runs. */
 @Tag("system")
 class RollingUpgradeTest {
-    private static final String PREVIOUS = System.getProperty("quorate.previous", "");
     private static final int NETWORK = 88;
     private static final List<Integer> NODES = List.of(1, 2, 3);
 
@@ -30,12 +25,17 @@ class RollingUpgradeTest {
     Path folder;
 
     @Test
-    void oldAndNewNodesWorkTogetherAtEachStep() throws Exception {
-        if (PREVIOUS.isEmpty()) {
-            Requires.skip("the rolling upgrade needs -Dquorate.previous=DISTRIBUTION");
-        }
-        var previous = new Program(Path.of(PREVIOUS, "bin/quorate"));
-        assertThat(previous.path()).as("quorate.previous, an absolute path").isExecutable();
+    void fromTheLastRelease() throws Exception {
+        upgradeFrom(Program.ofRelease("0.2.0"));
+    }
+
+    @Test
+    @Tag("extended")
+    void fromTheFirstRelease() throws Exception {
+        upgradeFrom(Program.ofRelease("0.1.0"));
+    }
+
+    private void upgradeFrom(Program previous) throws Exception {
         var services = new FileServices(folder);
         try (var machines = new BareMachines(folder, NETWORK)) {
             for (int node : NODES) {
