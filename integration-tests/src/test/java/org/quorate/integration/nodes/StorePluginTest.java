@@ -59,8 +59,10 @@ class StorePluginTest {
             assertThat(node.shell("tree:ls").exitCode())
                     .as("the built-in store does not take over")
                     .isNotZero();
+            // Once the health check of deploy/ has failed, its verdict on the component replaces the fault.
             assertThat(node.shell("plugin:list").output())
-                    .contains("com.example.store", fault, "other nodes are unknown");
+                    .contains("com.example.store", "other nodes are unknown")
+                    .containsAnyOf(fault, "UnloadableStore failed with java.lang.NoClassDefFoundError");
             assertThat(node.shell("quorum:status").output()).containsPattern("Total votes: +0");
 
             TestPlugin.of("com.example.store", "1.0.1", UnloadableStore.class).write(jar);
