@@ -15,7 +15,6 @@ import org.quorate.integration.nodes.Await;
 
 /** A node starts before the addresses of its links are configured. */
 @Tag("system")
-@Tag("extended")
 class LateAddressTest {
     @TempDir
     Path folder;

@@ -43,7 +43,6 @@ class BackupTest {
     }
 
     @Test
-    @Tag("extended")
     void oneNodeRejoinsAndTheWholeClusterGoesBack() throws Exception {
         var archive = directory.resolve("n1.tar.gz").toString();
         try (var cluster = TestCluster.start(directory.resolve("cluster"))) {

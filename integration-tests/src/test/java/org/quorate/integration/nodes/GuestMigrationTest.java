@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Migrates real guests between node processes. The migration bundle's {@code FaultTest} covers the same behavior with fakes. */
-@Tag("extended")
+@Tag("system")
 class GuestMigrationTest {
     /** A boot sector that counts timer ticks at address 0x500: {@code ds = 0; sti; loop: hlt; inc dword [0x500]; jmp loop}. */
     private static final String COUNTER = "31c08ed8fbf466ff060005ebf8";
@@ -107,6 +107,7 @@ class GuestMigrationTest {
     }
 
     @Test
+    @Tag("extended")
     void guestSurvivesTheKillOfEitherNode() throws Exception {
         create(102, "local", local(1));
         run(1, "qm", "start 102");
@@ -169,6 +170,7 @@ class GuestMigrationTest {
 
     /** Both figures come from QEMU's own time stamps, and both sides run the same command line, in turns. */
     @Test
+    @Tag("extended")
     void printsTheDowntimeAlongsideThatOfBareQemu() throws Exception {
         var disk = create(100, "common", directory.resolve("common"));
         run(1, "qm", "start 100");

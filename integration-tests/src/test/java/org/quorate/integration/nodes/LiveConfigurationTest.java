@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three processes whose links and key change by a file in the tree, while somebody writes and the ring stays. */
 @Tag("system")
-@Tag("extended")
 class LiveConfigurationTest {
     private static final List<Integer> NODES = List.of(1, 2, 3);
     private static final int SWAPS = Boolean.getBoolean("quorate.long") ? 21 : 3;

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Replaces built-in bundles and deploys faulty plugins on one node with a ring. */
 @Tag("system")
-@Tag("extended")
 class LocalPluginsTest {
     private static final Program PROGRAM = Program.ofDistribution();
     private static final String CONFIGURATION = """
@@ -91,6 +90,7 @@ class LocalPluginsTest {
     }
 
     @Test
+    @Tag("extended")
     void faultyPluginsBlockNeitherOthersNorARestartNorTheShutdown() throws Exception {
         Files.writeString(
                 home.resolve("etc/quorate.json"),

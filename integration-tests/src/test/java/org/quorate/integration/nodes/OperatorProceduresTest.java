@@ -15,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
  * The chapters of Proxmox VE's manual about the cluster, typed as they are there, in the mounts of three machines.
  * {@code ProceduresTest} is the short case.
  */
-@Tag("extended")
 @Tag("system")
 class OperatorProceduresTest {
     private static final int NETWORK = 95;

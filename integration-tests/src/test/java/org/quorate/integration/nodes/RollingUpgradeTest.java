@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,18 +100,17 @@ class RollingUpgradeTest {
             machines.shell(node, "status:write " + name);
         }
         for (int node : NODES) {
-            machines.shell(node, "tree:sync");
-            for (var name : written) {
-                assertThat(machines.shell(node, "tree:cat " + name))
-                        .as("%s: n%d", step, node)
-                        .isEqualTo(name + "\n");
-            }
+            var readAll = written.stream().map(name -> "; tree:cat " + name).collect(Collectors.joining());
+            assertThat(machines.shell(node, "tree:sync" + readAll).lines())
+                    .as("%s: n%d", step, node)
+                    .containsExactlyElementsOf(written);
             assertThat(machines.shell(node, "tree:snapshots"))
                     .as("%s: n%d", step, node)
                     .doesNotContain("lost");
-            for (int author : NODES) {
-                Await.match(step + "-n" + author, () -> machines.shell(node, "status:log"));
-            }
+            Await.until(step + ": n" + node + " has the log entries of all nodes", () -> {
+                var log = machines.shell(node, "status:log");
+                return NODES.stream().allMatch(author -> log.contains(step + "-n" + author));
+            });
         }
         for (int node : NODES) {
             Await.match("ocf:web +started", () -> machines.shell(node, "ha:status"));

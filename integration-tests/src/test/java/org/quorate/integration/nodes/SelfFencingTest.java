@@ -113,7 +113,6 @@ class SelfFencingTest {
     /** The others cannot be told that it ends, and may start what runs there. */
     @Test
     @Order(4)
-    @Tag("extended")
     void whoEndsWithoutQuorumStopsItsServicesFirst() throws Exception {
         int node = services.runsOn("a").getFirst();
         awaitFood(node);
@@ -134,7 +133,6 @@ class SelfFencingTest {
     /** The watchdog is a file, so killing the process takes the place of the reset. */
     @Test
     @Order(5)
-    @Tag("extended")
     void theReasonForAResetIsInTheTimelineAfterTheRestart() throws Exception {
         int node = services.runsOn("a").getFirst();
         awaitFood(node);

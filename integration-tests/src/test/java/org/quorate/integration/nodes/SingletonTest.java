@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Components with {@code @ClusterSingleton} and {@code @WhileQuorate} on three nodes. */
 @Tag("system")
-@Tag("extended")
 class SingletonTest {
     @TempDir
     Path directory;
@@ -64,6 +63,7 @@ class SingletonTest {
     }
 
     @Test
+    @Tag("extended")
     void aLeaderThatStopsHandsOverWithoutWaitingForItsLease() throws Exception {
         try (var cluster = TestCluster.start(directory)) {
             for (int node = 1; node <= 3; node++) {

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node as a system service: its notifications and its log, from a standalone start to the stop of a cluster member. */
 @Tag("system")
-@Tag("extended")
 class SystemServiceTest {
     private static final String ADDRESS = "127.91.36.1";
     private static final Program PROGRAM = Program.ofDistribution();

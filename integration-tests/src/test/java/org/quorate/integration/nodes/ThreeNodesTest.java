@@ -131,7 +131,6 @@ class ThreeNodesTest {
     }
 
     @Test
-    @Tag("extended")
     void writesWithForcedQuorumSurviveAMajorityThatBootsFirst() throws Exception {
         Files.writeString(cluster.file(1, "changed"), "before");
         cluster.end(2);
@@ -221,7 +220,6 @@ class ThreeNodesTest {
     }
 
     @Test
-    @Tag("extended")
     void aNodeWithADamagedDatabaseTakesTheTreeOfTheOthersAndKeepsTheDamagedOne() throws Exception {
         Files.writeString(cluster.file(3, "hello"), "from n3\n");
         cluster.awaitContent(1, "hello", "from n3\n");

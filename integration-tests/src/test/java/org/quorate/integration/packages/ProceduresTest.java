@@ -20,7 +20,6 @@ import org.quorate.integration.nodes.Await;
 
 /** Types the procedures of Proxmox VE's manuals on machines with the packages, from installation to purge. */
 @Tag("system")
-@Tag("extended")
 class ProceduresTest {
     @TempDir
     Path directory;
@@ -65,6 +64,7 @@ class ProceduresTest {
     }
 
     @Test
+    @Tag("extended")
     void withRedundantRingsFromTheStart() {
         install();
         createWithOnlyRingOne();
@@ -74,6 +74,7 @@ class ProceduresTest {
     }
 
     @Test
+    @Tag("extended")
     void withHostNames() {
         install();
         createOnSeparateNetwork();

@@ -22,7 +22,6 @@ import org.quorate.plugin.kit.ClusterNode;
 
 /** Creates a project from each template, builds all five outside the checkout, and uses the plugins on one node. */
 @Tag("system")
-@Tag("extended")
 class SdkTest {
     private static final List<String> KINDS = List.of("fence", "transport", "command", "rest", "runtime");
     private static final Program QUORATE = Program.ofDistribution();
@@ -116,6 +115,7 @@ class SdkTest {
 
     /** Depends on the simulator, to show that the repository has all that it needs. */
     @Test
+    @Tag("extended")
     void aRebuiltSdkReplacesTheCopyInTheLocalRepository(@TempDir Path rebuilt) throws Exception {
         var original = DISTRIBUTION.resolve("sdk/repository");
         var copy = rebuilt.resolve("sdk/repository");
