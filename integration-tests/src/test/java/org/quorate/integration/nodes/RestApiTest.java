@@ -413,6 +413,7 @@ class RestApiTest {
         expect(200, "null", api.call("DELETE", "access/users/joe@pve", ""));
         expect(200, "null", api.call("PUT", "cluster/options", "keyboard=de&delete=next-id"));
         expect(200, "\"keyboard\":\"de\"}}", api.call("GET", "cluster/options", ""));
+        sendsTheOptionsBack(api);
         expect(409, "already belongs to the cluster rest", api.call("POST", "cluster/config", "clustername=other"));
         configureServices(api);
         assertThat(shell("status:log"))
@@ -421,6 +422,20 @@ class RestApiTest {
         expect(200, "null", api.call("POST", "cluster/metrics/server/m", "type=graphite&server=127.0.0.1&disable=1"));
         expect(409, "another digest", api.call("DELETE", "cluster/metrics/server/m", "digest=00"));
         expect(200, "null", api.call("DELETE", "cluster/metrics/server/m", ""));
+    }
+
+    private void sendsTheOptionsBack(ApiClient api) throws IOException, InterruptedException {
+        var form = "console=novnc&migration=secure,network=192.0.2.0/24&registered-tags=a&registered-tags=b";
+        expect(200, "null", api.call("PUT", "cluster/options", form));
+        var reply = api.call("GET", "cluster/options", "").body();
+        assertThat(reply).contains("\"console\":\"novnc\"", "\"registered-tags\":[\"a\",\"b\"]");
+        expect(
+                200,
+                "null",
+                api.call("PUT", "cluster/options", reply.substring("{\"data\":".length(), reply.length() - 1)));
+        expect(200, "null", api.call("PUT", "cluster/options", "migration=type&migration=network"));
+        expect(200, reply, api.call("GET", "cluster/options", ""));
+        expect(200, "null", api.call("PUT", "cluster/options", "delete=console,migration,registered-tags"));
     }
 
     private void configureServices(ApiClient api) throws IOException, InterruptedException {

@@ -21,13 +21,15 @@ import org.quorate.spi.rest.Field;
  * @param byJoiner present if a join token may call it, too
  * @param upload whether the method reads the body itself
  * @param open whether the method takes {@link OpenParameters}
+ * @param repeated the names in {@link Repeated}
  */
 record Declaration(
         Map<String, Rule> parameters,
         Optional<Allowed> allowed,
         Optional<ByJoiner> byJoiner,
         boolean upload,
-        boolean open) {
+        boolean open,
+        List<String> repeated) {
     /** A character needs at most 9 bytes in a form; the rest is room for the names. */
     private static final int MAX_BYTES_PER_CHAR = 10;
 
@@ -47,7 +49,10 @@ record Declaration(
                 Optional.ofNullable(method.getAnnotation(Allowed.class)),
                 Optional.ofNullable(method.getAnnotation(ByJoiner.class)),
                 method.isAnnotationPresent(Upload.class),
-                List.of(method.getParameterTypes()).contains(OpenParameters.class));
+                List.of(method.getParameterTypes()).contains(OpenParameters.class),
+                Optional.ofNullable(method.getAnnotation(Repeated.class))
+                        .map(names -> List.of(names.value()))
+                        .orElse(List.of()));
     }
 
     private static void add(AnnotatedElement element, Class<?> type, Map<String, Rule> parameters) {

@@ -45,9 +45,10 @@ final class Guard implements ContainerRequestFilter {
                     request.getMediaType(), request.getEntityStream(), declaration.maxBodyBytes()));
         }
         given.putAll(path);
-        // Some clients repeat this parameter for each key.
-        given.computeIfPresent(
-                "delete", (_, keys) -> keys.size() > 1 && hasBody ? List.of(String.join(",", keys)) : keys);
+        if (hasBody) {
+            join(given, "delete"); // some clients repeat this parameter for each key
+            declaration.repeated().forEach(name -> join(given, name));
+        }
         refuse(declaration.errors(given));
         if (declaration.open()) {
             request.setProperty(OpenParameters.PROPERTY, declaration.undeclared(given));
@@ -67,6 +68,11 @@ final class Guard implements ContainerRequestFilter {
             request.getHeaders().putSingle(HttpHeaders.CONTENT_TYPE, RequestBody.FORM);
             request.setEntityStream(new ByteArrayInputStream(RequestBody.form(given)));
         }
+    }
+
+    private static void join(Map<String, List<String>> parameters, String name) {
+        parameters.computeIfPresent(
+                name, (_, values) -> values.size() > 1 ? List.of(String.join(",", values)) : values);
     }
 
     /** What is below {@code /nodes/NODE} is answered by that node. */

@@ -6,6 +6,7 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
+import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.Set;
 import org.osgi.service.component.annotations.Activate;
@@ -16,6 +17,7 @@ import org.quorate.pve.formats.DatacenterConfig;
 import org.quorate.rest.edit.ConfigFiles;
 import org.quorate.rest.edit.UpdateParameters;
 import org.quorate.rest.request.OpenParameters;
+import org.quorate.rest.request.Repeated;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.tree.ClusterTree;
 
@@ -24,6 +26,7 @@ import org.quorate.tree.ClusterTree;
 @JakartarsResource
 @Path("cluster/options")
 public final class OptionsResource {
+    private static final System.Logger LOG = System.getLogger(OptionsResource.class.getName());
     private static final Set<String> PUBLIC_OPTIONS = Set.of("console", "tag-style");
 
     private final ConfigFiles files;
@@ -48,10 +51,26 @@ public final class OptionsResource {
     /** Sets and removes options. Other lines of the file are unchanged. */
     @PUT
     @Allowed("Sys.Modify")
+    @Repeated({
+        "crs",
+        "ha",
+        "migration",
+        "next-id",
+        "notify",
+        "registered-tags",
+        "replication",
+        "tag-style",
+        "u2f",
+        "user-tag-access",
+        "webauthn"
+    })
     public void change(@BeanParam OpenParameters options, @BeanParam UpdateParameters update)
             throws InterruptedException {
-        var values = DatacenterOptions.validated(options.values());
+        var change = OptionChange.of(options.values(), files.read(DatacenterConfig.FILE));
         files.update(
-                DatacenterConfig.FILE, update.digest(), content -> DatacenterOptions.changed(content, values, update));
+                DatacenterConfig.FILE,
+                update.digest(),
+                content -> DatacenterOptions.changed(content, change.values(), update));
+        change.warnings().forEach(warning -> LOG.log(Level.WARNING, "PUT /cluster/options: {0}", warning));
     }
 }
