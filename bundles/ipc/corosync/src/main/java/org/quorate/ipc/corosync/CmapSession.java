@@ -132,6 +132,9 @@ final class CmapSession extends CorosyncSession {
             map.clearStatistics(key.substring(CLEAR.length()));
             return Status.OK;
         }
+        if (key.startsWith(Admission.CONFIGURED)) {
+            return Status.ACCESS;
+        }
         var value = CmapCodec.decode(request.get(288), request.slice(296, (int) length));
         if (value.isEmpty()) {
             return Status.INVALID_PARAM;

@@ -171,4 +171,18 @@ class SessionsTest {
         assertThat(IntStream.of(0, 500, 600).filter(id -> admission.admits(new Credentials(1, 1, id))))
                 .containsExactly(0, 600);
     }
+
+    @Test
+    void keysThatCauseAWarningAdmitNoClient() throws Exception {
+        var admission = new Admission(node.map);
+        for (var kind : List.of("uid", "gid")) {
+            for (var key :
+                    List.of("config." + kind + ".65534", kind + ".nobody", kind + ".nogroup", kind + ".065534")) {
+                assertThat(node.map.set("uidgid." + key, CmapValue.u8(true))).contains("grants no access");
+            }
+            assertThat(node.map.set("uidgid." + kind + ".65534", new CmapValue("u32", "1")))
+                    .contains("grants no access");
+        }
+        assertThat(admission.admits(new Credentials(1, 65534, 65534))).isFalse();
+    }
 }

@@ -3,10 +3,12 @@ package org.quorate.config.cmap;
 import static java.util.stream.Collectors.toSet;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.CorosyncConf;
@@ -22,6 +24,9 @@ final class KeyChanges {
     private static final int MAX_CHARACTERS = 8 << 20;
     private static final String EXPECTED = "quorum.expected_votes";
     private static final String CANCEL = "quorum.cancel_wait_for_all";
+    private static final String CONFIGURED_IDS = "uidgid.config.";
+    private static final Pattern ACCESS_KEY = Pattern.compile("uidgid[.][ug]id[.](.*)");
+    private static final long MAX_ID = 0xFFFF_FFFFL;
 
     /** Of corosync.conf; corosync refuses the same. */
     private static final Set<String> FIXED = Set.of("totem.version", "totem.netmtu");
@@ -34,15 +39,24 @@ final class KeyChanges {
 
     /** What keys of the node begin with, and where each is changed. */
     private static final Map<String, String> WAYS = Map.of(
-            "totem.", "change it in corosync.conf, with a higher config_version",
-            "quorum.", "change it in corosync.conf, with a higher config_version",
-            "system.", "change it in corosync.conf, and restart the node",
-            "logging.", "change it in corosync.conf, or set log levels with 'log:level' in the node's shell",
-            "nodelist.", "add and remove nodes with pvecm; set votes with 'corosync-quorumtool -v VOTES -n NODEID'",
-            "uidgid.config.", "change it in corosync.conf or uidgid.d, or set uidgid.uid.ID or uidgid.gid.ID",
-            "runtime.", "the key is read-only runtime state",
-            "stats.", "the key is a counter; 'corosync-cmapctl -C all' resets it",
-            "internal_configuration.", "the key is read-only runtime state");
+            "totem.",
+            "change it in corosync.conf, with a higher config_version",
+            "quorum.",
+            "change it in corosync.conf, with a higher config_version",
+            "system.",
+            "change it in corosync.conf, and restart the node",
+            "logging.",
+            "change it in corosync.conf, or set log levels with 'log:level' in the node's shell",
+            "nodelist.",
+            "add and remove nodes with pvecm; set votes with 'corosync-quorumtool -v VOTES -n NODEID'",
+            CONFIGURED_IDS,
+            "change it in corosync.conf or uidgid.d, or set uidgid.uid.ID or uidgid.gid.ID",
+            "runtime.",
+            "the key is read-only runtime state",
+            "stats.",
+            "the key is a counter; 'corosync-cmapctl -C all' resets it",
+            "internal_configuration.",
+            "the key is read-only runtime state");
 
     private final KeyMap node;
     private final SortedMap<String, CmapValue> others = new ConcurrentSkipListMap<>();
@@ -59,7 +73,7 @@ final class KeyChanges {
     /**
      * Sets a key.
      *
-     * @return what else there is to tell, empty in most cases
+     * @return a notice or warning for the operator; empty in most cases
      */
     String set(String key, CmapValue value) throws KeyRefusedException, InterruptedException {
         if (!key.matches(NAME)) {
@@ -78,14 +92,29 @@ final class KeyChanges {
             }
             return key.equals(EXPECTED) ? expect(value) : share(key, file -> file.with(key, value.text()));
         }
-        checkOwner(key);
-        if (key.matches("uidgid[.][ug]id[.].*")
-                && !(key.matches(".*[.][0-9]+") && value.type().equals("u8"))) {
-            throw new KeyRefusedException(
-                    "CS_ERR_INVALID_PARAM", "the key must end with a numeric ID, and its type must be u8");
+        if (!key.startsWith(CONFIGURED_IDS)) {
+            checkOwner(key);
         }
         add(key, value);
-        return "";
+        return accessRemedy(key, value)
+                .map(remedy -> "warning: " + key + " grants no access; " + remedy + "\n")
+                .orElse("");
+    }
+
+    /** Returns the remedy for a {@code uidgid} key that admits no client. Release 0.1.0 accepted such keys, so they are stored. */
+    private static Optional<String> accessRemedy(String key, CmapValue value) {
+        if (key.startsWith(CONFIGURED_IDS)) {
+            return Optional.ofNullable(WAYS.get(CONFIGURED_IDS));
+        }
+        var access = ACCESS_KEY.matcher(key);
+        if (!access.matches()) {
+            return Optional.empty();
+        }
+        var id = access.group(1);
+        boolean numeric = id.matches("0|[1-9][0-9]{0,9}") && Long.parseLong(id) <= MAX_ID;
+        return numeric && value.type().equals("u8")
+                ? Optional.empty()
+                : Optional.of("use a numeric ID without leading zeros, and the type u8");
     }
 
     private synchronized void add(String key, CmapValue value) throws KeyRefusedException {

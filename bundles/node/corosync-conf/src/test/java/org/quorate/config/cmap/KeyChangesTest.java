@@ -22,14 +22,36 @@ class KeyChangesTest {
 
     @ParameterizedTest
     @CsvSource({
+        "uidgid.uid.nobody, u8, numeric ID",
+        "uidgid.uid.a.500, u8, numeric ID",
+        "uidgid.uid.0500, u8, numeric ID",
+        "uidgid.gid.4294967296, u8, numeric ID",
+        "uidgid.gid.500, u32, type u8",
+        "uidgid.config.uid.500, u8, uidgid.d"
+    })
+    void aUidgidKeyWithoutEffectIsStoredWithAWarning(String key, String type, String remedy) throws Exception {
+        var value = new CmapValue(type, "1");
+        assertThat(changes.set(key, value))
+                .startsWith("warning: " + key + " grants no access")
+                .contains(remedy);
+        assertThat(changes.others()).containsEntry(key, value);
+        changes.delete(key);
+        assertThat(changes.others()).isEmpty();
+    }
+
+    @Test
+    void anEffectiveUidgidKeyCausesNoWarning() throws Exception {
+        assertThat(changes.set("uidgid.gid.4294967294", CmapValue.u8(true))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "totem.cluster_name, str, CS_ERR_ACCESS, corosync.conf",
         "totem.netmtu, u32, CS_ERR_ACCESS, corosync.conf",
         "nodelist.node.0.quorum_votes, u32, CS_ERR_ACCESS, corosync-quorumtool -v",
         "quorum.cancel_wait_for_all, u8, CS_ERR_ACCESS, wait_for_all: 0",
         "runtime.config.totem.token, u32, CS_ERR_ACCESS, read-only",
         "totem.token, str, CS_ERR_INVALID_PARAM, must be u32",
-        "uidgid.uid.nobody, u8, CS_ERR_INVALID_PARAM, numeric ID",
-        "uidgid.gid.500, u32, CS_ERR_INVALID_PARAM, must be u8",
         "ab, str, CS_ERR_NAME_TOO_LONG, 3 to 255"
     })
     void whatCannotBeSetIsRefusedWithTheWayThatThereIs(String key, String type, String code, String way) {
