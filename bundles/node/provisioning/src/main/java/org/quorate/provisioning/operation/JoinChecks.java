@@ -45,13 +45,13 @@ final class JoinChecks {
         this.node = node;
     }
 
-    /** Reports the warnings, and fails if there are problems and the join is not forced. Different links cannot be forced. */
-    void decide(boolean forceRequested, Progress progress) throws ProvisioningException {
-        boolean force = forceRequested && !linksDiffer;
+    /** Reports the warnings, and fails if there are problems and the join is not forced. */
+    void decide(boolean force, Progress progress) throws ProvisioningException {
         (force ? Stream.concat(warnings.stream(), problems.stream()) : warnings.stream())
                 .distinct()
                 .forEach(progress::warning);
         if (!force && !problems.isEmpty()) {
+            // The member refuses different links even with --force, so the flag is not suggested for them.
             problems.add("nothing was changed" + (linksDiffer ? "" : "; with --force the join is attempted anyway"));
             throw new ProvisioningException(ProvisioningException.ENVIRONMENT, lines());
         }

@@ -46,12 +46,19 @@ class JoinMessagesTest {
     }
 
     @Test
-    void aMissingLinkNamesTheOptionAndCannotBeForced() {
+    void aMissingLinkNamesTheOption() {
         check(true, Set.of("link0"));
-        assertThatThrownBy(() -> checks.decide(true, progress)).hasMessage("""
+        assertThatThrownBy(() -> checks.decide(false, progress)).hasMessage("""
                 pvecm add: the cluster uses link 1; give this node's address on that link with --link1 ADDRESS
                 pvecm add: nothing was changed""");
         assertThat(printed).isEmpty();
+    }
+
+    @Test
+    void forceTurnsALinkMismatchIntoAWarning() throws Exception {
+        check(true, Set.of("link0"));
+        checks.decide(true, progress);
+        assertThat(printed).singleElement().asString().contains("the cluster uses link 1");
     }
 
     @Test
