@@ -33,7 +33,7 @@ public final class UpdateCommand {
     /** Returns the bundle's row as in {@code bundle:list}. */
     @Descriptor("Reloads a bundle, and discards a JAR file that was given to this command")
     @Audited
-    public String update(@Descriptor("id or symbolic name") String bundle) throws CommandFailedException {
+    public UpdatedBundle update(@Descriptor("id or symbolic name") String bundle) throws CommandFailedException {
         var found = find(bundle);
         return change(found, deployer -> deployer.reload(found));
     }
@@ -41,7 +41,7 @@ public final class UpdateCommand {
     /** Returns the bundle's row as in {@code bundle:list}. */
     @Descriptor("Replaces a bundle on this node with a JAR file")
     @Audited
-    public String update(
+    public UpdatedBundle update(
             @Descriptor("id or symbolic name") String bundle, @Descriptor("absolute path of the JAR file") String file)
             throws CommandFailedException {
         var found = find(bundle);
@@ -52,7 +52,7 @@ public final class UpdateCommand {
         return change(found, deployer -> deployer.update(Bundles.name(found), Path.of(file)));
     }
 
-    private String change(Bundle bundle, PluginManager.Operation operation) throws CommandFailedException {
+    private UpdatedBundle change(Bundle bundle, PluginManager.Operation operation) throws CommandFailedException {
         var name = Bundles.name(bundle);
         try {
             manager.change(operation);
@@ -63,7 +63,7 @@ public final class UpdateCommand {
             throw new CommandFailedException("bundle:update " + name
                     + ": interrupted; the operation continues in the background, see bundle:list");
         }
-        return matching(name).map(UpdateCommand::row).orElse(name + " is no longer installed");
+        return UpdatedBundle.of(matching(name).orElse(bundle));
     }
 
     private Bundle find(String text) throws CommandFailedException {
@@ -81,16 +81,5 @@ public final class UpdateCommand {
                 .filter(bundle ->
                         text.equals(Long.toString(bundle.getBundleId())) || text.equals(bundle.getSymbolicName()))
                 .max(Comparator.comparing(bundle -> bundle.getState() == Bundle.ACTIVE));
-    }
-
-    private static String row(Bundle bundle) {
-        var state = switch (bundle.getState()) {
-            case Bundle.ACTIVE -> "ACTIVE";
-            case Bundle.STARTING -> "STARTING";
-            case Bundle.STOPPING -> "STOPPING";
-            case Bundle.RESOLVED -> "RESOLVED";
-            default -> "INSTALLED";
-        };
-        return bundle.getBundleId() + " " + state + " " + bundle.getVersion() + " " + Bundles.name(bundle);
     }
 }

@@ -64,6 +64,20 @@ class DeployerTest {
         assertThat(node.list()).isEmpty();
     }
 
+    @Test
+    void theResultOfAnUpdateHasTheFieldsOfTheBundleList() throws Exception {
+        var node = start();
+        node.deploy("a.jar", "a", "2");
+        var bundle = node.bundles().getFirst();
+        var result = UpdatedBundle.of(bundle);
+        assertThat(result)
+                .hasToString(bundle.getBundleId() + " ACTIVE 2.0.0 a")
+                .extracting("id", "state", "version", "name")
+                .containsExactly(bundle.getBundleId(), "ACTIVE", "2.0.0", "a");
+        node.undeploy("a.jar");
+        assertThat(UpdatedBundle.of(bundle)).hasToString("a is no longer installed");
+    }
+
     @ParameterizedTest
     @CsvSource({"throw,scripted failure", "block,did not return within 3 s", "fault,scripted fault"})
     void anUnhealthyVersionIsRolledBack(String script, String detail) throws Exception {
