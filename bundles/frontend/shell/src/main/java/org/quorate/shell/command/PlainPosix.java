@@ -1,16 +1,33 @@
 package org.quorate.shell.command;
 
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.Set;
 import org.apache.felix.gogo.jline.Posix;
+import org.apache.felix.gogo.runtime.CommandProcessorImpl;
 import org.apache.felix.service.command.CommandProcessor;
 import org.apache.felix.service.command.CommandSession;
+import org.quorate.shell.names.ShortNameSession;
 
 /** Gogo's commands of that kind, without colours where there is no prompt: scripts read what they print. */
 final class PlainPosix extends Posix {
     private static final Set<String> COLOURED = Set.of("grep", "ls");
 
     PlainPosix(CommandProcessor processor) {
-        super(processor);
+        super(new Sessions((CommandProcessorImpl) processor));
+    }
+
+    /** {@code watch} runs its command in a new session, which must resolve short names like the first. */
+    private record Sessions(CommandProcessorImpl processor) implements CommandProcessor {
+        @Override
+        public CommandSession createSession(InputStream in, OutputStream out, OutputStream err) {
+            return new ShortNameSession(processor, in, out, err);
+        }
+
+        @Override
+        public CommandSession createSession(CommandSession parent) {
+            return processor.createSession(parent);
+        }
     }
 
     @Override

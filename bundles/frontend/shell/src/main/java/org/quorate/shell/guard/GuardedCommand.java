@@ -57,6 +57,11 @@ public final class GuardedCommand extends CommandProxy {
         return scope + ":" + function;
     }
 
+    /** Returns whether the command belongs to a bundle of the distribution. */
+    public boolean isBuiltIn() {
+        return service.origin().builtIn();
+    }
+
     /** Returns the methods that Gogo chooses from, fewest parameters first; empty if the component is not available. */
     public List<Method> overloads() {
         var name = function.toLowerCase(Locale.ROOT);

@@ -6,20 +6,17 @@ import java.nio.channels.Channel;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.apache.felix.gogo.runtime.CommandProcessorImpl;
-import org.apache.felix.gogo.runtime.CommandSessionImpl;
 import org.apache.felix.service.command.Converter;
 import org.jspecify.annotations.Nullable;
 import org.quorate.containment.PluginCalls;
 import org.quorate.shell.guard.PluginCode;
 import org.quorate.shell.guard.PluginConverters;
+import org.quorate.shell.names.ShortNameSession;
 import org.quorate.shell.wire.Hello;
 import org.quorate.spi.command.SessionVariables;
 
 /** A Gogo session whose streams survive an interrupted command, and which guards the plugin code that formats and converts values. */
-final class NodeSession extends CommandSessionImpl {
-    /** The search order for a command without a scope: the node's commands come before those of the shell language. */
-    private static final String SCOPES = "shell:pvecm:tree:gogo:bundle:felix:fence:ha:*";
-
+final class NodeSession extends ShortNameSession {
     /** Formatting a plugin's object can include the timeouts of converters and renderers. */
     private static final Duration FORMAT_TIMEOUT = PluginCode.TIMEOUT.multipliedBy(3);
 
@@ -27,7 +24,6 @@ final class NodeSession extends CommandSessionImpl {
     record Factory(CommandProcessorImpl processor, PluginConverters converters) {
         NodeSession open(Hello hello, InputStream in, OutputStream out, OutputStream err) {
             var session = new NodeSession(this, in, out, err);
-            session.put("SCOPE", SCOPES);
             session.put(SessionVariables.USER, hello.user().isEmpty() ? Hello.systemUser() : hello.user());
             return session;
         }

@@ -218,12 +218,12 @@ class SessionFaultsTest {
     @Test
     void aPasswordIsNotEchoed() throws Exception {
         try (var client = prompt()) {
-            client.type("passwd root@pam\n");
+            client.type("test:passwd root@pam\n");
             client.until("New password: ");
             client.type("hunter'2x\u007f\r");
             assertThat(client.until("length 8")).doesNotContain("hunter");
 
-            client.type("passwd root@pam\n");
+            client.type("test:passwd root@pam\n");
             client.until("New password: ");
             client.type("@@@@" + CTRL_C);
             assertThat(client.until(PROMPT) + client.greet()).doesNotContain("@@", "not found");
