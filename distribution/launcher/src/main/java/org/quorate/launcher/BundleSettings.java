@@ -15,6 +15,7 @@ import org.quorate.input.LimitedInput;
 import org.quorate.launcher.settings.SettingsCatalog;
 import org.quorate.launcher.settings.SettingsCheck;
 import org.quorate.launcher.settings.SettingsProblem;
+import org.quorate.node.mode.BundleDirectory;
 
 /**
  * The checked contents of {@code etc/quorate.json}, which override the bundles' defaults.
@@ -37,8 +38,8 @@ record BundleSettings(HomeDirectories home, Optional<String> json, List<Settings
         }
         var text = text(home.settings());
         var catalog = new SettingsCatalog();
-        for (var directory : List.of("system", "remote", NodeFramework.METRICS)) {
-            catalog.addBundles(distribution.resolve(directory), "org.quorate.");
+        for (var directory : BundleDirectory.allIn(distribution)) {
+            catalog.addBundles(directory, "org.quorate.");
         }
         if (!safeMode) {
             catalog.addBundles(home.deploy(), "");

@@ -12,9 +12,6 @@ public record DropIn(boolean ipc, boolean passive) {
     /** No sockets, and the node manages everything itself. */
     public static final DropIn NONE = new DropIn(false, false);
 
-    /** The directory of the distribution with the bundles that only {@code --ipc} loads. */
-    static final String DIRECTORY = "ipc";
-
     /** The system property from which bundles learn of {@code --passive}. */
     static final String PASSIVE_PROPERTY = "quorate.passive";
 

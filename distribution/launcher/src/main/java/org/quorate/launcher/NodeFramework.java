@@ -21,6 +21,7 @@ import org.osgi.framework.FrameworkEvent;
 import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.startlevel.BundleStartLevel;
 import org.osgi.framework.wiring.FrameworkWiring;
+import org.quorate.node.mode.BundleDirectory;
 import org.quorate.threads.Supervised;
 
 /** The framework with the bundles of the distribution. */
@@ -43,9 +44,6 @@ final class NodeFramework {
 
     /** System property that is true while bundles are being started. The framework itself is already active then. */
     private static final String STARTING = "quorate.starting";
-
-    /** The directory of the distribution with the bundles that only {@code --metrics} loads. */
-    static final String METRICS = "metrics";
 
     private static final long POLL_MILLIS = 500;
 
@@ -76,7 +74,7 @@ final class NodeFramework {
             felix.init();
             NodeLog.stoppingWhen(() -> (felix.getState() & (Bundle.STARTING | Bundle.ACTIVE)) == 0);
             felix.getBundleContext().addServiceListener(logging, LogConfiguration.FILTER);
-            var bundles = install(distribution.resolve("system"));
+            var bundles = install(BundleDirectory.SYSTEM.in(distribution));
             felix.start();
             var plugins = new PluginBoot(felix.getBundleContext());
             bundles.stream()
@@ -88,13 +86,13 @@ final class NodeFramework {
                 if (!options.hasOwnRing()) {
                     LOG.info("ipc: only pve2 is served, because corosync's sockets need a node that runs its own ring");
                 }
-                start(byLevel(install(distribution.resolve(DropIn.DIRECTORY))), plugins);
+                start(byLevel(install(BundleDirectory.IPC.in(distribution))), plugins);
             }
             if (options.metrics().isPresent() && !NodeProgram.isShuttingDown()) {
-                start(byLevel(install(distribution.resolve(METRICS))), plugins);
+                start(byLevel(install(BundleDirectory.METRICS.in(distribution))), plugins);
             }
             if (options.isReachedFromElsewhere() && !NodeProgram.isShuttingDown()) {
-                start(byLevel(install(distribution.resolve("remote"))), plugins);
+                start(byLevel(install(BundleDirectory.REMOTE.in(distribution))), plugins);
             }
             plugins.started();
         } catch (BundleException | IllegalStateException | InvalidSyntaxException e) {

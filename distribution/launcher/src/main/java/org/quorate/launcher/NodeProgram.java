@@ -11,6 +11,7 @@ import java.util.OptionalInt;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.quorate.config.ClusterMembers;
+import org.quorate.node.mode.BundleDirectory;
 
 /** Runs one node in the foreground until it is stopped. */
 public final class NodeProgram {
@@ -53,7 +54,7 @@ public final class NodeProgram {
     }
 
     private static int runUntilStopped(Path distribution, NodeRequest request) throws StartException {
-        var metrics = distribution.resolve(NodeFramework.METRICS);
+        var metrics = BundleDirectory.METRICS.in(distribution);
         if (request.metrics().isPresent() && !Files.isDirectory(metrics)) {
             throw StartException.environment("--metrics needs the bundles in " + metrics
                     + ", which does not exist; reinstall the distribution, or start without --metrics");

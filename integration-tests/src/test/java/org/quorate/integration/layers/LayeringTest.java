@@ -327,6 +327,7 @@ class LayeringTest {
                 "health",
                 "health.report",
                 "input",
+                "node.mode",
                 "config",
                 "provisioning..",
                 "pve.formats",

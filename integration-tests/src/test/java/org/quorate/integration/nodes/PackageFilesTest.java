@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.node.mode.BundleDirectory;
 
 /** Checks the tar archive, the SBOM and the contents of the Debian packages, without installing anything. */
 @Tag("system")
@@ -79,8 +80,8 @@ class PackageFilesTest {
     void theSbomListsEveryBundle() throws Exception {
         var sbom = Files.readString(program().resolve("share/quorate.cdx.json"));
         var missing = new ArrayList<String>();
-        for (var bundles : List.of("system", "remote")) {
-            try (var jars = Files.newDirectoryStream(program().resolve(bundles))) {
+        for (var bundles : BundleDirectory.allIn(program())) {
+            try (var jars = Files.newDirectoryStream(bundles)) {
                 for (var jar : jars) {
                     var name = jar.getFileName().toString();
                     var purl = "/" + name.replaceFirst("-(\\d+(\\.\\w+)*(-SNAPSHOT)?)(-.*)?\\.jar$", "@$1");

@@ -21,6 +21,7 @@ import org.quorate.launcher.FileTrees;
 import org.quorate.launcher.HomeReplacement;
 import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
+import org.quorate.node.mode.BundleDirectory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -143,8 +144,7 @@ public final class ReportCommand implements Callable<Integer> {
         var directories = new ArrayList<>(List.of(home.resolve("deploy")));
         var distribution = System.getProperty("quorate.distribution");
         if (distribution != null) {
-            directories.addAll(List.of(
-                    Path.of(distribution, "system"), Path.of(distribution, "remote"), Path.of(distribution, "ipc")));
+            directories.addAll(BundleDirectory.allIn(Path.of(distribution)));
         }
         for (var directory : directories) {
             FileTrees.children(directory).stream()

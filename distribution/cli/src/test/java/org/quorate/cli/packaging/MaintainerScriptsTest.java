@@ -39,9 +39,13 @@ class MaintainerScriptsTest {
     }
 
     private String run(String script, String action) throws Exception {
-        var text = Files.readString(Path.of("../packaging").resolve(script.replace("/", "/DEBIAN/")))
+        return run(Path.of(script.replace("/", "/DEBIAN/")), action);
+    }
+
+    private String run(Path script, String action) throws Exception {
+        var text = Files.readString(Path.of("../packaging").resolve(script))
                 .replaceAll("(?<![\\w/])/(?=(etc|var|usr|run)/)", Matcher.quoteReplacement(root + "/"));
-        var builder = new ProcessBuilder("sh", "-c", text, script, action).redirectErrorStream(true);
+        var builder = new ProcessBuilder("sh", "-c", text, script.toString(), action).redirectErrorStream(true);
         builder.environment().put("PATH", root.resolve("bin") + ":/usr/bin:/bin");
         var process = builder.start();
         var output = new String(process.getInputStream().readAllBytes(), UTF_8);
@@ -53,6 +57,26 @@ class MaintainerScriptsTest {
         run("quorate/prerm", "remove");
         run("quorate/postrm", "remove");
         run("quorate/postrm", "purge");
+    }
+
+    @Test
+    void aReleaseHasEveryPackagedDirectory() throws Exception {
+        var program = root.resolve("usr/lib/quorate");
+        var files = List.of("system/a.jar", "future/b.jar", "runtime/bin/java");
+        for (var file : files) {
+            write(program.resolve(file), file);
+        }
+        var script = Path.of("quorate/usr/lib/quorate/libexec/releases");
+        run(script, "activate");
+        run(script, "activate");
+        var release = program.resolve("current");
+        for (var file : files) {
+            assertThat(Files.isSameFile(release.resolve(file), program.resolve(file)))
+                    .as(file)
+                    .isTrue();
+        }
+        assertThat(release.resolve("releases")).doesNotExist();
+        assertThat(release.resolve("current")).doesNotExist();
     }
 
     @Test

@@ -10,6 +10,7 @@ import static org.quorate.cli.transfer.TestFiles.write;
 
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,21 @@ class ReportCommandTest {
         var archive = home.resolve("report.tar.gz");
         quorate("report", "--home", home, archive);
         return unpack(archive);
+    }
+
+    @Test
+    void theBundlesOfEveryDirectoryAreListed(@TempDir Path distribution) throws Exception {
+        write(home.resolve("etc/corosync.conf"), configuration("one", 1));
+        var jars = List.of("system/a.jar", "remote/b.jar", "metrics/c.jar", "ipc/d.jar");
+        for (var jar : jars) {
+            write(distribution.resolve(jar), "");
+        }
+        System.setProperty("quorate.distribution", distribution.toString());
+        try {
+            assertThat(report().toString()).contains(jars);
+        } finally {
+            System.clearProperty("quorate.distribution");
+        }
     }
 
     @Test

@@ -1,6 +1,6 @@
 /** Options of the node that several bundles depend on. */
 @Export(attribute = "x-internal:=true")
-@Version("1.0.0")
+@Version("1.1.0")
 @NullMarked
 package org.quorate.node.mode;
 

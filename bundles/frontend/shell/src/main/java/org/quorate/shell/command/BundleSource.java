@@ -5,10 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.jar.JarFile;
-import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
+import org.quorate.node.mode.BundleDirectory;
 
 /** Finds out where a bundle comes from. */
 public final class BundleSource {
@@ -21,10 +21,9 @@ public final class BundleSource {
             return String.valueOf(bundle.getSymbolicName()).matches("org\\.(quorate|apache\\.felix)\\..*");
         }
         return bundle.getBundleId() == 0
-                || Stream.of("system", "remote", "metrics", "ipc")
-                        .anyMatch(directory -> bundle.getLocation()
-                                .contains(
-                                        Path.of(distribution, directory).toUri().getRawPath()));
+                || BundleDirectory.allIn(Path.of(distribution)).stream()
+                        .anyMatch(directory ->
+                                bundle.getLocation().contains(directory.toUri().getRawPath()));
     }
 
     /** Returns the file in the directory that contains a bundle of this symbolic name. */

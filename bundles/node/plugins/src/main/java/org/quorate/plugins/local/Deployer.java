@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
+import org.quorate.node.mode.BundleDirectory;
 import org.quorate.plugin.PluginException;
 import org.quorate.plugins.local.LocalPlugins.Installed;
 import org.quorate.plugins.local.jar.PluginJar;
@@ -42,7 +43,7 @@ final class Deployer {
     Deployer(BundleContext context, Path home, boolean safeMode) throws IOException {
         var settings = LocalSettings.read(home);
         var remote = Optional.ofNullable(context.getProperty("quorate.distribution"))
-                .map(path -> Path.of(path, "remote"))
+                .map(path -> BundleDirectory.REMOTE.in(Path.of(path)))
                 .filter(Files::isDirectory);
         this.safeMode = safeMode;
         this.bundles = new Bundles(context);

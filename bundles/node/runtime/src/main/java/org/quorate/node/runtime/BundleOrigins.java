@@ -5,7 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -15,6 +14,7 @@ import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.SynchronousBundleListener;
 import org.quorate.containment.PluginFaults;
 import org.quorate.containment.PluginOrigin;
+import org.quorate.node.mode.BundleDirectory;
 
 /** Maps classes to their bundles, and discards a bundle's faults when it starts again. */
 final class BundleOrigins implements SynchronousBundleListener {
@@ -30,9 +30,9 @@ final class BundleOrigins implements SynchronousBundleListener {
     /** The file of one of Quorate's bundles is named {@code SYMBOLIC_NAME-VERSION.jar}. */
     private static Set<String> shipped(Path distribution) {
         var names = new HashSet<String>();
-        for (var directory : List.of("system", "remote", "metrics", "ipc")) {
-            if (Files.isDirectory(distribution.resolve(directory))) {
-                try (var jars = Files.newDirectoryStream(distribution.resolve(directory), OWN + "*-*.jar")) {
+        for (var directory : BundleDirectory.allIn(distribution)) {
+            if (Files.isDirectory(directory)) {
+                try (var jars = Files.newDirectoryStream(directory, OWN + "*-*.jar")) {
                     jars.forEach(jar -> names.add(jar.getFileName().toString().split("-", 2)[0]));
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
