@@ -6,11 +6,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.quorate.integration.corosync.Command;
 import org.quorate.integration.corosync.Command.Answer;
@@ -18,7 +19,7 @@ import org.quorate.integration.nodes.Await;
 import org.quorate.integration.nodes.Requires;
 
 /** Debian machines n1, n2 and so on, with systemd as pid 1. The script {@code src/test/containers/containers} describes them. */
-final class Containers implements AutoCloseable {
+public final class Containers implements AutoCloseable {
     private static final String SCRIPT =
             Path.of("src/test/containers/containers").toAbsolutePath().toString();
     private static final long COMMAND_SECONDS = 240;
@@ -27,12 +28,11 @@ final class Containers implements AutoCloseable {
     private final Process server;
 
     /** Boots the machines. They are removed at the latest when this JVM exits. */
-    Containers(Path directory, int count) throws IOException {
+    public Containers(Path directory, int count, Debian release) throws IOException {
         Requires.mount();
-        Requires.programs("systemd-nspawn", "mmdebstrap", "dpkg-deb", "ip", "nsenter", "unshare", "ssh-keygen");
+        Requires.programs("systemd-nspawn", "dpkg-deb", "ip", "nsenter", "unshare", "ssh-keygen");
         this.directory = directory;
-        var root = root().toString();
-        Command.of(SCRIPT, "root", root).output();
+        var root = release.root().toString();
         server = new ProcessBuilder(SCRIPT, "serve", directory.toString(), root, Integer.toString(count))
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("server.log").toFile())
@@ -45,76 +45,78 @@ final class Containers implements AutoCloseable {
         }
     }
 
-    private static Path root() {
-        var cache = Objects.requireNonNullElse(
-                System.getenv("XDG_CACHE_HOME"), System.getProperty("user.home") + "/.cache");
-        return Path.of(System.getProperty("quorate.rootfs", cache + "/quorate/container-root-2"));
-    }
-
     /** Returns the directory that every machine sees as {@code /share}. */
-    Path share() {
+    public Path share() {
         return directory.resolve("share");
     }
 
     /** Runs a Bash script as root. It stops at the first command that fails. */
-    Answer attempt(int machine, String script) {
+    public Answer attempt(int machine, String script) {
         return start(machine, script).finish();
     }
 
     /** Runs a script that must succeed, and returns its output and errors. */
-    String type(int machine, String script) {
+    public String type(int machine, String script) {
         return start(machine, script).output();
     }
 
     /** Runs a script on several machines at once. */
-    List<String> typeOnEach(List<Integer> machines, String script) {
+    public List<String> typeOnEach(List<Integer> machines, String script) {
         var jobs = machines.stream().map(machine -> start(machine, script)).toList();
         return jobs.stream().map(Job::output).toList();
     }
 
     /** Repeats a script until its output contains the pattern. */
-    void await(int machine, String script, String pattern) {
-        Await.match(pattern, () -> start(machine, script).awaitExit().output());
+    public void await(int machine, String script, String pattern) {
+        var wanted = Pattern.compile(pattern, Pattern.DOTALL);
+        Await.within(Duration.ofSeconds(COMMAND_SECONDS), "n" + machine + "# " + script + " prints " + pattern, () -> {
+            var output = start(machine, script).awaitExit().output();
+            if (!wanted.matcher(output).find()) {
+                throw new IllegalStateException(output); // Await reports the last exception.
+            }
+            return true;
+        });
     }
 
-    private void awaitBoot(int machine) {
+    /** Waits until systemd has started all units. */
+    public void awaitBoot(int machine) {
         await(machine, "systemctl is-system-running", "^(running|degraded)");
     }
 
-    void reboot(int machine) {
+    public void reboot(int machine) {
         attempt(machine, "touch /run/before-reboot; systemctl reboot");
         await(machine, "test ! -e /run/before-reboot; echo rebooted", "^rebooted");
         awaitBoot(machine);
     }
 
-    void powerOff(int machine) {
+    public void powerOff(int machine) {
         attempt(machine, "systemctl poweroff");
         awaitOff(machine);
     }
 
     /** Ends all processes of a running machine at once. */
-    void cutPower(int machine) {
+    public void cutPower(int machine) {
         Command.of(SCRIPT, "cut-power", directory.toString(), Integer.toString(machine))
                 .output();
         awaitOff(machine);
     }
 
     /** Starts a machine that is off, without waiting for its boot. */
-    void powerOn(int machine) {
-        try {
-            server.getOutputStream().write((machine + "\n").getBytes(UTF_8));
-            server.getOutputStream().flush();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    public void powerOn(int machine) {
+        Command.of(SCRIPT, "power-on", directory.toString(), Integer.toString(machine))
+                .output();
+    }
+
+    public boolean isOn(int machine) {
+        return Files.exists(directory.resolve(machine + ".pid"));
     }
 
     private void awaitOff(int machine) {
-        Await.until("n" + machine + " is off", () -> Files.notExists(directory.resolve(machine + ".pid")));
+        Await.until("n" + machine + " is off", () -> !isOn(machine));
     }
 
     /** Starts a script in the background. */
-    Job start(int machine, String script) {
+    public Job start(int machine, String script) {
         try {
             var log = Files.createTempFile(directory, "n" + machine + "-", ".out");
             var process = new ProcessBuilder(
@@ -129,9 +131,9 @@ final class Containers implements AutoCloseable {
     }
 
     /** A running script. */
-    record Job(String description, Process process, Path log) {
+    public record Job(String description, Process process, Path log) {
         /** Waits for a prompt, and types one line. */
-        Job answer(String prompt, String line) throws IOException {
+        public Job answer(String prompt, String line) throws IOException {
             Await.match(prompt, this::text);
             process.getOutputStream().write((line + "\n").getBytes(UTF_8));
             process.getOutputStream().flush();
@@ -139,14 +141,15 @@ final class Containers implements AutoCloseable {
         }
 
         /** Waits for the end, and adds the script to the transcript. */
-        Answer finish() {
+        public Answer finish() {
             var answer = awaitExit();
             System.out.println(
                     "[" + LocalTime.now(ZoneOffset.UTC).withNano(0) + "] " + description + "\n" + answer.output());
             return answer;
         }
 
-        private Answer awaitExit() {
+        /** Waits for the end, without a transcript. */
+        public Answer awaitExit() {
             try {
                 if (!process.waitFor(COMMAND_SECONDS, TimeUnit.SECONDS)) {
                     throw new AssertionError(description + "\ndid not exit:\n" + text());
@@ -158,7 +161,7 @@ final class Containers implements AutoCloseable {
             }
         }
 
-        String output() {
+        public String output() {
             var answer = finish();
             if (answer.exitCode() != 0) {
                 throw new AssertionError(description + "\nexited with " + answer.exitCode() + ":\n" + answer.output());

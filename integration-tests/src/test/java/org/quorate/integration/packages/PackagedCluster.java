@@ -7,7 +7,10 @@ import java.util.List;
 /** Containers on which an operator installs the packages and runs a cluster. */
 final class PackagedCluster implements AutoCloseable {
     static final List<Integer> ALL = List.of(1, 2, 3);
+
+    /** The content of {@code src/test/containers/machine/password}. */
     static final String PASSWORD = "password of the test";
+
     static final String APT = "DEBIAN_FRONTEND=noninteractive apt-get -y -q --no-install-recommends ";
 
     private final List<Integer> numbers;
@@ -20,7 +23,7 @@ final class PackagedCluster implements AutoCloseable {
     PackagedCluster(Path directory, int count) throws IOException {
         numbers = ALL.subList(0, count);
         Packages.copyTo(directory.resolve("share/first"));
-        machines = new Containers(directory, count);
+        machines = new Containers(directory, count, Debian.selected());
     }
 
     Containers machines() {
@@ -30,12 +33,9 @@ final class PackagedCluster implements AutoCloseable {
     /** Installs both packages, and adds the names {@code nN-corosync} for the addresses of the second network. */
     void install() {
         machines.typeOnEach(numbers, """
-                echo 'root:%s' | chpasswd
                 for n in 1 2 3; do echo "10.10.10.$n n$n-corosync.example.org n$n-corosync"; done >>/etc/hosts
-                mkdir -p /etc/systemd/system/quorate.service.d
-                printf '[Service]\\nEnvironment=QUORATE_JAVA_OPTS=-XX:TieredStopAtLevel=1\\n' >/etc/systemd/system/quorate.service.d/test.conf
-                %s install /share/first/*.deb
-                """.formatted(PASSWORD, APT));
+                /opt/site/install-packages /share/first
+                """);
     }
 
     /** Runs {@code pvecm add} without a terminal, and answers its questions. */

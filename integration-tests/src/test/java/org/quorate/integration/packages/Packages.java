@@ -8,7 +8,7 @@ import java.util.List;
 import org.quorate.integration.corosync.Command;
 
 /** Supplies the packages from {@code distribution/target}, or from the directory in the property {@code quorate.debs}. */
-final class Packages {
+public final class Packages {
     /** Appended to the version of the packages, which makes it higher. */
     static final String UPGRADE = "+upgrade1";
 
@@ -16,7 +16,7 @@ final class Packages {
 
     private Packages() {}
 
-    static void copyTo(Path directory) throws IOException {
+    public static void copyTo(Path directory) throws IOException {
         Files.createDirectories(directory);
         for (var name : NAMES) {
             Files.copy(newest(name), directory.resolve(name + ".deb"));
