@@ -1,0 +1,93 @@
+package org.quorate.integration.site;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.quorate.integration.nodes.Requires;
+import org.quorate.integration.packages.Containers;
+import org.quorate.integration.packages.Debian;
+import org.quorate.integration.packages.Packages;
+
+/** A cluster of three Debian machines with the packages, three networks, and local and shared storage. Start one per test class. */
+public final class Site implements AutoCloseable {
+    private static final int SIZE = 3;
+
+    private final Containers machines;
+    private final List<Node> nodes;
+
+    private Site(Path directory, Containers machines) {
+        this.machines = machines;
+        nodes = IntStream.rangeClosed(1, SIZE)
+                .mapToObj(id -> new Node(id, machines, new Faults(directory, id)))
+                .toList();
+    }
+
+    /** Starts a site with the {@linkplain Debian#selected selected release} in an empty directory, and waits until it is healthy. */
+    public static Site start(Path directory) throws IOException {
+        return start(directory, Debian.selected());
+    }
+
+    public static Site start(Path directory, Debian release) throws IOException {
+        Requires.programs("gcc", "nft", "tc");
+        Packages.copyTo(directory.resolve("share/first"));
+        var site = new Site(directory, new Containers(directory, SIZE, release));
+        try {
+            Scripts.command("site", "setup", directory).output();
+            site.awaitHealthy();
+            return site;
+        } catch (AssertionError | RuntimeException e) {
+            try (site) {
+                site.printJournals();
+            }
+            throw e;
+        }
+    }
+
+    /** Returns node 1, 2 or 3. */
+    public Node node(int id) {
+        return nodes.get(id - 1);
+    }
+
+    public List<Node> nodes() {
+        return nodes;
+    }
+
+    /** Returns the directory that every node sees as {@code /share}. Its subdirectory {@code storage} is the storage {@code shared}. */
+    public Path share() {
+        return machines.share();
+    }
+
+    /** Begins the description of a VM with an ID from 100 to 254. */
+    public GuestBuilder guest(int id) {
+        return new GuestBuilder(this, id);
+    }
+
+    /** Waits until every node has all votes, reaches its peers on both links, and can write. */
+    public void awaitHealthy() {
+        for (var node : nodes) {
+            node.awaitVotes(SIZE);
+            node.await("corosync-cfgtool -s | grep -cw connected", "^" + 2 * (SIZE - 1) + "\n");
+            node.await("hostname >/etc/pve/local/probe; rm /etc/pve/local/probe; echo written", "^written");
+        }
+    }
+
+    /** Removes all faults, boots the nodes that are off, and waits until the site is healthy. Guests and files remain. */
+    public void recover() {
+        nodes.forEach(node -> node.faults().heal());
+        var off = nodes.stream().filter(node -> !node.isOn()).toList();
+        off.forEach(Node::powerOn);
+        off.forEach(node -> machines.awaitBoot(node.id()));
+        awaitHealthy();
+    }
+
+    /** Prints the end of each node's journal, for the report of a failed test. */
+    public void printJournals() {
+        nodes.forEach(node -> node.attempt("journalctl --no-pager -n 150 -u 'quorate*'"));
+    }
+
+    @Override
+    public void close() throws IOException {
+        machines.close();
+    }
+}

@@ -1,0 +1,182 @@
+package org.quorate.integration.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.integration.site.Network.LINK0;
+import static org.quorate.integration.site.Network.LINK1;
+import static org.quorate.integration.site.Network.MANAGEMENT;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.integration.packages.Debian;
+
+/** Shows each part of the reference site, and that its faults take effect. */
+@Tag("system")
+class SiteTest {
+    /** The exit code of {@code timeout}. */
+    private static final int TIMED_OUT = 124;
+
+    /** Counts the node's threads in {@code clock_nanosleep}, where a delayed fsync waits. The JVM's idle threads use other calls. */
+    private static final String SLEEPING_THREADS =
+            "grep -ls '^230 ' /proc/$(systemctl show -P MainPID quorate)/task/*/syscall | wc -l";
+
+    @AutoClose
+    @SuppressWarnings("NullAway.Init")
+    private static Site site;
+
+    private final Node n1 = site.node(1);
+    private final Node n2 = site.node(2);
+    private final Node n3 = site.node(3);
+
+    @RegisterExtension
+    final AfterTestExecutionCallback journals =
+            context -> context.getExecutionException().ifPresent(_ -> site.printJournals());
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        site = Site.start(directory);
+    }
+
+    @AfterEach
+    void recover() {
+        site.recover();
+    }
+
+    @Test
+    void packagedNodesReturnAfterAShutdownAndAPowerCut() {
+        var release = Debian.selected();
+        assertThat(
+                        n3.run(
+                                "cat /etc/os-release /proc/1/comm; qemu-system-x86_64 --version; dpkg --status quorate | grep Status"))
+                .contains("VERSION_CODENAME=" + release.suite(), "\nsystemd\n", "install ok installed")
+                .contains("QEMU emulator version " + (release == Debian.TRIXIE ? "10." : "7.2"));
+
+        n3.powerOff();
+        n1.awaitVotes(2);
+        n1.await("echo missed >/etc/pve/while-off; echo written", "^written");
+        n3.boot();
+        n3.await("cat /etc/pve/while-off", "^missed");
+
+        n3.cutPower();
+        assertThat(n3.attempt("true").output()).contains("not running");
+        n1.awaitVotes(2);
+        n3.boot();
+        n1.awaitVotes(3);
+    }
+
+    @Test
+    void theThreeNetworksFailSeparately() {
+        assertThat(n2.run("hostname -i")).isEqualTo(n2.address(MANAGEMENT) + "\n");
+        assertThat(n1.run("cat /etc/pve/corosync.conf"))
+                .contains("ring0_addr: " + n2.address(LINK0), "ring1_addr: " + n2.address(LINK1))
+                .doesNotContain(n2.address(MANAGEMENT));
+
+        n2.faults().cut(MANAGEMENT, LINK0);
+        assertThat(reaches(n2, MANAGEMENT, 100)).isFalse();
+        n1.await("corosync-cfgtool -s", "LINK ID 0.*2:\\s+disconnected.*LINK ID 1.*2:\\s+connected");
+        n2.await("echo sent >/etc/pve/over-link1; echo written", "^written");
+        n1.await("cat /etc/pve/over-link1", "^sent");
+
+        n2.faults().restore(MANAGEMENT);
+        n2.faults().cut(LINK1);
+        n1.awaitVotes(2);
+        n2.await("pvecm status", "Quorate: +No");
+        assertThat(reaches(n2, MANAGEMENT, 100)).isTrue();
+    }
+
+    @Test
+    void aSickNodeHasEachSymptomUntilItIsHealed() {
+        var faults = n3.faults();
+        faults.dropAbove(300, MANAGEMENT);
+        assertThat(reaches(n3, MANAGEMENT, 300)).isTrue();
+        assertThat(reaches(n3, MANAGEMENT, 301)).isFalse();
+        faults.heal();
+        assertThat(reaches(n3, MANAGEMENT, 301)).isTrue();
+
+        faults.dropShare(30, MANAGEMENT);
+        // A reply needs two packets, so 98 are expected, with a standard deviation of 7.
+        assertThat(repliesToBurst(200, 100)).isBetween(50, 150);
+        faults.heal();
+
+        faults.limitBandwidth(100, MANAGEMENT);
+        // The burst overflows the queue of the slow port.
+        assertThat(repliesToBurst(50, 1400)).isBetween(1, 49);
+        faults.heal();
+        assertThat(repliesToBurst(50, 1400)).isEqualTo(50);
+
+        var sync = "touch /root/file; timeout 1 sync /root/file";
+        faults.slowFsync(Duration.ofSeconds(2));
+        assertThat(n3.attempt(sync).exitCode()).isEqualTo(TIMED_OUT);
+        n3.run("sync /root/file");
+
+        faults.heal();
+        n3.await(SLEEPING_THREADS, "^0\n");
+        faults.freezeFsync();
+        var blocked = n3.start("sync --data /root/file");
+        n1.start("echo written >/etc/pve/while-frozen");
+        n3.await(SLEEPING_THREADS, "^[1-9]");
+        assertThat(n3.attempt(sync).exitCode()).isEqualTo(TIMED_OUT);
+        assertThat(blocked.process().isAlive()).isTrue();
+        faults.heal();
+        blocked.output();
+        n3.await("cat /etc/pve/while-frozen", "^written");
+
+        faults.limitCpu(50);
+        for (int frozen : List.of(1, 0, 1)) {
+            n3.await("cat $(findmnt -no TARGET -t cgroup2)/cgroup.events", "frozen " + frozen);
+        }
+        faults.limitCpu(0);
+        n1.awaitVotes(2);
+        faults.heal();
+        n1.awaitVotes(3);
+    }
+
+    @Test
+    void aGuestWritesThroughAMigrationAndDetectsACorruptBlock() {
+        var guest = site.guest(100).storage("shared").startOn(n1);
+        assertThat(n1.run("qm config 100"))
+                .contains("cpu: x86-64-v2-AES", "scsihw: virtio-scsi-single", "firewall=1", "media=cdrom")
+                .containsPattern("scsi0: .*iothread=1.*\nscsi1: .*iothread=1");
+
+        n1.run("qm migrate 100 n2 --online");
+        var migrated = guest.awaitProgress();
+        assertThat(migrated.found()).as("writes before this boot").isZero();
+        assertThat(migrated.messages()).isEmpty();
+
+        // The same disks boot with UEFI, and must hold every acknowledged write.
+        n2.run("qm stop 100; qm set 100 --bios ovmf --efidisk0 shared:1,efitype=4m; qm start 100");
+        var restarted = guest.awaitProgress();
+        assertThat(guest.run("ls /sys/firmware")).contains("efi");
+        assertThat(restarted.found()).isGreaterThanOrEqualTo(migrated.writes());
+        assertThat(restarted.messages()).isEmpty();
+
+        n2.run(
+                "printf corrupt | dd of=$(pvesm path shared:100/vm-100-disk-1.raw) bs=1 conv=notrunc,fsync seek=$(((48 << 20) + 7 * 4096 + 99))");
+        var corrupted = guest.awaitProgress();
+        assertThat(corrupted.errors()).isOne();
+        assertThat(corrupted.messages()).singleElement().asString().contains("block 7 ", "is corrupt");
+        n2.run("qm shutdown 100; qm destroy 100");
+    }
+
+    /** Returns whether n1 gets a reply to an IP packet of this size. */
+    private boolean reaches(Node node, Network network, int bytes) {
+        return n1.attempt("ping -q -c 1 -w 3 -s %d %s".formatted(bytes - 28, node.address(network)))
+                        .exitCode()
+                == 0;
+    }
+
+    /** Sends pings from n1 to n3 without waiting for replies. */
+    private int repliesToBurst(int count, int bytes) {
+        var ping = "ping -q -W 3 -c %1$d -l %1$d -s %2$d %3$s".formatted(count, bytes, n3.address(MANAGEMENT));
+        return Integer.parseInt(n1.run(ping + " | grep -oP '\\d+(?= received)'").strip());
+    }
+}
