@@ -30,6 +30,7 @@ import org.quorate.containment.PluginOrigin;
 import org.quorate.shell.command.BundleSource;
 import org.quorate.shell.guard.CommandService;
 import org.quorate.shell.guard.GuardedCommand;
+import org.quorate.shell.guard.GuardedCommands;
 
 /**
  * Puts a {@link GuardedCommand} and an {@link AuditingProxy} in front of the commands of every bundle. For Gogo the proxy is a command of the same name with a higher
@@ -104,7 +105,7 @@ public final class CommandAudit {
         for (var function : functions(service)) {
             var name = String.valueOf(function);
             var audited = new AuditingProxy(scope, name, new CommandProxy(context, service, name), this::record);
-            var proxy = new GuardedCommand(scope, name, audited, target);
+            var proxy = GuardedCommands.of(scope, name, audited, target);
             processor.addCommand(scope, proxy, name, (int) Math.min(ranking + 1L, Integer.MAX_VALUE));
             added.add(proxy);
         }

@@ -26,7 +26,7 @@ import org.quorate.threads.Supervised;
  * Runs a command, and converts its failures to {@link CommandFailedException}. A command has no deadline, because it may legitimately run
  * until the user interrupts it. It runs on Gogo's thread, which carries its standard streams.
  */
-public final class GuardedCommand extends CommandProxy {
+public sealed class GuardedCommand extends CommandProxy permits GuardedCommands.CommandProxy {
     private final String scope;
     private final String function;
     private final CommandProxy command;
