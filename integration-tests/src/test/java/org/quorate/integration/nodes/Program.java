@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.quorate.integration.corosync.Command;
 
 /** The program {@code quorate} of the distribution, run as a user would. */
 public record Program(Path path) {
@@ -30,20 +29,6 @@ public record Program(Path path) {
             throw new AssertionError(path + " is not there; build the distribution first");
         }
         return new Program(path);
-    }
-
-    /** Returns the program of a release. The first use on a machine builds it from the Git history, which takes minutes. */
-    public static Program ofRelease(String version) {
-        Requires.programs("git", "flock");
-        if (Files.notExists(Path.of("../.git"))) {
-            Requires.skip("building release " + version + " needs a Git clone");
-        }
-        var directory = Command.of("../cnf/release/distribution", version)
-                .output()
-                .lines()
-                .toList()
-                .getLast();
-        return new Program(Path.of(directory, "bin/quorate"));
     }
 
     /** Runs it to its end; output and errors are one text. */

@@ -3,6 +3,7 @@ package org.quorate.integration.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.integration.corosync.Command;
 
 /** Upgrades a cluster of a release node by node, while a client writes and an HA service runs. */
 @Tag("system")
@@ -27,13 +29,27 @@ class RollingUpgradeTest {
 
     @Test
     void fromTheLastRelease() throws Exception {
-        upgradeFrom(Program.ofRelease("0.2.0"));
+        upgradeFrom(release("0.2.0"));
     }
 
     @Test
     @Tag("extended")
     void fromTheFirstRelease() throws Exception {
-        upgradeFrom(Program.ofRelease("0.1.0"));
+        upgradeFrom(release("0.1.0"));
+    }
+
+    /** Returns the program of a release. The first use on a machine builds it from the Git history, which takes minutes. */
+    private static Program release(String version) {
+        Requires.programs("git", "flock");
+        if (Files.notExists(Path.of("../.git"))) {
+            Requires.skip("building release " + version + " needs a Git clone");
+        }
+        var directory = Command.of("../cnf/release/distribution", version)
+                .output()
+                .lines()
+                .toList()
+                .getLast();
+        return new Program(Path.of(directory, "bin/quorate"));
     }
 
     private void upgradeFrom(Program previous) throws Exception {

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Asks a distribution for its shell commands, short names, programs and routes, with their flags and parameters. */
-record Inventory(Site site, String node) {
+record Inventory(ProbeCluster cluster, String node) {
     static final String FILE = "inventory.txt";
 
     private static final String SHORT_NAMES = "short-names.txt";
@@ -25,7 +25,7 @@ record Inventory(Site site, String node) {
     private static final Pattern FLAG_LIST = Pattern.compile("(?m)^(usage: .*| {7}\\S+:\\S+ .*| {6}-\\S+(, -\\S+)*)");
 
     void addTo(Recording recording) throws IOException, InterruptedException {
-        var shell = site.shell(node);
+        var shell = cluster.shell(node);
         var commands = new TreeSet<>(Shape.json(shell.output("json (${.commands})"))
                 .orElseThrow()
                 .asJsonArray()
@@ -36,9 +36,9 @@ record Inventory(Site site, String node) {
             add(recording, Probe.SHELL + command, help.results().flatMap(part -> flags(part.group())));
         }
         recording.put(SHORT_NAMES, "short names", shortNames(shell, commands));
-        ProgramFlags.of(site.distribution())
+        ProgramFlags.of(cluster.distribution())
                 .forEach((command, flags) -> add(recording, Probe.PROGRAM + command, flags.stream()));
-        var openapi = Shape.json(site.get(node, "/openapi").output()).orElseThrow();
+        var openapi = Shape.json(cluster.get(node, "/openapi").output()).orElseThrow();
         new TreeMap<>(openapi.asJsonObject().getJsonObject("paths"))
                 .forEach((path, methods) -> new TreeMap<>(methods.asJsonObject())
                         .forEach((method, operation) -> add(

@@ -34,20 +34,20 @@ public final class Recorder {
 
     private record Started(Probe probe, Process process) {}
 
-    private final Site site;
+    private final ProbeCluster cluster;
     private final Recording recording = new Recording();
     private final Map<String, Started> nodes = new ConcurrentHashMap<>();
     private final List<String> failures = new CopyOnWriteArrayList<>();
 
-    private Recorder(Site site) {
-        this.site = site;
+    private Recorder(ProbeCluster cluster) {
+        this.cluster = cluster;
     }
 
     /** Takes the distribution, its release or {@code next}, the probe directory, the working directory and the output directory. */
     public static void main(String[] arguments) throws IOException {
         var release =
                 Optional.of(arguments[1]).filter(name -> !name.equals("next")).map(Version::parse);
-        var recorder = new Recorder(new Site(Path.of(arguments[0]), Path.of(arguments[3])));
+        var recorder = new Recorder(new ProbeCluster(Path.of(arguments[0]), Path.of(arguments[3])));
         var probes = Probe.readAll(Path.of(arguments[2])).stream()
                 .filter(probe -> release.isEmpty() || probe.since().compareTo(release.get()) <= 0)
                 .toList();
@@ -91,16 +91,16 @@ public final class Recorder {
                     throw new IOException(reply.toString());
                 }
             }
-            case START -> nodes.put(probe.node(), new Started(probe, site.start(probe)));
+            case START -> nodes.put(probe.node(), new Started(probe, cluster.start(probe)));
             case STOP -> {
                 var node = nodes.remove(probe.request());
                 if (node == null) {
                     throw new IOException("this node was not started");
                 }
                 node.process().destroy();
-                record(node.probe(), new Reply(Site.exitCode(node.process()), "", ""));
+                record(node.probe(), new Reply(ProbeCluster.exitCode(node.process()), "", ""));
             }
-            case INVENTORY -> new Inventory(site, probe.request()).addTo(recording);
+            case INVENTORY -> new Inventory(cluster, probe.request()).addTo(recording);
             case NO_SUCCESS, NO_REFUSAL, FORWARDS -> {}
         }
     }
@@ -108,12 +108,13 @@ public final class Recorder {
     private Reply send(Probe probe) throws IOException, InterruptedException {
         long start = System.nanoTime();
         var until = probe.option("until");
-        var reply = until.isPresent() ? poll(site.expand(until.get()), () -> site.send(probe)) : site.send(probe);
+        var reply =
+                until.isPresent() ? poll(cluster.expand(until.get()), () -> cluster.send(probe)) : cluster.send(probe);
         var task = TASK.matcher(reply.output().strip());
         // The tasks below /cluster/config restart the node, so the probe files wait for them.
         if (task.matches() && !probe.request().contains(" /cluster/config")) {
             var path = "/nodes/" + task.group(2) + "/tasks/" + task.group(1) + "/status";
-            System.out.println("task " + poll("\"stopped\"", () -> site.get(probe.node(), path)));
+            System.out.println("task " + poll("\"stopped\"", () -> cluster.get(probe.node(), path)));
         }
         var text = reply.toString();
         System.out.printf(
@@ -126,7 +127,7 @@ public final class Recorder {
         var save = probe.option("save");
         if (save.isPresent()) {
             var words = save.get().split(" ", 2);
-            site.set(words[0], capture(words[1], reply));
+            cluster.set(words[0], capture(words[1], reply));
         }
         return reply;
     }

@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Sends requests to the programs and nodes of a distribution. Node {@code nN} has the home {@code nN} and the address 127.0.1.N. */
-final class Site {
+final class ProbeCluster {
     private static final Pattern VARIABLE = Pattern.compile("\\{\\{(url:)?([a-z-]+)}}");
     private static final long PROGRAM_TIMEOUT_SECONDS = 120;
 
@@ -26,7 +26,7 @@ final class Site {
     private final Map<String, String> variables = new ConcurrentHashMap<>();
     private final Map<String, RestClient> clientsByCa = new ConcurrentHashMap<>();
 
-    Site(Path distribution, Path directory) {
+    ProbeCluster(Path distribution, Path directory) {
         this.distribution = distribution;
         this.directory = directory;
     }
