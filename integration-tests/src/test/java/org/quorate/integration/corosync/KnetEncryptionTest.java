@@ -147,11 +147,12 @@ class KnetEncryptionTest extends KnetCheckpoints {
                 try (var tour = new Tour(
                         cluster.joinAll("crypto" + cluster.configuration().version()))) {
                     tour.mark(tour.all().getFirst());
-                    tour.allSend(1000, 1000);
+                    // corosync logs an error for each clear packet during the change. A flood stalls its main thread.
+                    tour.allSend(20, 1000);
                     reload(cluster, withKey(cluster.configuration(), totem, 1));
                     awaitInUse(cluster);
-                    tour.allSend(1000, 1000);
-                    tour.assertSame(6000);
+                    tour.allSend(20, 1000);
+                    tour.assertSame(120);
                 }
                 assertThat(cluster.ours().counter("operational_entered")).isEqualTo(rings + 1);
             }
