@@ -6,7 +6,6 @@ import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.apache.felix.gogo.jline.Builtin;
 import org.apache.felix.gogo.jline.Procedural;
 import org.apache.felix.service.command.CommandProcessor;
 import org.osgi.framework.Bundle;
@@ -17,6 +16,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.quorate.shell.names.ShortNameBuiltin;
 
 /**
  * The commands that belong to any shell: {@code grep}, {@code less}, {@code each}, {@code if}.
@@ -78,7 +78,7 @@ public final class ShellBuiltins {
     public ShellBuiltins(BundleContext context, @Reference CommandProcessor processor) {
         register(context, POSIX, () -> new PlainPosix(processor));
         register(context, PROCEDURAL, Procedural::new);
-        register(context, BUILTIN, Builtin::new);
+        register(context, BUILTIN, ShortNameBuiltin::new);
     }
 
     @Deactivate

@@ -11,6 +11,7 @@ import org.apache.felix.gogo.jline.Highlighter;
 import org.apache.felix.gogo.jline.ParsedLineImpl;
 import org.apache.felix.gogo.jline.Parser;
 import org.apache.felix.gogo.jline.Shell;
+import org.apache.felix.gogo.runtime.CommandProcessorImpl;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Converter;
 import org.apache.felix.service.command.Function;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.node.NodeHome;
 import org.quorate.shell.command.Operator;
 import org.quorate.shell.command.SessionCommands;
+import org.quorate.shell.names.ShortNameSessions;
 import org.quorate.shell.wire.SecretInput;
 
 /** Reads, runs and prints statements. Gogo's own loop is not used, because it prints Java exceptions and exits on an Error. */
@@ -63,7 +65,7 @@ final class Prompt {
         session.put(Shell.VAR_TERMINAL, terminal);
         session.put(Shell.VAR_READER, reader);
         session.put(Shell.VAR_COMPLETIONS, new HashMap<>());
-        session.put(Shell.VAR_PROCESSOR, session.processor());
+        session.put(Shell.VAR_PROCESSOR, new ShortNameSessions((CommandProcessorImpl) session.processor()));
         session.put(Shell.VAR_SESSION, session);
         session.put(Shell.VAR_PROMPT, "quorate@" + node + "> ");
         session.put("NODE", node);

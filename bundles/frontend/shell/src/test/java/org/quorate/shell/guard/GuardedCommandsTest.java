@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
+import java.util.List;
 import org.apache.felix.gogo.jline.Builtin;
 import org.apache.felix.gogo.runtime.CommandProcessorImpl;
 import org.apache.felix.gogo.runtime.CommandProxy;
 import org.apache.felix.gogo.runtime.threadio.ThreadIOImpl;
 import org.junit.jupiter.api.Test;
 import org.quorate.containment.PluginOrigin;
+import org.quorate.shell.names.ShortNameBuiltin;
+import org.quorate.shell.names.ShortNameSessions;
 
 class GuardedCommandsTest {
     /** A command service. */
@@ -20,6 +23,33 @@ class GuardedCommandsTest {
             return "hello " + name;
         }
     }
+
+    @Test
+    void typeAndTheSessionsOfWatchResolveAShortNameLikeTheShell() throws Exception {
+        var threadIO = new ThreadIOImpl();
+        var processor = new CommandProcessorImpl(threadIO);
+        for (var scope : List.of("rest", "ssh")) {
+            var server = new Server(scope);
+            var service = new CommandService(PluginOrigin.of(server), new CommandProxy(server, ""));
+            processor.addCommand(
+                    scope, GuardedCommands.of(scope, "port", new CommandProxy(server, "port"), service), "port");
+        }
+        processor.addCommand("gogo", new ShortNameBuiltin(), "type");
+        var output = new ByteArrayOutputStream();
+        threadIO.start();
+        try (var session =
+                new ShortNameSessions(processor).createSession(InputStream.nullInputStream(), output, output)) {
+            assertThat(session.execute("type port")).isEqualTo(true);
+            assertThat(output.toString(UTF_8)).isEqualTo("port is String rest:port()\n");
+            assertThat(session.get("*:port")).isSameAs(session.get("rest:port"));
+        } finally {
+            processor.stop();
+            threadIO.stop();
+        }
+    }
+
+    /** A command service whose command has the same name in several scopes. */
+    public record Server(String port) {}
 
     @Test
     void typeFindsAGuardedCommand() throws Exception {
