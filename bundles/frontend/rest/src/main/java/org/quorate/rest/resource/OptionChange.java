@@ -100,7 +100,8 @@ record OptionChange(Map<String, String> values, List<String> warnings) {
         return pattern != null && pattern.matcher(text).matches()
                 ? DatacenterConfig.SCHEMA
                         .problem(key, text)
-                        .map(problem -> problem + "; the value is stored, but its invalid part has no effect")
+                        .map(problem ->
+                                key + "=" + text + " is stored, but what is invalid in it has no effect: " + problem)
                 : Optional.empty();
     }
 
