@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * Skips a test, with the reason, on a machine that lacks something optional. {@code .ci/run} must install every program
- * that is named here, because it fails if a test is skipped.
+ * Skips a test, with the reason, on a machine that lacks something optional. {@code .ci/install} must install every program
+ * that is named here, because CI fails if a test is skipped.
  */
 public final class Requires {
     private Requires() {}
