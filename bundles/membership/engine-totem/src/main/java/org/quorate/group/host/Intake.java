@@ -47,7 +47,12 @@ final class Intake {
     }
 
     private boolean takeNext() {
-        return outgoing.poll(this::submit);
+        return outgoing.poll(entry -> {
+            switch (entry) {
+                case Outgoing.Message message -> submit(message);
+                case Outgoing.GroupChange change -> change.action().run();
+            }
+        });
     }
 
     private void submit(Outgoing.Message message) {

@@ -252,8 +252,8 @@ final class LocalProcess implements ProcessGroup, CpgListener, PendingWakeups.Ta
     void expel(String reason) {
         if (!out.get() && !expelled) {
             expelled = true;
+            host.forget(this); // first, because the listener may join again at once
             add(new Event.Expelled(reason));
-            host.forget(this);
         }
     }
 

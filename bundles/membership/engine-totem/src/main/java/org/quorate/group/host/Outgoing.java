@@ -25,17 +25,28 @@ final class Outgoing {
     /** Senders are woken once that much has gone, not for each message. */
     private static final int WAKE_BYTES = CAPACITY_BYTES / 4;
 
-    private final Queue<Message> messages = new ConcurrentLinkedQueue<>();
+    private final Queue<Entry> messages = new ConcurrentLinkedQueue<>();
     private final Semaphore room = new Semaphore(CAPACITY_BYTES, true);
     private final AtomicLong blockedNanos = new AtomicLong();
     private int freed;
 
+    /** An element of the queue. */
+    sealed interface Entry {}
+
+    /** A join or a leave. It shares the queue because members drop a message whose sender is not in the group. */
+    record GroupChange(Runnable action) implements Entry {}
+
     /**
-     * One of a process.
+     * A message of a process.
      *
      * @param pieces stay together
      */
-    record Message(List<ByteBuffer> pieces, Sequel sequel) {}
+    record Message(List<ByteBuffer> pieces, Sequel sequel) implements Entry {}
+
+    /** Adds a join or a leave, even if the queue is full. */
+    void add(GroupChange change) {
+        messages.add(change);
+    }
 
     /** Adds a message; answers false if there was no room in time. */
     boolean offer(Message message, Duration deadline) throws InterruptedException {
@@ -70,14 +81,16 @@ final class Outgoing {
         return messages.isEmpty();
     }
 
-    /** Hands over the next message; for who has the core only. Answers false if there is none. */
-    boolean poll(Consumer<Message> taker) {
-        var message = messages.poll();
-        if (message == null) {
+    /** Passes on the next entry, on the ring thread. Returns false if there is none. */
+    boolean poll(Consumer<Entry> taker) {
+        var entry = messages.poll();
+        if (entry == null) {
             return false;
         }
-        taker.accept(message);
-        freed += cost(message.pieces());
+        taker.accept(entry);
+        if (entry instanceof Message message) {
+            freed += cost(message.pieces());
+        }
         if (freed >= WAKE_BYTES || messages.isEmpty()) {
             room.release(freed);
             freed = 0;

@@ -268,12 +268,15 @@ final class RingHost implements Executive.Host {
     }
 
     void join(LocalProcess process) {
-        execute(() -> cpg.join(process.wireName(), process.self().pid(), process));
+        outgoing.add(new Outgoing.GroupChange(
+                () -> cpg.join(process.wireName(), process.self().pid(), process)));
+        wake();
         process.start();
     }
 
     void leave(LocalProcess process) {
-        await(() -> takeOut(process));
+        queueLeave(process);
+        await(intake::takeAll);
     }
 
     RingClients clients() {
@@ -289,7 +292,13 @@ final class RingHost implements Executive.Host {
     }
 
     void forget(LocalProcess process) {
-        tasks.add(() -> takeOut(process));
+        queueLeave(process);
+        tasks.add(intake::takeAll);
+    }
+
+    private void queueLeave(LocalProcess process) {
+        outgoing.add(new Outgoing.GroupChange(
+                () -> cpg.leave(process.wireName(), process.self().pid())));
     }
 
     /** Goes over to other settings, together with the other members where that is needed; returns at once. */
@@ -532,12 +541,6 @@ final class RingHost implements Executive.Host {
         }
         asleep = false;
         reception.finishDiscarding(wire);
-    }
-
-    /** What it has sent is heard before its leave, full queue or not. */
-    private void takeOut(LocalProcess process) {
-        intake.takeAll();
-        cpg.leave(process.wireName(), process.self().pid());
     }
 
     void event(RingEvent event) {

@@ -267,6 +267,51 @@ class RingHostTest {
     }
 
     @Test
+    void aMessageSentRightAfterAJoinIsDelivered() throws Exception {
+        startCluster(2);
+        var recorder = new Recorder();
+        var resume = pauseBeforeQueuedMessages(hosts.getFirst());
+        join("second", recorder).send(Duration.ZERO, text("first"));
+        resume.complete(true);
+        recorder.awaitMessage("first");
+    }
+
+    @Test
+    void anExpelledProcessCanJoinAgainAndSendAtOnce() throws Exception {
+        startCluster(2);
+        var host = hosts.getFirst();
+        var resume = new CompletableFuture<Boolean>();
+        host.execute(() -> {
+            processes.getFirst().expel("it is too slow");
+            processes.getFirst().signal();
+            resume.join();
+        });
+        var expelled = recorders.getFirst();
+        expelled.await(() -> !expelled.expelled().isEmpty(), "the expulsion");
+        var recorder = new Recorder();
+        join(processes.getFirst().name(), recorder).send(Duration.ZERO, text("again"));
+        resume.complete(true);
+        recorder.awaitMessage("again");
+        recorders.getLast().awaitMessage("again");
+    }
+
+    /** Blocks the ring thread until the result is completed. It then takes the queued messages before any later task. */
+    private static CompletableFuture<Boolean> pauseBeforeQueuedMessages(RingHost host) {
+        var resume = new CompletableFuture<Boolean>();
+        host.execute(resume::join);
+        host.afterQueuedMessages(() -> {});
+        return resume;
+    }
+
+    private LocalProcess join(String group, GroupListener listener) {
+        var process =
+                new LocalProcess(hosts.getFirst(), group, processes.getFirst().self(), listener, () -> {});
+        processes.add(process);
+        hosts.getFirst().join(process);
+        return process;
+    }
+
+    @Test
     void garbageIsCountedAndChangesNothing() throws Exception {
         startCluster(2);
         var ring = hosts.get(0).status().ring();
