@@ -6,12 +6,30 @@ import org.quorate.ha.ServiceState;
 import org.quorate.ha.manager.Assignment;
 import org.quorate.ha.manager.Manager;
 import org.quorate.ha.manager.Order;
+import org.quorate.ha.manager.Plan;
 import org.quorate.ha.manager.Relocations;
 import org.quorate.ha.manager.Request;
 import org.quorate.ha.manager.World;
 
-/** Refuses a request that the next plan would not follow. */
-record RequestCheck(HaStore store, World world) {
+/** Refuses a request that the next plan would not follow. Like the master, it applies the pending requests first. */
+final class RequestCheck {
+    private final HaStore store;
+    private final World world;
+    private final Plan stored;
+    private final Plan plan;
+
+    RequestCheck(HaStore store, World world) {
+        this.store = store;
+        this.world = world;
+        var pending = store.requests().values(); // first, because the master deletes them after it has planned
+        this.stored = store.plan();
+        var next = stored;
+        for (var request : pending) {
+            next = Relocations.apply(world, next, request);
+        }
+        this.plan = next;
+    }
+
     void check(Request request) throws HaRefusedException {
         switch (request) {
             case Request.Relocate relocate -> checkMove(relocate);
@@ -29,7 +47,7 @@ record RequestCheck(HaStore store, World world) {
     }
 
     private Assignment requireService(String service) throws HaRefusedException {
-        var assignment = store.plan().services().get(service);
+        var assignment = plan.services().get(service);
         if (assignment == null) {
             throw new HaRefusedException("there is no service " + service + "; 'ha:status' lists them");
         }
@@ -39,10 +57,11 @@ record RequestCheck(HaStore store, World world) {
     private void checkMove(Request.Relocate request) throws HaRefusedException {
         requireNode(request.node());
         var assignment = requireService(request.service());
-        var plan = store.plan();
         var refusal = guestRefusal(request, assignment);
         if (plan.disarm().isPresent()) {
             refusal = "HA is disarmed; run 'ha:arm' first";
+        } else if (stored.isDisarmed()) { // suspended guests ignore a move
+            refusal = "HA is being armed; repeat the command when 'ha-manager status' shows 'fencing armed'";
         } else if (refusal.isEmpty() && !movesStopped(request)) {
             refusal = Relocations.refusal(world, plan, request).orElse("");
         }
@@ -71,7 +90,7 @@ record RequestCheck(HaStore store, World world) {
     /** Returns whether the request concerns a stopped guest that is on that node or will go there. */
     private boolean movesStopped(Request.Relocate request) {
         var resource = world.resources().get(request.service());
-        var next = Manager.plan(world, Relocations.apply(world, store.plan(), request))
+        var next = Manager.plan(world, Relocations.apply(world, plan, request))
                 .services()
                 .get(request.service());
         return resource != null
@@ -83,9 +102,9 @@ record RequestCheck(HaStore store, World world) {
     }
 
     private void checkArming(Request.Arming request) throws HaRefusedException {
-        boolean disarmed = store.plan().disarm().isPresent();
+        boolean disarmed = plan.disarm().isPresent();
         if (request.disarm().isEmpty()) {
-            if (!disarmed && store.requests().values().stream().noneMatch(Request.Arming.class::isInstance)) {
+            if (!disarmed) {
                 throw new HaRefusedException("HA is not disarmed");
             }
             return;

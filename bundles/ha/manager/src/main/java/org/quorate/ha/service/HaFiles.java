@@ -216,12 +216,13 @@ final class HaFiles implements HaStore {
     @Override
     public Map<String, Request> requests() {
         var requests = new LinkedHashMap<String, Request>();
+        // Read the newest first: the master deletes the oldest first, so no request appears without its successors.
         list(REQUESTS).stream()
-                .sorted(Comparator.comparingLong(TreeEntry::version))
+                .sorted(Comparator.comparingLong(TreeEntry::version).reversed())
                 .map(file -> REQUESTS + "/" + file.name())
                 .forEach(path ->
                         Request.of(new String(read(path), UTF_8)).ifPresent(request -> requests.put(path, request)));
-        return requests;
+        return requests.reversed();
     }
 
     // ---- claims
