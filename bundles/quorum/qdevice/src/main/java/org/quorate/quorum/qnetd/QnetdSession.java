@@ -59,7 +59,7 @@ final class QnetdSession {
     private long answeredNanos;
     private RingId reportedRing = RingId.NONE;
     private List<Integer> members = List.of();
-    private boolean decided;
+    private Opinion opinion = Opinion.UNDECIDED;
     private boolean quorate;
 
     private boolean serverHasHeuristics;
@@ -88,7 +88,11 @@ final class QnetdSession {
     }
 
     private int algorithm() {
-        return settings.net().algorithm().equals("lms") ? 3 : 1;
+        return isLms() ? 3 : 1;
+    }
+
+    private boolean isLms() {
+        return settings.net().algorithm().equals("lms");
     }
 
     private byte[] tieBreaker() {
@@ -162,8 +166,7 @@ final class QnetdSession {
         if (!status.ring().equals(reportedRing)) {
             reportedRing = status.ring();
             members = status.nodes().stream().map(QuorumStatus.Node::nodeId).toList();
-            decided = false;
-            effects.add(new Say(Opinion.UNDECIDED, reportedRing));
+            effects.add(say(Opinion.UNDECIDED));
             awaitingHeuristics = serverHasHeuristics && settings.heuristics().enabled();
             effects.add(awaitingHeuristics ? new Effect.RunHeuristics() : membership());
         }
@@ -278,19 +281,30 @@ final class QnetdSession {
         if (!message.isOf(reportedRing)) {
             return List.of(); // the vote is for an earlier ring
         }
-        int vote = (int) message.number(Option.VOTE).orElse(0);
-        decided |= vote == 1 || vote == 2;
-        return switch (vote) {
-            case 1 -> List.of(new Say(Opinion.FOR, reportedRing));
-            case 2 -> List.of(new Say(Opinion.AGAINST, reportedRing));
-            case 3, 4 -> List.of(new Say(Opinion.UNDECIDED, reportedRing));
+        return switch ((int) message.number(Option.VOTE).orElse(0)) {
+            case 1 -> List.of(say(Opinion.FOR));
+            case 2 -> List.of(say(Opinion.AGAINST));
+            case 3, 4 -> List.of(say(Opinion.UNDECIDED));
             default -> List.of(); // no change
         };
     }
 
+    private Say say(Opinion next) {
+        opinion = next;
+        return new Say(next, reportedRing);
+    }
+
     /**
-     * Checks the lease and sends an echo request. Call it several times per heartbeat interval. An undecided server is
-     * asked again.
+     * Returns whether the server need not be asked again. With ffsplit, a rejection is not final: if the server chooses
+     * this partition before the reply to the rejection arrives, it does not send the vote until it is asked again.
+     */
+    private boolean isFinal() {
+        return opinion == Opinion.FOR || (opinion == Opinion.AGAINST && isLms());
+    }
+
+    /**
+     * Checks the lease and sends an echo request. Call it several times per heartbeat interval. It repeats the
+     * membership until the vote is final.
      */
     List<Effect> beat(long now) {
         if (now - answeredNanos > LEASE * settings.heartbeatMillis() * NANOS_OF_MILLI) {
@@ -301,6 +315,6 @@ final class QnetdSession {
         }
         var echo = new Send(next(Kind.ECHO));
         pendingEchoes.put(sequence, now);
-        return decided || !canReportMembership() ? List.of(echo) : List.of(echo, membership());
+        return isFinal() || !canReportMembership() ? List.of(echo) : List.of(echo, membership());
     }
 }

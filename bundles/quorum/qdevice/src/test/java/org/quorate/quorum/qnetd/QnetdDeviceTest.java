@@ -20,6 +20,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -140,6 +141,12 @@ class QnetdDeviceTest {
         /** A run blocks until the test supplies its result. */
         final BlockingQueue<Result> results = new LinkedBlockingQueue<>();
 
+        /** Separate, so that a periodic run that is being cancelled cannot take the result for a new ring. */
+        final BlockingQueue<Result> periodicResults = new LinkedBlockingQueue<>();
+
+        /** Delays the reply to a rejection. */
+        volatile CountDownLatch mayReply = new CountDownLatch(0);
+
         Node(int id, String tls) throws Exception {
             this.id = id;
             device = new QnetdDevice(
@@ -165,8 +172,11 @@ class QnetdDeviceTest {
         }
 
         @Override
-        public boolean say(Opinion opinion, RingId ring) {
+        public boolean say(Opinion opinion, RingId ring) throws InterruptedException {
             heard.add(opinion + " " + ring.sequence());
+            if (opinion == Opinion.AGAINST) {
+                mayReply.await();
+            }
             return true;
         }
 
@@ -190,7 +200,8 @@ class QnetdDeviceTest {
 
         @Override
         public Result run(Trigger trigger) throws InterruptedException {
-            return mode == Mode.OFF ? Result.UNDEFINED : results.take();
+            var source = trigger == Trigger.PERIODIC ? periodicResults : results;
+            return mode == Mode.OFF ? Result.UNDEFINED : source.take();
         }
 
         QuorumDevice.Report state() {
@@ -312,13 +323,32 @@ class QnetdDeviceTest {
     @Test
     void aChangedResultMovesTheVoteDuringASplit() throws Exception {
         var both = splitWithHeuristics(Heuristics.Mode.ON);
-        // The cancelled periodic run may still take one result; a repeated result has no effect.
-        both.forEach(node -> node.results.addAll(List.of(Result.PASS, Result.PASS)));
+        both.forEach(node -> node.results.add(Result.PASS));
         both.getFirst().hears("FOR 8");
         both.getLast().hears("AGAINST 8");
-        both.getFirst().results.add(FAILED);
+        both.getFirst().periodicResults.add(FAILED);
         both.getLast().hears("FOR 8");
         assertThat(both.getFirst().heard).contains("AGAINST 8");
+    }
+
+    @Test
+    void aLateReplyToARejectionDoesNotLeaveBothHalvesWithoutTheVote() throws Exception {
+        var both = splitWithHeuristics(Heuristics.Mode.ON);
+        var first = both.getFirst();
+        var second = both.getLast();
+        both.forEach(node -> node.mayReply = new CountDownLatch(1));
+        both.forEach(node -> node.results.add(Result.PASS));
+        second.hears("AGAINST 8");
+        first.periodicResults.add(FAILED);
+        first.hears("AGAINST 8");
+        // The server has chosen the second node, and waits for the reply of the first.
+        var lastMessage = second.state().proof();
+        second.mayReply.countDown();
+        while (second.state().proof().equals(lastMessage)) {
+            Thread.onSpinWait();
+        }
+        first.mayReply.countDown();
+        second.hears("FOR 8");
     }
 
     @Test

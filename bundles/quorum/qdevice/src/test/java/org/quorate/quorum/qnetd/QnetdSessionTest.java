@@ -13,6 +13,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.config.HeuristicsOptions;
 import org.quorate.config.QuorumOptions;
@@ -27,10 +28,10 @@ class QnetdSessionTest {
     private static final RingId RING = new RingId(1, 4);
     private static final String RING_OPTION = "000d000c000000010000000000000004";
 
-    private final QnetdSession session = new QnetdSession(settings(List.of(1, 2), 1));
+    private final QnetdSession session = new QnetdSession(settings("ffsplit", List.of(1, 2), 1));
 
-    private static QnetdSettings settings(List<Integer> nodes, long version) {
-        var net = new QuorumOptions.Net("host", 5403, "off", "ffsplit", "lowest");
+    private static QnetdSettings settings(String algorithm, List<Integer> nodes, long version) {
+        var net = new QuorumOptions.Net("host", 5403, "off", algorithm, "lowest");
         return new QnetdSettings(
                 net,
                 "testclu",
@@ -94,6 +95,19 @@ class QnetdSessionTest {
                 .containsExactly(new Say(Opinion.AGAINST, RING));
     }
 
+    @ParameterizedTest
+    @CsvSource({"ffsplit,01,false", "ffsplit,02,true", "ffsplit,04,true", "lms,01,false", "lms,02,false", "lms,04,true"
+    })
+    void aBeatRepeatsTheMembershipUntilTheVoteIsFinal(String algorithm, String vote, boolean repeats)
+            throws IOException {
+        var asking = new QnetdSession(settings(algorithm, List.of(1, 2), 1));
+        asking.opened(0);
+        asking.received(message("0004 00000018 0006 0002 0000 0000 0004 00000002 000a 0006 000000010003"));
+        asking.counted(status(RING, false));
+        asking.received(message("000e 0000001d 0000 0004 00000001 0013 0001 " + vote + RING_OPTION));
+        assertThat(hex(asking.beat(1).getLast()).contains(RING_OPTION)).isEqualTo(repeats);
+    }
+
     /** The QNetd server gives its vote to others 12 s after it last heard of this node. */
     @Test
     void aVoteIsGoodUntilSoLongAfterTheLastQuestionThatWasAnswered() throws IOException {
@@ -108,7 +122,7 @@ class QnetdSessionTest {
 
     @Test
     void otherNodesAreToldOverTheSameConnection() {
-        var effects = session.configured(settings(List.of(1), 2));
+        var effects = session.configured(settings("ffsplit", List.of(1), 2));
         assertThat(hex(effects.getFirst()))
                 .isEqualTo("000a00000025" + "0000000400000006" + "0012000101" + "000e00080000000000000002"
                         + "001100080009000400000001");
