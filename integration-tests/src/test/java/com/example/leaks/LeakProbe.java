@@ -80,7 +80,17 @@ public final class LeakProbe {
             }
             return bundle;
         });
+        awaitConfigurator();
         settle();
+    }
+
+    /** The Configurator reads an updated bundle asynchronously. docs/design/memory.md describes the race with a further update. */
+    private static void awaitConfigurator() throws InterruptedException {
+        for (var thread : Thread.getAllStackTraces().keySet()) {
+            if (thread.getName().contains("Configurator Worker") && !thread.join(TIMEOUT)) {
+                throw new IllegalStateException("the Configurator does not finish");
+            }
+        }
     }
 
     /** Counts the current class loader of a bundle as old. The caller then replaces or removes the bundle. */
