@@ -120,6 +120,7 @@
       <dependency><groupId>org.quorate</groupId><artifactId>org.quorate.plugins</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>org.quorate.probe.group</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>org.quorate.provisioning</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.quorate</groupId><artifactId>org.quorate.support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>org.quorate.pve.formats</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>org.quorate.quorum</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.quorate</groupId><artifactId>org.quorate.quorum.qnetd</artifactId><version>${project.version}</version></dependency>

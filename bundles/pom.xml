@@ -24,6 +24,7 @@
     <module>node/pve-formats</module>
     <module>node/runtime</module>
     <module>node/settings-sync</module>
+    <module>node/support</module>
     <module>node/tasks</module>
     <module>transport/knet</module>
     <module>transport/links</module>

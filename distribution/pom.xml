@@ -21,6 +21,10 @@
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
       <artifactId>org.quorate.tools</artifactId>
     </dependency>
     <dependency>
