@@ -1,17 +1,16 @@
 package org.quorate.launcher;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
+import org.quorate.support.DurableFiles;
 
 /** Copies and deletes directory trees durably. Symbolic links below a given directory are never followed. */
 public final class FileTrees {
@@ -36,7 +35,7 @@ public final class FileTrees {
 
     /** Creates a directory and its missing parents for the owner only. */
     public static Path createPrivate(Path directory) throws IOException {
-        return Files.createDirectories(
+        return DurableFiles.createDirectories(
                 directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
 
@@ -58,7 +57,7 @@ public final class FileTrees {
                 copy(child, target.resolve(child.getFileName()));
             }
         }
-        sync(target);
+        DurableFiles.sync(target);
     }
 
     /** Replaces the target with a copy of a file, link or directory. A file is replaced atomically. */
@@ -74,10 +73,7 @@ public final class FileTrees {
         var partial = target.resolveSibling(PARTIAL);
         Files.deleteIfExists(partial);
         Files.copy(source, partial, COPY_ATTRIBUTES, NOFOLLOW_LINKS);
-        if (!Files.isSymbolicLink(partial)) {
-            sync(partial);
-        }
-        Files.move(partial, target, ATOMIC_MOVE);
+        DurableFiles.publish(partial, target);
     }
 
     /** Deletes a file or a directory with its contents, if it exists. */
@@ -88,29 +84,6 @@ public final class FileTrees {
             }
         }
         Files.deleteIfExists(path);
-    }
-
-    /** Renames atomically and durably. */
-    public static void rename(Path source, Path target) throws IOException {
-        Files.move(source, target, ATOMIC_MOVE);
-        sync(parent(target));
-    }
-
-    /** Calls fsync on a file or directory. */
-    public static void sync(Path path) throws IOException {
-        try (var channel = FileChannel.open(path)) {
-            channel.force(true);
-        }
-    }
-
-    /** Calls fsync on a directory and everything below it. */
-    static void syncAll(Path path) throws IOException {
-        if (!Files.isSymbolicLink(path)) {
-            for (var child : children(path)) {
-                syncAll(child);
-            }
-            sync(path);
-        }
     }
 
     private static boolean isSpecial(Path path) throws IOException {

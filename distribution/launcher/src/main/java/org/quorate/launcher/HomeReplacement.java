@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import org.quorate.support.DurableFiles;
 
 /**
  * Replaces top-level directories of a home, all or none, and keeps their previous contents. The caller holds the {@link HomeLock}.
@@ -64,12 +65,11 @@ public record HomeReplacement(Path home) {
         for (var directory : FileTrees.children(draft().resolve(NEW))) {
             FileTrees.mirror(home.resolve(directory.getFileName()), old.resolve(directory.getFileName()));
         }
-        FileTrees.syncAll(draft());
-        FileTrees.rename(draft(), journal());
+        DurableFiles.publish(draft(), journal());
         try {
             install(NEW);
         } catch (IOException e) {
-            FileTrees.rename(journal().resolve(NEW), journal().resolve("rejected"));
+            DurableFiles.move(journal().resolve(NEW), journal().resolve("rejected"));
             finish();
             throw e;
         }
@@ -105,9 +105,9 @@ public record HomeReplacement(Path home) {
     private Path close() throws IOException {
         var kept = home.resolve("backup/replaced-" + stamp());
         if (Files.exists(journal().resolve(OLD))) {
-            FileTrees.rename(journal().resolve(OLD), kept);
+            DurableFiles.move(journal().resolve(OLD), kept);
         }
-        FileTrees.rename(journal(), draft());
+        DurableFiles.move(journal(), draft());
         discard();
         return kept;
     }

@@ -15,6 +15,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -305,6 +306,7 @@ class LayeringTest {
         checkProgram(
                 "launcher",
                 "node..",
+                "support",
                 "threads..",
                 "input..",
                 "config",
@@ -320,6 +322,7 @@ class LayeringTest {
         checkProgram(
                 "cli",
                 "launcher",
+                "support",
                 "access",
                 "events",
                 "events.store",
@@ -385,6 +388,23 @@ class LayeringTest {
                                 .or(resideInAnyPackage(others))
                                 .negate()))
                 .check(new ClassFileImporter().importPath(Path.of("../distribution", module, "target/classes")));
+    }
+
+    /** The cluster file system's own provider implements the option, and the plugin kit runs outside a node. */
+    @Test
+    void filesAreReplacedByDurableFiles() {
+        var rule = noClasses()
+                .that()
+                .resideOutsideOfPackages("org.quorate.support", "org.quorate.clusterfs.nio", "org.quorate.plugin.kit")
+                .and()
+                .doNotHaveSimpleName("LineageFile")
+                .should()
+                .accessField(StandardCopyOption.class, "ATOMIC_MOVE")
+                .because("a rename without fsync can leave an empty file; use DurableFiles");
+        check(rule);
+        for (var module : List.of("launcher", "cli")) {
+            rule.check(new ClassFileImporter().importPath(Path.of("../distribution", module, "target/classes")));
+        }
     }
 
     /** The JDK's executors hide failures, and cancel a periodic task after its first one. */

@@ -2,17 +2,12 @@ package org.quorate.config;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
@@ -21,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.quorate.support.DurableFiles;
 
 /**
  * The secret that all nodes of an encrypted cluster have, as {@code corosync.conf(5)} finds it: {@code totem.keyfile},
@@ -38,8 +34,6 @@ public final class AuthKey {
 
     /** What corosync-keygen makes. */
     public static final int USUAL_BYTES = 256;
-
-    private static final Set<PosixFilePermission> OF_OWNER = Set.of(PosixFilePermission.OWNER_READ);
 
     private static final Set<PosixFilePermission> OF_OTHERS = Set.of(
             PosixFilePermission.GROUP_READ,
@@ -89,21 +83,10 @@ public final class AuthKey {
         if (!replace && Files.exists(keyfile, LinkOption.NOFOLLOW_LINKS)) {
             throw new IOException(keyfile + " already exists; use -f to replace it with a new key");
         }
-        var target = keyfile.toAbsolutePath();
         var key = new byte[bytes];
         try {
-            Files.createDirectories(target.getParent());
-            var fresh = target.resolveSibling(target.getFileName() + ".new");
-            Files.deleteIfExists(fresh);
             new SecureRandom().nextBytes(key);
-            try (var out = FileChannel.open(
-                    fresh,
-                    Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                    PosixFilePermissions.asFileAttribute(OF_OWNER))) {
-                out.write(ByteBuffer.wrap(key));
-                out.force(true);
-            }
-            Files.move(fresh, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            DurableFiles.write(keyfile, "r--------", key);
         } catch (IOException e) {
             throw new IOException(keyfile + " cannot be written: " + e, e);
         } finally {

@@ -9,6 +9,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.CharBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
@@ -47,7 +48,8 @@ public final class DurableFiles {
 
     /** Writes UTF-8 text; see {@link #write(Path, Content)}. */
     public static void writeString(Path file, String text) throws IOException {
-        write(file, text.getBytes(UTF_8));
+        var bytes = UTF_8.newEncoder().encode(CharBuffer.wrap(text));
+        write(file, out -> out.write(bytes.array(), 0, bytes.limit()));
     }
 
     /** Writes UTF-8 lines, each with a line feed; see {@link #write(Path, Content)}. */

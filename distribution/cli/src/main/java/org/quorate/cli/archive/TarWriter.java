@@ -11,6 +11,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.quorate.launcher.FileTrees;
 import org.quorate.launcher.StartException;
+import org.quorate.support.DurableFiles;
 
 /** Writes a tar.gz file with mode 0600. The file appears only when it is complete and on disk. */
 public final class TarWriter implements AutoCloseable {
@@ -71,9 +72,9 @@ public final class TarWriter implements AutoCloseable {
     /** Completes the archive and gives it its name. */
     public void commit() throws IOException {
         tar.close();
-        FileTrees.sync(partial);
+        DurableFiles.sync(partial);
         Files.move(partial, target);
-        FileTrees.sync(FileTrees.parent(target));
+        DurableFiles.sync(FileTrees.parent(target));
     }
 
     /** Deletes the archive unless it was committed. */

@@ -2,7 +2,6 @@ package org.quorate.cli.client;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
@@ -17,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import org.quorate.launcher.StartException;
+import org.quorate.support.DurableFiles;
 
 /**
  * Plans the changes that let root log in from each node to every other. A plan contains only what is missing, so an interrupted setup can
@@ -147,7 +147,7 @@ record SshSetup(Path user, Path system, Path mount, Machine machine) {
     private void link(Path own) throws IOException {
         var draft = own.resolveSibling("authorized_keys.quorate-new");
         Files.deleteIfExists(draft);
-        Files.move(Files.createSymbolicLink(draft, shared()), own, ATOMIC_MOVE);
+        DurableFiles.publish(Files.createSymbolicLink(draft, shared()), own);
     }
 
     /** ssh uses the first value of each setting, so a section at the end overrides nothing. */
@@ -222,7 +222,8 @@ record SshSetup(Path user, Path system, Path mount, Machine machine) {
         var present = read(file);
         var text = new StringBuilder(present.isEmpty() || present.endsWith("\n") ? "" : "\n");
         lines.forEach(line -> text.append(line).append('\n'));
-        Files.writeString(file, text, ISO_8859_1, CREATE, APPEND);
+        // Appends, because the file may be a link or be in the cluster file system.
+        DurableFiles.sync(Files.writeString(file, text, ISO_8859_1, CREATE, APPEND));
     }
 
     /** Preserves every byte, whatever the encoding of the comments. A missing file is empty. */

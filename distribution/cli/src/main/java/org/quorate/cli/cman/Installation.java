@@ -5,8 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,6 +26,7 @@ import org.quorate.provisioning.home.TreeImport;
 import org.quorate.provisioning.home.TreeItem;
 import org.quorate.spi.store.Durability;
 import org.quorate.spi.store.StoreException;
+import org.quorate.support.DurableFiles;
 
 /**
  * A conversion that was written to a home.
@@ -78,8 +77,8 @@ public record Installation(Optional<Path> copy, boolean pending) {
                 }
             }
             stored = true;
-            Files.move(ClusterFiles.key(staged), ClusterFiles.key(home), StandardCopyOption.ATOMIC_MOVE);
-            Files.move(ClusterFiles.file(staged), ClusterFiles.file(home), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.move(ClusterFiles.key(staged), ClusterFiles.key(home));
+            DurableFiles.move(ClusterFiles.file(staged), ClusterFiles.file(home));
             return copy;
         } finally {
             delete(staged);
@@ -128,11 +127,9 @@ public record Installation(Optional<Path> copy, boolean pending) {
         for (var item : items) {
             var path = directory.resolve(item.path());
             if (item.content() == null) {
-                Files.createDirectory(path);
+                DurableFiles.createDirectories(path);
             } else {
-                Files.createFile(
-                        path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-                Files.write(path, item.content());
+                DurableFiles.write(path, DurableFiles.PRIVATE, item.content());
             }
         }
     }

@@ -17,6 +17,7 @@ import org.quorate.launcher.FileTrees;
 import org.quorate.launcher.HomeReplacement;
 import org.quorate.launcher.StartException;
 import org.quorate.spi.store.StoreException;
+import org.quorate.support.DurableFiles;
 
 /** Plans the return of a node to corosync and pmxcfs, with its current data. Quorate's home stays as it is. */
 final class HandBack {
@@ -163,7 +164,7 @@ final class HandBack {
                     setAside(Path.of(target + part), Path.of(target + suffix + part));
                 }
                 DataCheck.writeVerified(migrated, target);
-                FileTrees.sync(FileTrees.parent(target));
+                DurableFiles.sync(FileTrees.parent(target));
             }
             if (!machine.sharesEtc()) {
                 Files.createDirectories(machine.corosyncEtc());
@@ -181,8 +182,8 @@ final class HandBack {
 
     private void setAside(Path file, Path aside) throws IOException {
         if (Files.exists(file)) {
-            FileTrees.rename(file, aside);
-            plan.onFailure("move " + aside + " to " + file, () -> FileTrees.rename(aside, file));
+            DurableFiles.move(file, aside);
+            plan.onFailure("move " + aside + " to " + file, () -> DurableFiles.move(aside, file));
         } else {
             plan.onFailure("delete " + file, () -> Files.deleteIfExists(file));
         }

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
-import org.quorate.launcher.FileTrees;
+import org.quorate.support.DurableFiles;
 
 /**
  * What a takeover changed, in the file {@code migration} of the home. It is written before the first change, so that an interrupted
@@ -57,15 +57,13 @@ record MigrationRecord(List<String> masked, List<String> enabled, List<String> a
     }
 
     void write(Path home) throws IOException {
-        var draft = Files.write(
-                home.resolve("migration.new"),
+        DurableFiles.writeLines(
+                file(home),
                 List.of(
                         "# Written by 'quorate migrate' for 'quorate migrate --back'.",
                         "masked=" + String.join(" ", masked),
                         "enabled=" + String.join(" ", enabled),
                         "active=" + String.join(" ", active),
                         "copied=" + copied));
-        FileTrees.sync(draft);
-        FileTrees.rename(draft, file(home));
     }
 }

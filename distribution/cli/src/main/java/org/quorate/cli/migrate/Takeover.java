@@ -3,7 +3,6 @@ package org.quorate.cli.migrate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +14,7 @@ import org.quorate.launcher.FileTrees;
 import org.quorate.launcher.HomeReplacement;
 import org.quorate.launcher.StartException;
 import org.quorate.spi.store.StoreException;
+import org.quorate.support.DurableFiles;
 
 /** Plans the replacement of corosync and pmxcfs with Quorate. The database of pmxcfs is only read. */
 final class Takeover {
@@ -135,9 +135,7 @@ final class Takeover {
             if (Files.exists(source) && Files.notExists(target)) {
                 FileTrees.createPrivate(FileTrees.parent(target));
                 plan.onFailure("delete " + target, () -> Files.deleteIfExists(target));
-                Files.createFile(
-                        target, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-                FileTrees.sync(Files.write(target, Files.readAllBytes(source)));
+                DurableFiles.write(target, DurableFiles.PRIVATE, Files.readAllBytes(source));
             }
         }
     }

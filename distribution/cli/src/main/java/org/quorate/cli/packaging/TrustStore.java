@@ -1,12 +1,13 @@
 package org.quorate.cli.packaging;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
+import org.quorate.support.DurableFiles;
 
 /** Converts a PEM bundle of CA certificates into a Java trust store. keytool would need one process for each certificate. */
 public final class TrustStore {
@@ -37,10 +38,8 @@ public final class TrustStore {
                 }
             }
         }
-        var temporary = target.resolveSibling(target.getFileName() + ".new");
-        try (var output = Files.newOutputStream(temporary)) {
-            store.store(output, PASSWORD.toCharArray());
-        }
-        Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
+        var content = new ByteArrayOutputStream();
+        store.store(content, PASSWORD.toCharArray());
+        DurableFiles.write(target, content.toByteArray());
     }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.quorate.launcher.FileTrees;
+import org.quorate.support.DurableFiles;
 
 /** The little-endian counters in a state directory of Quorate or corosync. They must never decrease. */
 public final class Counters {
@@ -27,7 +28,7 @@ public final class Counters {
 
     /** Writes a value of 8 bytes. */
     public static void write(Path file, long value) throws IOException {
-        Files.write(
+        DurableFiles.write(
                 file,
                 ByteBuffer.allocate(Long.BYTES)
                         .order(ByteOrder.LITTLE_ENDIAN)

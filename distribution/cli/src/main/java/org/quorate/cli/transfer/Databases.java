@@ -7,9 +7,11 @@ import java.util.ArrayList;
 import org.quorate.clusterfs.service.Rows;
 import org.quorate.clusterfs.sqlite.TreeFile;
 import org.quorate.clusterfs.tree.Tree;
+import org.quorate.launcher.FileTrees;
 import org.quorate.spi.store.Durability;
 import org.quorate.spi.store.StoreChange;
 import org.quorate.spi.store.StoreException;
+import org.quorate.support.DurableFiles;
 
 /** Reads and writes whole {@code config.db} files. */
 public final class Databases {
@@ -31,7 +33,8 @@ public final class Databases {
             try (var file = TreeFile.open(unfinished)) {
                 file.commit(rows, Durability.POWER);
             }
-            Files.move(unfinished, path);
+            Files.move(unfinished, path); // fails if the file exists
+            DurableFiles.sync(FileTrees.parent(path));
         } finally {
             Files.deleteIfExists(unfinished);
             Files.deleteIfExists(unfinished.resolveSibling(unfinished.getFileName() + ".lock"));

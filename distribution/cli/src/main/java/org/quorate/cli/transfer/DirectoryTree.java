@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.FileTime;
@@ -21,6 +20,7 @@ import org.quorate.clusterfs.tree.Paths;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.input.LimitedInput;
 import org.quorate.provisioning.home.TreeItem;
+import org.quorate.support.DurableFiles;
 
 /** A tree as files on a disk. */
 final class DirectoryTree {
@@ -124,7 +124,7 @@ final class DirectoryTree {
                 }
             }
             if (problems.isEmpty()) {
-                Files.move(unfinished, folder, StandardCopyOption.ATOMIC_MOVE);
+                DurableFiles.publish(unfinished, folder);
             }
         } finally {
             remove(unfinished);

@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import org.quorate.history.HistoryException;
+import org.quorate.support.DurableFiles;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteDataSource;
 import org.sqlite.SQLiteErrorCode;
@@ -109,7 +110,7 @@ record HistoryFile(Path path) {
                 var to = Path.of(kept() + suffix);
                 Files.deleteIfExists(to);
                 if (Files.exists(from)) {
-                    Files.move(from, to);
+                    DurableFiles.move(from, to);
                 }
             }
         } catch (IOException e) {

@@ -3,12 +3,12 @@ package org.quorate.clusterfs.sqlite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.spi.store.StoreChange;
 import org.quorate.spi.store.StoreException;
 import org.quorate.spi.store.StoredEntry;
+import org.quorate.support.DurableFiles;
 
 /**
  * A new file in the place of a damaged one. It is complete before it takes that place, in one step; so whenever this is
@@ -41,10 +41,10 @@ final class Replacement {
             Files.createLink(kept, path);
             for (var log : LOGS) {
                 if (Files.exists(beside(path, log))) {
-                    Files.move(beside(path, log), beside(kept, log));
+                    DurableFiles.move(beside(path, log), beside(kept, log));
                 }
             }
-            Files.move(next, path, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.publish(next, path);
         } catch (IOException e) {
             throw new StoreException(
                     path + ": is damaged and cannot be replaced (" + e + "); check the directory and free space", e);

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
@@ -19,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.spi.store.StoreChange;
 import org.quorate.spi.store.StoreException;
 import org.quorate.spi.store.StoredEntry;
+import org.quorate.support.DurableFiles;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteDataSource;
 import org.sqlite.SQLiteErrorCode;
@@ -180,8 +180,7 @@ final class SqliteFile implements AutoCloseable {
             for (var suffix : List.of("-wal", "-shm")) {
                 var log = path.resolveSibling(path.getFileName() + suffix);
                 if (Files.exists(log)) {
-                    Files.move(
-                            log, log.resolveSibling(log.getFileName() + ".stale"), StandardCopyOption.REPLACE_EXISTING);
+                    DurableFiles.move(log, log.resolveSibling(log.getFileName() + ".stale"));
                 }
             }
         } catch (IOException e) {

@@ -5,12 +5,10 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import org.quorate.rest.response.ApiException;
+import org.quorate.support.DurableFiles;
 
 /** Reads and replaces {@code resolv.conf} on the local disk. Thread safe. */
 final class ResolverFile {
@@ -49,21 +47,18 @@ final class ResolverFile {
     }
 
     private void replace(byte[] content) throws IOException {
-        var temporary = Files.createTempFile(path.resolveSibling("."), ".resolv", ".tmp");
         try {
-            Files.write(temporary, content, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-            Files.setPosixFilePermissions(
-                    temporary,
-                    Files.exists(path)
-                            ? Files.getPosixFilePermissions(path)
-                            : PosixFilePermissions.fromString("rw-r--r--"));
-            try {
-                Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
-            } catch (FileSystemException _) {
-                Files.write(path, content); // in a container, the file is a mount point and cannot be replaced
+            if (Files.exists(path)) {
+                DurableFiles.write(path, content);
+            } else {
+                DurableFiles.write(path, "rw-r--r--", content);
             }
-        } finally {
-            Files.deleteIfExists(temporary);
+        } catch (FileSystemException e) {
+            if (!String.valueOf(e.getReason()).contains("busy")) {
+                throw e;
+            }
+            DurableFiles.sync(
+                    Files.write(path, content)); // in a container, the file is a mount point and cannot be replaced
         }
     }
 }

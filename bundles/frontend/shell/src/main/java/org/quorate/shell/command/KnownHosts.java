@@ -4,10 +4,9 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import org.quorate.input.LimitedInput;
 import org.quorate.spi.command.CommandFailedException;
+import org.quorate.support.DurableFiles;
 
 /** The list of all hosts for SSH clients of this machine. */
 final class KnownHosts {
@@ -23,11 +22,8 @@ final class KnownHosts {
         if (!Files.isSymbolicLink(list)) {
             return;
         }
-        var copy = list.resolveSibling(list.getFileName() + ".new");
         try {
-            Files.write(copy, Files.exists(list) ? LimitedInput.bytes(list) : new byte[0]);
-            Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rw-r--r--"));
-            Files.move(copy, list, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.write(list, "rw-r--r--", Files.exists(list) ? LimitedInput.bytes(list) : new byte[0]);
         } catch (AccessDeniedException e) {
             throw new CommandFailedException("updatecerts: " + list + " belongs to root, and this node runs as "
                     + System.getProperty("user.name") + "; replace the link by its content as root");

@@ -6,6 +6,9 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
 import java.time.Duration;
 import java.util.List;
 import org.apache.felix.service.command.Descriptor;
@@ -27,6 +30,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.quorate.config.KnownNodes;
 import org.quorate.node.NodeHome;
 import org.quorate.status.ClusterStatus;
+import org.quorate.support.DurableFiles;
 
 /**
  * Listens for SSH clients, if the node was asked to. A client gets the prompt of this node, or runs one command, or is passed on to the
@@ -79,7 +83,14 @@ public final class SshShell {
         server.setHost(colon > 0 ? listen.substring(0, colon) : "0.0.0.0");
         server.setPort(Integer.parseInt(listen.substring(colon + 1)));
         var key = new SimpleGeneratorHostKeyProvider(
-                Files.createDirectories(home.state()).resolve("ssh_host_key"));
+                Files.createDirectories(home.state()).resolve("ssh_host_key")) {
+            @Override
+            protected void writeKeyPair(KeyPair pair, Path file) throws IOException, GeneralSecurityException {
+                var draft = file.resolveSibling(file.getFileName() + ".new");
+                super.writeKeyPair(pair, draft);
+                DurableFiles.publish(draft, file);
+            }
+        };
         key.setAlgorithm(KEY_TYPE);
         key.setKeySize(KEY_BITS);
         server.setKeyPairProvider(key);

@@ -6,10 +6,10 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
+import org.quorate.support.DurableFiles;
 
 /** Reads and writes files in the root of a stopped container. Never follows a link, because the container controls its targets. */
 final class ContainerRoot {
@@ -98,7 +98,7 @@ final class ContainerRoot {
 
     private void replace(Path temporary, String file) throws IOException {
         own(temporary);
-        Files.move(temporary, temporary.resolveSibling(Path.of(file).getFileName()), StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.publish(temporary, temporary.resolveSibling(Path.of(file).getFileName()));
     }
 
     /** Gives a file of the host to the container's root user. */

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -12,6 +11,7 @@ import java.util.regex.Pattern;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.pve.formats.GuestType;
+import org.quorate.support.DurableFiles;
 
 /** Records the volumes that were activated for each guest, in one file per guest, so that the record outlives the node's process. */
 record ActiveVolumes(Path directory) {
@@ -33,9 +33,10 @@ record ActiveVolumes(Path directory) {
 
     /** Adds volumes to a guest's record, which is created even if there are none. */
     void add(GuestId guest, List<String> volumes) throws GuestException {
+        var all = new TreeSet<>(read(guest));
+        all.addAll(volumes);
         try {
-            Files.createDirectories(directory);
-            Files.write(file(guest), volumes, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            DurableFiles.writeLines(file(guest), all);
         } catch (IOException e) {
             throw failure(e);
         }
@@ -54,7 +55,7 @@ record ActiveVolumes(Path directory) {
 
     void remove(GuestId guest) throws GuestException {
         try {
-            Files.deleteIfExists(file(guest));
+            DurableFiles.delete(file(guest));
         } catch (IOException e) {
             throw failure(e);
         }

@@ -5,10 +5,9 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import org.quorate.support.DurableFiles;
 
 /**
  * Remembers how far the cold start of this boot has come. The file has the boot ID, then a line for each guest that needs no start any
@@ -80,8 +79,6 @@ final class BootRecord {
     }
 
     private void save() throws IOException {
-        Files.createDirectories(Objects.requireNonNull(file.getParent()));
-        var temporary = Files.write(file.resolveSibling(file.getFileName() + ".tmp"), lines);
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.writeLines(file, lines);
     }
 }

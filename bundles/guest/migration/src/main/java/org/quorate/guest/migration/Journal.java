@@ -1,16 +1,9 @@
 package org.quorate.guest.migration;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.SYNC;
-import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -18,6 +11,7 @@ import java.util.regex.Pattern;
 import org.quorate.guest.migration.core.Phase;
 import org.quorate.node.NodeHome;
 import org.quorate.pve.formats.GuestType;
+import org.quorate.support.DurableFiles;
 
 /** Stores one file for each unfinished migration of this node. A reader of this object sees a change only once it is durable. */
 final class Journal {
@@ -84,12 +78,8 @@ final class Journal {
     synchronized Entry save(Entry entry) throws IOException {
         var file = file(entry.subject().token());
         try {
-            if (!Files.isDirectory(directory)) {
-                Files.createDirectories(directory);
-                sync(directory.resolve(".."));
-            }
             if (entry.phase() == Phase.FINISHED) {
-                Files.deleteIfExists(file);
+                DurableFiles.delete(file);
             } else {
                 var stored = describe("migration", entry.subject())
                         .with("peer", entry.subject().peer())
@@ -99,11 +89,8 @@ final class Journal {
                         .withMap("restore", entry.restore())
                         .with("proof", entry.proof())
                         .with("problem", entry.problem());
-                var draft = directory.resolve("draft");
-                Files.write(draft, stored.encode(), CREATE, WRITE, TRUNCATE_EXISTING, SYNC);
-                Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+                DurableFiles.write(file, stored.encode());
             }
-            sync(directory);
             return entry;
         } catch (IOException e) {
             throw new IOException("cannot write " + file + ": " + e, e);
@@ -135,11 +122,5 @@ final class Journal {
             throw new IOException("invalid ID of a migration");
         }
         return directory.resolve(token);
-    }
-
-    private static void sync(Path path) throws IOException {
-        try (var channel = FileChannel.open(path)) {
-            channel.force(true);
-        }
     }
 }

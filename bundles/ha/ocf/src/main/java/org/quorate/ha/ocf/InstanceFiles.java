@@ -4,14 +4,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Collectors;
+import org.quorate.support.DurableFiles;
 
 /**
  * The local files of a promotable instance: the options with which it was started, its node attributes, and substitutes for the Pacemaker
@@ -38,11 +37,8 @@ record InstanceFiles(Path directory) {
             script = in.readAllBytes();
         }
         Files.createDirectories(attributes());
-        Files.createDirectories(tools());
         for (var tool : TOOLS) {
-            var file = Files.write(Files.createTempFile(tools(), tool, ".tmp"), script);
-            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
-            Files.move(file, tools().resolve(tool), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.write(tools().resolve(tool), "rwxr-xr-x", script);
         }
     }
 
@@ -62,15 +58,11 @@ record InstanceFiles(Path directory) {
     void starting(Map<String, String> options) throws IOException {
         var stored = new Properties();
         stored.putAll(options);
-        var file = Files.createTempFile(directory, "options", ".tmp");
-        try (var out = Files.newOutputStream(file)) {
-            stored.store(out, null);
-        }
-        Files.move(file, options(), StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.write(options(), DurableFiles.PRIVATE, out -> stored.store(out, null));
     }
 
     void stopped() throws IOException {
-        Files.deleteIfExists(options());
+        DurableFiles.delete(options());
     }
 
     boolean isStarted() {

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import java.util.Random;
 import java.util.regex.Pattern;
 import org.quorate.events.Event;
 import org.quorate.events.EventQuery;
+import org.quorate.support.DurableFiles;
 
 /** The numbered files of a node's events. One thread writes; any thread or process may read at the same time. */
 public final class EventFiles implements EventWriter.Disk {
@@ -105,12 +105,9 @@ public final class EventFiles implements EventWriter.Disk {
     /** Opens the file for each call, so that the log continues after an operator has deleted files. */
     @Override
     public void append(List<Event> events) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            Files.createDirectories(log);
-            Files.createDirectory(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-x---")));
-            sync(log);
-        }
+        DurableFiles.createDirectories(log);
+        DurableFiles.createDirectories(
+                directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-x---")));
         try (var file = new RandomAccessFile(current().toFile(), "rw")) {
             long end = endOfLastLine(file);
             file.setLength(end);
@@ -119,7 +116,7 @@ public final class EventFiles implements EventWriter.Disk {
                 file.write(EventCodec.encode(events));
                 file.getFD().sync();
                 if (end == 0) {
-                    sync(directory);
+                    DurableFiles.sync(directory);
                 }
             } catch (IOException e) {
                 file.setLength(end); // the caller repeats all of the events
@@ -151,12 +148,6 @@ public final class EventFiles implements EventWriter.Disk {
             }
         }
         return 0;
-    }
-
-    private static void sync(Path directory) throws IOException {
-        try (var channel = FileChannel.open(directory)) {
-            channel.force(true);
-        }
     }
 
     @Override

@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.quorate.support.DurableFiles;
 import org.quorate.timeseries.TimeSeries.Consolidation;
 import org.quorate.timeseries.TimeSeries.Row;
 import org.quorate.timeseries.TimeSeries.Timeframe;
@@ -52,7 +52,7 @@ final class Archives {
             update(file, measurement, time);
         } catch (IOException | RuntimeException e) {
             var kept = file.resolveSibling(file.getFileName() + ".old");
-            Files.move(file, kept, StandardCopyOption.REPLACE_EXISTING);
+            DurableFiles.move(file, kept);
             LOG.log(Level.WARNING, "cannot update {0}: {1}; moved it to {2} and started a new history", file, e, kept);
         }
     }
@@ -91,7 +91,7 @@ final class Archives {
                 .setRrdDef(definition)
                 .build()
                 .close();
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.publish(temporary, file);
     }
 
     /** Returns the rows of the time frame that ends with the last complete interval before {@code now}. */

@@ -3,11 +3,8 @@ package org.quorate.plugins.cluster;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -17,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.plugin.PluginException;
 import org.quorate.plugin.Plugins;
 import org.quorate.plugins.rollout.Artifact;
+import org.quorate.support.DurableFiles;
 
 /** Keeps verified JARs on this node's disk, named by digest. Thread safe. */
 final class JarStore {
@@ -77,11 +75,9 @@ final class JarStore {
     /** Moves a complete file into the store, if it has the digest. */
     void add(Path partial, String sha256) throws IOException {
         requireDigest(partial, sha256);
-        try (var file = FileChannel.open(partial, StandardOpenOption.WRITE)) {
-            file.force(true);
-        }
+        DurableFiles.sync(partial);
         synchronized (this) {
-            Files.move(partial, path(sha256), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.move(partial, path(sha256));
             digests.add(sha256);
         }
     }

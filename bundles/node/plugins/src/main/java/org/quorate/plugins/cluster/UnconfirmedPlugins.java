@@ -1,13 +1,11 @@
 package org.quorate.plugins.cluster;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.TreeSet;
+import org.quorate.support.DurableFiles;
 
 /** Records the plugins that may run an uncommitted version, so that a node can undo a trial after a restart, even without quorum. */
 final class UnconfirmedPlugins {
@@ -26,17 +24,7 @@ final class UnconfirmedPlugins {
     void set(String name, boolean unconfirmed) throws IOException {
         var next = new TreeSet<>(names);
         if (unconfirmed ? next.add(name) : next.remove(name)) {
-            var partial = file.resolveSibling(file.getFileName() + ".new");
-            Files.write(
-                    partial,
-                    next,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.TRUNCATE_EXISTING,
-                    StandardOpenOption.SYNC);
-            Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
-            try (var directory = FileChannel.open(file.resolveSibling("."))) {
-                directory.force(true);
-            }
+            DurableFiles.writeLines(file, next);
             names = Set.copyOf(next);
         }
     }

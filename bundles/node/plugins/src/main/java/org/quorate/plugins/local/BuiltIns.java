@@ -10,6 +10,7 @@ import java.util.jar.JarFile;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.Constants;
 import org.osgi.framework.Version;
+import org.quorate.support.DurableFiles;
 
 /** The bundles of the distribution, including those that are replaced at the moment. Thread safe. */
 final class BuiltIns {
@@ -26,6 +27,7 @@ final class BuiltIns {
             "org.quorate.node.runtime",
             "org.quorate.plugins",
             "org.quorate.spi",
+            "org.quorate.support",
             Constants.SYSTEM_BUNDLE_SYMBOLICNAME);
 
     /** A built-in bundle, and the location from which it can be installed again. */
@@ -72,9 +74,7 @@ final class BuiltIns {
     void remember(Bundle bundle) throws IOException {
         if (!Bundles.isManaged(bundle)) {
             replaced.setProperty(Bundles.name(bundle), bundle.getVersion() + " " + bundle.getLocation());
-            try (var out = Files.newOutputStream(file)) {
-                replaced.store(out, null);
-            }
+            DurableFiles.write(file, out -> replaced.store(out, null));
         }
     }
 

@@ -3,12 +3,10 @@ package org.quorate.plugins.local;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,6 +23,7 @@ import java.util.stream.Collectors;
 import org.quorate.plugin.PluginException;
 import org.quorate.plugins.local.jar.JarChecks;
 import org.quorate.plugins.local.jar.PluginJar;
+import org.quorate.support.DurableFiles;
 
 /** The JAR files of all sources. Each is copied and checked once per change. Confined to the manager's thread. */
 final class JarStore {
@@ -197,11 +196,8 @@ final class JarStore {
     }
 
     private void save(Source source, String fileName, PluginJar jar) throws IOException {
-        var directory = Files.createDirectories(source.directory(home));
-        var partial = Files.copy(jar.file(), directory.resolve(".partial"), StandardCopyOption.REPLACE_EXISTING);
-        fsync(partial);
-        var path = Files.move(partial, directory.resolve(fileName), StandardCopyOption.ATOMIC_MOVE);
-        fsync(directory);
+        var path = source.directory(home).resolve(fileName);
+        DurableFiles.write(path, out -> Files.copy(jar.file(), out));
         forget(path);
         stat(source, path).ifPresent(file -> accepted.put(file, new Candidate(file, jar)));
     }
@@ -210,8 +206,7 @@ final class JarStore {
     boolean delete(Source source, String name) throws IOException {
         for (var file : list(source)) {
             if (file.path().getFileName().toString().equals(name + ".jar")) {
-                Files.delete(file.path());
-                fsync(source.directory(home));
+                DurableFiles.delete(file.path());
                 forget(file.path());
                 if (source == Source.COMMAND) {
                     demote(name);
@@ -225,12 +220,6 @@ final class JarStore {
     private void forget(Path path) {
         accepted.keySet().removeIf(file -> file.path().equals(path));
         refused.keySet().removeIf(file -> file.path().equals(path));
-    }
-
-    private static void fsync(Path path) throws IOException {
-        try (var channel = FileChannel.open(path)) {
-            channel.force(true);
-        }
     }
 
     void deleteUnusedCopies() throws IOException {

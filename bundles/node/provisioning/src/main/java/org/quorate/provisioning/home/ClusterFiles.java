@@ -11,6 +11,7 @@ import org.quorate.config.AuthKey;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
 import org.quorate.provisioning.ProvisioningException;
+import org.quorate.support.DurableFiles;
 
 /** The {@code corosync.conf} and key of a new cluster.
  *
@@ -64,9 +65,8 @@ public record ClusterFiles(
         var file = file(home);
         try {
             ClusterConfig.parse(text(), "the new corosync.conf");
-            Files.createDirectories(file.getParent());
             AuthKey.generate(key(home), AuthKey.USUAL_BYTES, false);
-            Files.writeString(file, text());
+            DurableFiles.writeString(file, text());
         } catch (ConfigurationException e) {
             throw new ProvisioningException(
                     ProvisioningException.USAGE,

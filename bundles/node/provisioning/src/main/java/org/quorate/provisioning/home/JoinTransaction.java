@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,6 +20,7 @@ import org.quorate.config.ConfigurationException;
 import org.quorate.config.CorosyncConf;
 import org.quorate.config.NodelistEdit;
 import org.quorate.provisioning.ProvisioningException;
+import org.quorate.support.DurableFiles;
 
 /** Installs the files of a cluster in the home of a joining node. They are staged in a directory until the node is stopped, and then moved in steps that can be resumed after a power failure. */
 public record JoinTransaction(Path home) {
@@ -43,7 +43,7 @@ public record JoinTransaction(Path home) {
     }
 
     private PreJoinBackup backup() {
-        return new PreJoinBackup(home);
+        return new PreJoinBackup(home, Files.notExists(staged()));
     }
 
     /** Lists the obstacles to joining: an existing cluster, or guests, because the cluster file system is replaced. */
@@ -65,33 +65,48 @@ public record JoinTransaction(Path home) {
 
     /** Stages the configuration and key atomically. */
     public void stage(String configuration, String key) throws IOException {
-        var etc = Files.createDirectories(home.resolve("etc"));
+        var etc = DurableFiles.createDirectories(home.resolve("etc"));
         var directory = Files.createTempDirectory(
                 etc, "joining", PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         try {
-            var file = Files.writeString(directory.resolve(CONFIGURATION), configuration);
+            var file = directory.resolve(CONFIGURATION);
+            DurableFiles.writeString(file, configuration);
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
             if (!key.isEmpty()) {
-                var secret = Files.write(directory.resolve(KEY), key.getBytes(ISO_8859_1));
-                Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
+                DurableFiles.write(directory.resolve(KEY), DurableFiles.PRIVATE, key.getBytes(ISO_8859_1));
             }
             discard();
             backup().discardManifest();
-            Files.move(directory, staged(), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.publish(directory, staged());
         } catch (IOException e) {
             remove(directory);
             throw e;
         }
     }
 
-    /** Returns the node name and the deadline of its invitation; empty if it has no deadline. That is the latest deadline in the file, because other pending nodes were invited earlier. An unreadable file is incomplete and counts as expired. */
-    private Optional<Map.Entry<String, Instant>> deadline() {
+    /** Returns the node name and the deadline of its invitation; empty if it has no deadline. That is the latest deadline in the file, because other pending nodes were invited earlier. Unreadable or empty files are incomplete and count as expired. */
+    private Optional<Map.Entry<String, Instant>> deadline() throws IOException {
+        var expired = Optional.of(Map.entry("", Instant.EPOCH));
+        if (hasEmptyFile(staged())) {
+            return expired;
+        }
         try {
             return NodelistEdit.ends(CorosyncConf.read(staged().resolve(CONFIGURATION))).entrySet().stream()
                     .max(Map.Entry.comparingByValue());
         } catch (ConfigurationException e) {
-            return Optional.of(Map.entry("", Instant.EPOCH));
+            return expired;
         }
+    }
+
+    /** Releases up to 0.2.0 did not fsync the configuration and the key, so a power failure could leave them empty. */
+    private static boolean hasEmptyFile(Path directory) throws IOException {
+        for (var name : List.of(KEY, CONFIGURATION)) {
+            var file = directory.resolve(name);
+            if (Files.exists(file) && Files.size(file) == 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Discards the staged files. */
@@ -100,10 +115,10 @@ public record JoinTransaction(Path home) {
     }
 
     private static void remove(Path directory) throws IOException {
-        for (var name : List.of(KEY, CONFIGURATION)) {
-            Files.deleteIfExists(directory.resolve(name));
+        for (var name : List.of(CONFIGURATION, KEY)) { // without its configuration, a staged join counts as expired
+            DurableFiles.delete(directory.resolve(name));
         }
-        Files.deleteIfExists(directory);
+        DurableFiles.delete(directory);
     }
 
     /** Completes a pending join, or rolls it back if the invitation has expired. No node may be running in the home. */
@@ -124,15 +139,15 @@ public record JoinTransaction(Path home) {
                 return;
             }
             backup().create(deadline.map(Map.Entry::getKey).orElse(""));
-            Files.move(staged(), committed(), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.move(staged(), committed());
         }
         for (var name : List.of(KEY, CONFIGURATION)) { // the configuration goes last: it makes the node a member
             var file = committed().resolve(name);
             if (Files.exists(file)) {
-                Files.move(file, home.resolve("etc").resolve(name), StandardCopyOption.ATOMIC_MOVE);
+                DurableFiles.move(file, home.resolve("etc").resolve(name));
             }
         }
-        Files.deleteIfExists(committed());
+        DurableFiles.delete(committed());
     }
 
     /** Restores the files from before the join if the cluster has never admitted this node.
@@ -140,17 +155,25 @@ public record JoinTransaction(Path home) {
      * @return whether they were restored, so that the node can start again */
     public boolean rollBackIfNotAdmitted(HomeLocker locker) throws ProvisioningException {
         try {
-            var node = backup().node();
-            if (node.isEmpty()
-                    || !NodelistEdit.ends(CorosyncConf.read(ClusterFiles.file(home)))
-                            .containsKey(node.get())) {
+            if (!wasNeverAdmitted()) {
                 return false;
             }
-        } catch (IOException | ConfigurationException e) {
+        } catch (IOException | ConfigurationException | ProvisioningException e) {
             return false; // the caller reports why the node cannot start
         }
         change(locker, "the files from before the join cannot be restored", backup()::restore);
         return true;
+    }
+
+    private boolean wasNeverAdmitted() throws IOException, ConfigurationException, ProvisioningException {
+        var node = backup().node();
+        if (node.isEmpty()) {
+            return false;
+        }
+        if (hasEmptyFile(home.resolve("etc"))) {
+            return HomeDatabase.of(home).find(CONFIGURATION) == null; // a member has the cluster's file there
+        }
+        return NodelistEdit.ends(CorosyncConf.read(ClusterFiles.file(home))).containsKey(node.get());
     }
 
     private interface Change {

@@ -1,7 +1,6 @@
 package org.quorate.provisioning.home;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.provisioning.ProvisioningException;
 import org.quorate.spi.store.StoreException;
+import org.quorate.support.DurableFiles;
 
 /**
  * Turns the home of a cluster member into that of a standalone node. Every step can be repeated, and {@code pvecm leave} as well as a
@@ -101,7 +101,7 @@ public record LeaveTransaction(Path home) {
      */
     public void backUp(Tree tree, boolean isMember) throws ProvisioningException {
         try {
-            Files.createDirectories(
+            DurableFiles.createDirectories(
                     backup(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             if (isMember || Files.notExists(backup().resolve(BEFORE))) {
                 StandaloneTree.copy(tree, backup().resolve(BEFORE));
@@ -116,11 +116,8 @@ public record LeaveTransaction(Path home) {
     public Decision decide(String node) throws ProvisioningException {
         var decision = new Decision(node, backup().resolveSibling(STAMP.format(Instant.now())));
         try {
-            var draft = Files.write(
-                    home.resolve("etc/leaving.new"),
-                    List.of(node, decision.backup().getFileName().toString()));
-            sync(draft);
-            rename(draft, decided());
+            DurableFiles.writeLines(
+                    decided(), List.of(node, decision.backup().getFileName().toString()));
             return decision;
         } catch (IOException e) {
             throw failure(e);
@@ -145,20 +142,18 @@ public record LeaveTransaction(Path home) {
     private void carryOut(Decision decision) throws IOException, StoreException, ProvisioningException {
         if (Files.exists(decided())) {
             StandaloneTree.create(HomeDatabase.of(home), backup().resolve(BEFORE), decision.node(), newDatabase());
-            sync(home.resolve("db"));
-            rename(decided(), prepared());
+            DurableFiles.move(decided(), prepared());
         }
         if (Files.exists(newDatabase())) { // otherwise config.db is the new one already
             for (var name : CLUSTER_FILES) {
                 moveToBackup(home.resolve(name), backup().resolve(name));
             }
-            rename(newDatabase(), home.resolve("db/config.db"));
+            DurableFiles.move(newDatabase(), home.resolve("db/config.db"));
         }
         if (Files.exists(backup())) {
-            rename(backup(), decision.backup());
+            DurableFiles.move(backup(), decision.backup());
         }
-        Files.delete(prepared());
-        sync(home.resolve("etc"));
+        DurableFiles.delete(prepared());
     }
 
     /** Moves file by file, because the backup may be on another file system. Empty directories stay. */
@@ -170,29 +165,18 @@ public record LeaveTransaction(Path home) {
                 }
             }
         } else if (Files.exists(source, LinkOption.NOFOLLOW_LINKS)) {
-            Files.createDirectories(directory(target));
+            DurableFiles.createDirectories(directory(target));
             Files.move(source, target, StandardCopyOption.REPLACE_EXISTING);
             if (Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS)) {
-                sync(target); // a move between file systems is a copy
+                DurableFiles.sync(target); // a move between file systems is a copy
             }
-            sync(directory(target));
-            sync(directory(source));
+            DurableFiles.sync(directory(target));
+            DurableFiles.sync(directory(source));
         }
-    }
-
-    private static void rename(Path source, Path target) throws IOException {
-        Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
-        sync(directory(target));
     }
 
     private static Path directory(Path file) {
         return Objects.requireNonNull(file.getParent());
-    }
-
-    private static void sync(Path path) throws IOException {
-        try (var channel = FileChannel.open(path)) {
-            channel.force(true);
-        }
     }
 
     private ProvisioningException failure(Exception e) {

@@ -3,11 +3,8 @@ package org.quorate.provisioning.home;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +17,7 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.spi.store.Durability;
 import org.quorate.spi.store.StoreChange;
 import org.quorate.spi.store.StoreException;
+import org.quorate.support.DurableFiles;
 
 /** What a node keeps of the cluster file system when it leaves its cluster. */
 public final class StandaloneTree {
@@ -139,10 +137,7 @@ public final class StandaloneTree {
         try (var file = TreeFile.open(unfinished)) {
             file.commit(rows, Durability.POWER);
         }
-        try (var channel = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
-            channel.force(true);
-        }
-        Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.publish(unfinished, target);
         deleteDatabase(unfinished);
     }
 

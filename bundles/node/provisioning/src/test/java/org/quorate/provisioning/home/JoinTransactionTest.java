@@ -6,10 +6,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordedEvent;
+import jdk.jfr.consumer.RecordingFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JoinTransactionTest {
     private static final HomeLocker UNLOCKED = () -> () -> {};
@@ -127,6 +137,83 @@ class JoinTransactionTest {
         assertThat(names("etc")).containsExactly("authkey", "corosync.conf");
         assertThat(home.resolve("etc/authkey")).hasContent("new key");
         assertThat(home.resolve("etc/corosync.conf")).hasContent("new");
+    }
+
+    private void putDamagedManifest(String name, String text) throws IOException {
+        put(name, text);
+        Files.setLastModifiedTime(home.resolve(name), FileTime.from(8, TimeUnit.SECONDS));
+    }
+
+    /** Release 0.2.0 lost the manifest's content in a power failure, after it had renamed the first file. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "n2\n", "n2\n.7.b", "n2\n.7.bak\ndb/con", "\0\0\0\0"})
+    void aJoinWithADamagedManifestIsCompleted(String manifest) throws Exception {
+        put("etc/joining/corosync.conf", "# new");
+        putDamagedManifest("etc/before-joining", manifest);
+        put("db/config.db.7.bak", "tree");
+        put("db/config.db-wal", "last changes");
+        new JoinTransaction(home).complete(UNLOCKED);
+        assertThat(home.resolve("etc/corosync.conf")).hasContent("# new");
+        assertThat(home.resolve("db/config.db.7.bak-wal")).hasContent("last changes");
+        assertThat(new JoinTransaction(home).rollBackIfNotAdmitted(UNLOCKED)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"before-joining,''", "returning,''", "before-joining,'n2\n.7.bak\n'"})
+    void emptyStagedFilesAreDiscardedAndTheOwnFilesRestored(String name, String manifest) throws Exception {
+        put("etc/joining/corosync.conf", "");
+        putDamagedManifest("etc/" + name, manifest);
+        put("db/config.db.7.bak", "tree");
+        put("db/config.db-wal", "last changes");
+        put("db/history.db.-100.bak", "of an earlier join");
+        new JoinTransaction(home).complete(UNLOCKED);
+        assertThat(names("etc")).isEmpty();
+        assertThat(names("db")).containsExactly("config.db", "config.db-wal", "history.db.-100.bak");
+    }
+
+    @Test
+    void anInstallationOfEmptyFilesIsRolledBack() throws Exception {
+        put("etc/corosync.conf", "");
+        put("etc/authkey", "");
+        putDamagedManifest("etc/before-joining", "");
+        put("db/config.db.7.bak", "tree");
+        assertThat(new JoinTransaction(home).rollBackIfNotAdmitted(UNLOCKED)).isTrue();
+        assertThat(names("etc")).isEmpty();
+        assertThat(home.resolve("db/config.db")).hasContent("tree");
+    }
+
+    /** Observes the real calls through the JDK's flight recorder. */
+    @Test
+    @Tag("slow")
+    void eachStepIsDurableBeforeTheNextBegins(@TempDir Path scratch) throws Exception {
+        put("db/config.db", "tree");
+        put("etc/quorate.json", "{}");
+        try (var recording = new Recording()) {
+            recording.enable("jdk.FileForce").withoutThreshold();
+            recording.start();
+            new JoinTransaction(home).stage("# new", "key");
+            new JoinTransaction(home).complete(UNLOCKED);
+            recording.dump(scratch.resolve("events"));
+        }
+        var synced = RecordingFile.readAllEvents(scratch.resolve("events")).stream()
+                .sorted(Comparator.comparing(RecordedEvent::getStartTime))
+                .map(event -> home.relativize(Path.of(event.getString("path"))).toString())
+                .map(path -> path.replaceAll("joining[0-9]+", "DRAFT").replaceAll("\\.quorate-.*", "CONTENT"));
+        assertThat(synced)
+                .containsSubsequence(
+                        "etc/DRAFT/CONTENT",
+                        "etc/DRAFT/CONTENT",
+                        "etc/DRAFT",
+                        "etc", // staged
+                        "etc/CONTENT",
+                        "etc", // the manifest
+                        "db", // the backup
+                        "etc", // committed
+                        "etc",
+                        "etc/joined",
+                        "etc",
+                        "etc/joined",
+                        "etc"); // the key, the configuration, the end
     }
 
     @Test

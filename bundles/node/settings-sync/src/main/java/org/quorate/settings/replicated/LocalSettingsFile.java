@@ -11,18 +11,15 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.math.BigDecimal;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.apache.felix.cm.json.io.Configurations;
 import org.jspecify.annotations.Nullable;
 import org.quorate.input.JsonLimits;
 import org.quorate.input.LimitedInput;
+import org.quorate.support.DurableFiles;
 
 /** Edits {@code etc/quorate.json}, which the node reads when it starts. Not thread safe. */
 record LocalSettingsFile(Path file) {
@@ -124,16 +121,6 @@ record LocalSettingsFile(Path file) {
 
     /** The new file is readable only by the node's user, because it can contain passwords. */
     private static void replace(Path target, String text) throws IOException {
-        var directory = Files.createDirectories(Objects.requireNonNull(target.getParent()));
-        var partial = Files.createTempFile(directory, ".quorate", ".tmp");
-        try {
-            Files.writeString(partial, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-            Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
-            try (var channel = FileChannel.open(directory)) {
-                channel.force(true);
-            }
-        } finally {
-            Files.deleteIfExists(partial);
-        }
+        DurableFiles.write(target, DurableFiles.PRIVATE, text.getBytes(UTF_8));
     }
 }

@@ -4,14 +4,12 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.concurrent.ExecutorService;
 import org.quorate.input.LimitedInput;
 import org.quorate.quorum.votes.VoteRules;
+import org.quorate.support.DurableFiles;
 import org.quorate.threads.Supervised;
 
 /**
@@ -53,15 +51,7 @@ final class ExpectedVotesFile implements AutoCloseable {
         writer.execute(() -> {
             var bytes = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
             try {
-                Files.createDirectories(file.getParent());
-                var next = Files.write(
-                        file.resolveSibling("ev_tracking.new"),
-                        bytes.putInt(votes).array(),
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.TRUNCATE_EXISTING,
-                        StandardOpenOption.WRITE,
-                        StandardOpenOption.SYNC);
-                Files.move(next, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+                DurableFiles.write(file, bytes.putInt(votes).array());
             } catch (IOException e) {
                 LOG.log(
                         Level.ERROR,

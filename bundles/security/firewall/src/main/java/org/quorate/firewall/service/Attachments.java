@@ -5,7 +5,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.filter.GuestPort;
+import org.quorate.support.DurableFiles;
 
 /** Remembers the filtered interfaces of this node's guests, in one file per guest, because guests outlive the node's process. */
 final class Attachments {
@@ -36,15 +36,14 @@ final class Attachments {
         absentSince.remove(guest);
         var file = directory.resolve(Long.toString(guest));
         if (ports.isEmpty()) {
-            Files.deleteIfExists(file);
+            DurableFiles.delete(file);
             return;
         }
-        Files.createDirectories(directory);
         var lines = ports.stream()
                 .map(port -> port.index() + " " + port.device() + " " + port.mac() + " "
                         + String.join(" ", port.addresses()))
                 .toList();
-        Files.move(Files.write(directory.resolve("new"), lines), file, StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.writeLines(file, lines);
     }
 
     Map<Long, List<GuestPort>> read() throws IOException {

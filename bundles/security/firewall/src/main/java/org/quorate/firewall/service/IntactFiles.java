@@ -6,8 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.pve.formats.FirewallDocument;
+import org.quorate.support.DurableFiles;
 
 /**
  * Substitutes the last intact version for a file that is damaged, unreadable or being written. Copies on the local disk let that survive a
@@ -102,14 +101,7 @@ final class IntactFiles {
 
     private void store(String path, String text) throws IOException {
         copies.put(path, text);
-        Files.createDirectories(directory);
-        var temporary = Files.writeString(
-                directory.resolve("new"),
-                text,
-                StandardOpenOption.CREATE,
-                StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.SYNC);
-        Files.move(temporary, file(path), StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.writeString(file(path), text);
     }
 
     /** Forgets all other files. */

@@ -4,10 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Properties;
+import org.quorate.support.DurableFiles;
 
 /**
  * The outcome of past changes, which survives a restart. It holds the files and not the compiled rules, so that the automatic rules always
@@ -54,12 +53,6 @@ record Verdicts(HostFiles accepted, HostFiles rejected, String reason) {
                 rejected.host(),
                 "reason",
                 reason));
-        Files.createDirectories(file.getParent());
-        var temporary = file.resolveSibling(file.getFileName() + ".new");
-        try (var out = Files.newOutputStream(
-                temporary, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.SYNC)) {
-            values.store(out, null);
-        }
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.write(file, out -> values.store(out, null));
     }
 }

@@ -17,6 +17,7 @@ import org.quorate.pve.formats.FormatException;
 import org.quorate.pve.formats.ReplicationConfig;
 import org.quorate.storage.ReplicationStatus;
 import org.quorate.storage.StorageException;
+import org.quorate.support.DurableFiles;
 
 /** A job whose guest is on this node, with its state and log. Thread safe. */
 final class LocalJob {
@@ -132,7 +133,7 @@ final class LocalJob {
             log = List.copyOf(lines);
         }
         current.write(file);
-        Files.write(logFile, log);
+        DurableFiles.writeLines(logFile, log);
     }
 
     synchronized void log(String line) {

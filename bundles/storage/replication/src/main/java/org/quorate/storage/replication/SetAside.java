@@ -3,9 +3,11 @@ package org.quorate.storage.replication;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.Volume;
 import org.quorate.storage.replication.Copy.Role;
+import org.quorate.support.DurableFiles;
 
 /** Keeps the file of a replica under a hidden name while a migration copies the disk. Meanwhile, the record's mark is {@code ROLE PATH}. */
 record SetAside(ReplicaStore store, Ledger ledger, String id) {
@@ -69,6 +71,6 @@ record SetAside(ReplicaStore store, Ledger ledger, String id) {
 
     private static void rename(Path from, Path to) throws IOException {
         Files.move(from, to);
-        StateFile.sync(to.getParent());
+        DurableFiles.sync(Objects.requireNonNull(to.getParent()));
     }
 }

@@ -12,6 +12,8 @@ import java.io.UTFDataFormatException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Objects;
+import org.quorate.support.DurableFiles;
 
 /** The blocks of one run, which reach the replicas only after all have arrived. Applying the file again is harmless. */
 final class StagingFile implements Closeable {
@@ -43,8 +45,8 @@ final class StagingFile implements Closeable {
     void finish() throws IOException {
         out.writeBoolean(false);
         out.close();
-        StateFile.sync(path);
-        StateFile.sync(path.getParent());
+        DurableFiles.sync(path);
+        DurableFiles.sync(Objects.requireNonNull(path.getParent()));
     }
 
     static void replay(Path path, Blocks blocks) throws IOException {

@@ -1,16 +1,13 @@
 package org.quorate.storage.replication;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Properties;
-import org.jspecify.annotations.Nullable;
+import org.quorate.support.DurableFiles;
 
 /** A small file of keys and values that is replaced atomically and durably. */
 record StateFile(Path path) {
@@ -30,35 +27,15 @@ record StateFile(Path path) {
     void write(Map<String, String> values) throws IOException {
         var properties = new Properties();
         properties.putAll(values);
-        Files.createDirectories(directory());
-        var next = path.resolveSibling(path.getFileName() + ".new");
-        try (var out = Files.newOutputStream(next)) {
-            properties.store(out, null);
-        }
-        sync(next);
-        Files.move(next, path, StandardCopyOption.ATOMIC_MOVE);
-        sync(directory());
+        DurableFiles.write(path, out -> properties.store(out, null));
     }
 
     void delete() throws IOException {
-        if (Files.deleteIfExists(path)) {
-            sync(directory());
-        }
+        DurableFiles.delete(path);
     }
 
     IOException corrupt(RuntimeException cause) {
         return new IOException(path + " is corrupt; delete it, and the replicas of its guest on this node", cause);
-    }
-
-    private Path directory() {
-        return Objects.requireNonNull(path.getParent());
-    }
-
-    /** Calls fsync on a file or directory. */
-    static void sync(@Nullable Path path) throws IOException {
-        try (var channel = FileChannel.open(Objects.requireNonNull(path))) {
-            channel.force(true);
-        }
     }
 
     /** Lists the names in a directory, which need not exist. */
