@@ -8,7 +8,7 @@ import java.util.Set;
 /**
  * Supplements {@link HaStatus}.
  *
- * @param stale whether this node lacks quorum, so that the status is the last known one and may be wrong
+ * @param stale whether this node lacks quorum or is stalled, so that the status is the last known one and may be wrong
  * @param disarmMode empty while HA is armed
  * @param guests the services that have a location of their own
  * @param moves by service: the move that is under way

@@ -14,9 +14,18 @@ public record HaStatus(String master, List<HaNode> nodes, List<HaService> servic
     /** Begins {@link #problem} while this node has no quorum. */
     public static final String STALE = "this node has no quorum, so the status is stale: it shows the last known state";
 
+    /** Begins {@link #problem} while HA on this node makes no progress, for example because its disk is frozen. */
+    public static final String STALLED =
+            "HA on this node is stalled, so the status is stale: check the disks of the cluster's nodes";
+
     /** Copies the lists. */
     public HaStatus {
         nodes = List.copyOf(nodes);
         services = List.copyOf(services);
+    }
+
+    /** Returns whether this is only the last known state, which may be wrong. */
+    public boolean isStale() {
+        return problem.startsWith(STALE) || problem.startsWith(STALLED);
     }
 }

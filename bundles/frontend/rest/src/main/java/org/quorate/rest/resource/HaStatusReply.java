@@ -28,7 +28,7 @@ public sealed interface HaStatusReply extends Reply {
                     "master",
                     "master",
                     node,
-                    node + (status.problem().startsWith(HaStatus.STALE) ? " (stale)" : " (active)") + problem,
+                    node + (status.isStale() ? " (stale)" : " (active)") + problem,
                     HaStatusReply.timestamp(status, node, now));
         }
     }

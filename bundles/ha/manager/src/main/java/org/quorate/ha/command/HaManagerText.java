@@ -26,7 +26,10 @@ final class HaManagerText {
 
     /** Nodes write no periodic timestamps, so those that take part get the current time. A service's problem follows the parentheses. */
     static String status(HaStatus status, HaActivity activity, String self, ZonedDateTime now) {
-        var text = new StringBuilder(activity.stale() ? "quorum No quorum on node '" + self + "'!\n" : "quorum OK\n");
+        var text = new StringBuilder(
+                activity.stale() && !status.problem().startsWith(HaStatus.STALLED)
+                        ? "quorum No quorum on node '" + self + "'!\n"
+                        : "quorum OK\n");
         var time = TIME.format(now);
         if (!status.master().isEmpty()) {
             line(text, "master " + status.master(), activity.stale() ? "stale" : "active, " + time, "");

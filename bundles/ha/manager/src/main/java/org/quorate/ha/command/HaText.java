@@ -44,7 +44,7 @@ final class HaText {
         for (var service : status.services()) {
             table.row(
                     service.id(),
-                    status.problem().startsWith(HaStatus.STALE) ? "stale" : word(service.state()),
+                    status.isStale() ? "stale" : word(service.state()),
                     service.node().isEmpty() ? "-" : service.node(),
                     word(service.requested()),
                     Table.printable(service.problem()));

@@ -32,6 +32,7 @@ public final class Controller {
     private final Duration silence;
     private final Wanted wanted;
     private final Fences fences;
+    private final Heartbeats heartbeats;
     private final Ownership ownership;
     private final StartupFencing startup;
     private final Master master;
@@ -81,13 +82,14 @@ public final class Controller {
         this.silence = settings.lease().silence();
         this.wanted = new Wanted(ports);
         this.fences = new Fences(ports);
+        this.heartbeats = new Heartbeats(self.node(), ports);
         this.ownership = new Ownership(ports);
         this.startup = new StartupFencing(self, ports, fences);
-        this.master = new Master(self.node(), ports, wanted, fences, ownership, settings);
+        this.master = new Master(self.node(), ports, wanted, fences, ownership, heartbeats, settings);
         var services = new LocalServices(self, ports, settings.monitor());
         this.local = services;
         this.selfFence = ports.watchdog().map(device -> new SelfFence(device, settings.lease(), ports, services));
-        this.view = new StatusView(self.node(), ports, wanted, master, fences, ownership);
+        this.view = new StatusView(self.node(), ports, wanted, master, fences, ownership, heartbeats);
         this.quorateNanos = host.nanos();
         this.contestedNanos = quorateNanos;
     }
@@ -98,7 +100,7 @@ public final class Controller {
      * @throws TreeException if a write was refused; the next poll tries again
      */
     public void poll() throws TreeException, InterruptedException {
-        var partition = host.partition();
+        var partition = heartbeats.filter(host.partition());
         if (!partition.isExclusive()) {
             contestedNanos = host.nanos();
         }
@@ -119,7 +121,11 @@ public final class Controller {
                 enter(partition);
                 follow(partition);
             }
+            if (takesPart) {
+                heartbeats.send();
+            }
         } catch (TreeException e) {
+            heartbeats.restartTimers();
             // The replica is being replaced or the quorum was just lost, so it may hold changes that no other node has.
             // After an I/O error it is stale, and may lack this node's own last write.
             if (e.error() == TreeError.EBUSY || e.error() == TreeError.EACCES || e.error() == TreeError.EIO) {
@@ -231,6 +237,7 @@ public final class Controller {
             for (var claim : service.getValue()) {
                 if (claim.node().equals(self.node()) && !claim.isOf(self)) {
                     store.release(service.getKey(), new Place(claim.node(), claim.boot()));
+                    host.sendHeartbeat();
                 }
             }
         }
@@ -252,11 +259,13 @@ public final class Controller {
                 active,
                 wanted.isKnown() && !departing,
                 self.boot(),
-                active ? end : 0,
+                active || isEndedByWatchdog() ? end : 0,
                 local.reports(),
                 local.answers(),
                 new NodeDocument.Startup(partition.ring(), lease, local.mayRun(), startup.seen(), startup.down()),
-                new GuestStatus(mode(), guests.types(), local.outcomes(), departing ? local.endedGuests() : Set.of()));
+                new GuestStatus(mode(), guests.types(), local.outcomes(), departing ? local.endedGuests() : Set.of()),
+                true,
+                !active && shutdown.isPresent() && departed);
     }
 
     private GuestStatus.Mode mode() {
@@ -355,9 +364,9 @@ public final class Controller {
                         .isPresent();
     }
 
-    /** Stops what the shutdown requires, and returns whether that is done. */
+    /** Stops the services if the machine shuts down, and returns whether that is done. */
     private boolean stopsForShutdown(Map<String, List<Claim>> claims) {
-        return shutdown.isPresent() && !local.end(claims, false, !pauses());
+        return shutdown.isPresent() && !local.end(claims, false);
     }
 
     /** Returns whether a guest of this node is moving away, or is about to. */
@@ -383,17 +392,22 @@ public final class Controller {
 
     /**
      * Notifies the other nodes that this process exits in order and its services keep running. Without a majority a guarded node
-     * announces nothing, because the absent nodes rely on its lease.
+     * announces nothing, because the absent nodes rely on its lease. Nor does a stalled node, whose exit is a failure.
      */
     public void announceExit() throws TreeException, InterruptedException {
         exiting = true;
-        var partition = host.partition();
+        var partition = heartbeats.filter(host.partition());
         boolean leased =
                 isGuarded() && !partition.hasMajority() && !local.mayRun().isEmpty();
-        if (takesPart && partition.quorate() && !leased) {
+        if (takesPart && partition.quorate() && !leased && !heartbeats.isStalled(self.node())) {
             store.write(self.node(), status(partition, false));
             exitAnnounced = true;
         }
+    }
+
+    /** Returns whether the watchdog's guarantee outlasts the exit. It does if the machine shuts down, since no service must keep running. */
+    private boolean isEndedByWatchdog() {
+        return shutdown.isPresent() && isGuarded();
     }
 
     /** Returns since when the nodes that this one has seen are absent. Called on the polling thread. */
@@ -408,7 +422,9 @@ public final class Controller {
 
     /** Returns whether the host has to call {@link #guard} until the services have stopped, before it calls {@link #exit}. */
     public boolean beginExit() {
-        return selfFence.filter(fence -> fence.beginExit(exitAnnounced)).isPresent();
+        return selfFence
+                .filter(fence -> fence.beginExit(exitAnnounced && !isEndedByWatchdog()))
+                .isPresent();
     }
 
     /** Stops the watchdog if {@code safe}; otherwise leaves it running, so that it resets the machine. */

@@ -6,7 +6,7 @@ public enum Departure {
     MIGRATE,
     /** The services are stopped, and other nodes start them. */
     FAILOVER,
-    /** Guests are shut down. All services wait for the node until the restart delay has passed. */
+    /** The services are stopped, and wait for the node until the restart delay has passed. */
     PAUSE,
     /** As {@link #PAUSE}, but guests wait without a time limit. */
     FREEZE;

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.control.Ports.Proof;
 import org.quorate.ha.manager.Claim;
@@ -73,17 +74,20 @@ final class Fences {
     }
 
     /**
-     * Records a proof if the node's watchdog has had its time.
+     * Records a proof if the node's watchdog has had its time, or if the node has stopped its services for a shutdown.
      *
      * @param exclusiveFor time for which no other partition can have been quorate; only then does the node notice that it is cut off
-     * @return whether the time is over
+     * @param accounted whether startup fencing has accounted for the node, so that its last status is not outdated
+     * @return whether the node's services have ended
      */
-    boolean confirmEnd(Partition.Node node, Duration exclusiveFor) throws TreeException, InterruptedException {
-        if (!hasEnded(node, exclusiveFor)) {
+    boolean confirmEnd(Partition.Node node, Duration exclusiveFor, boolean accounted)
+            throws TreeException, InterruptedException {
+        BooleanSupplier ended = () -> hasEnded(node, exclusiveFor) || (accounted && hasHalted(node));
+        if (!ended.getAsBoolean()) {
             return false;
         }
         long version = store.catchUp();
-        if (hasEnded(node, exclusiveFor)) { // the node's status may have changed
+        if (ended.getAsBoolean()) { // the node's status may have changed
             byWatchdog.put(node.name(), version);
             devices.selfFenced(node.name(), version);
         }
@@ -100,6 +104,18 @@ final class Fences {
         return end > 0
                 && exclusiveFor.toSeconds() >= end
                 && host.lostFor(node.id()).toSeconds() >= end;
+    }
+
+    /** The devices are tried first, because they also restart a machine that hangs in its reboot. */
+    private boolean hasHalted(Partition.Node node) {
+        return !node.member()
+                && !failure(node.name()).isEmpty()
+                && store.node(node.name()).filter(NodeDocument::halted).isPresent();
+    }
+
+    /** Returns whether a node has a fence device or a running watchdog. */
+    boolean isPossible(String node) {
+        return end(node) > 0 || devices.nodes().contains(node);
     }
 
     /** Returns why this node is not unfenced yet; empty if it is, or needs no unfencing. */

@@ -64,7 +64,7 @@ final class LocalServices {
         /** Whether the service is a guest. */
         boolean guest;
 
-        /** Whether {@link #end} has begun to stop this guest, whatever its last probe said. */
+        /** Whether {@link #end} has begun to stop this service, so that it must not start. */
         boolean ending;
 
         /** Whether the call under way was aborted, so that its result says nothing. */
@@ -158,7 +158,7 @@ final class LocalServices {
     /**
      * Performs or begins this node's duty for each service.
      *
-     * @param withGuests false while the guests are being shut down with the machine
+     * @param mayStart false while the services are being stopped for the shutdown of the machine
      */
     void follow(
             Plan plan,
@@ -166,7 +166,7 @@ final class LocalServices {
             Map<String, List<Claim>> claims,
             Sites sites,
             StartGate gate,
-            boolean withGuests)
+            boolean mayStart)
             throws TreeException, InterruptedException {
         var ids = new TreeSet<>(resources.keySet());
         ids.addAll(claims.keySet());
@@ -174,12 +174,15 @@ final class LocalServices {
         for (var id : ids) {
             var assignment = plan.services().get(id);
             var all = claims.getOrDefault(id, List.of());
+            if (mayStart) {
+                resume(id);
+            }
             if (!isGuest(id) && (assignment == null || !assignment.order().isOfGuest())) {
                 serve(id, plan, resources.get(id), all, gate);
-            } else if (withGuests) {
-                resume(id);
+            } else if (mayStart) {
                 guests.serve(id, assignment, resources.get(id), sites.guests().get(id), all, gate);
             }
+            host.sendHeartbeat(); // many claims can take longer than the timeout
         }
     }
 
@@ -199,8 +202,10 @@ final class LocalServices {
     /** Returns the guests that {@link #end} has stopped. */
     synchronized Set<String> endedGuests() {
         var ids = new TreeSet<>(services.keySet());
-        ids.removeIf(
-                id -> !known(id).ending || known(id).call != null || known(id).mayRun());
+        ids.removeIf(id -> !known(id).guest
+                || !known(id).ending
+                || known(id).call != null
+                || known(id).mayRun());
         return ids;
     }
 
@@ -317,30 +322,29 @@ final class LocalServices {
 
     /** Stops the services that this node is responsible for, guests by force, and returns whether any may still be running. */
     boolean end(Map<String, List<Claim>> claims) {
-        return end(claims, true, true);
+        return end(claims, true);
     }
 
     /**
      * Stops services that this node is responsible for, and returns whether any may still be running.
      *
      * @param force whether guests are stopped at once instead of shut down
-     * @param all false to stop only guests
      */
-    synchronized boolean end(Map<String, List<Claim>> claims, boolean force, boolean all) {
+    synchronized boolean end(Map<String, List<Claim>> claims, boolean force) {
         claims.forEach((id, each) -> own(each).ifPresent(claim -> known(id).claimed = claim.options()));
         boolean any = false;
         for (var id : List.copyOf(services.keySet())) {
             var known = known(id);
-            if (!all && !known.guest) {
-                continue;
-            }
             known.established = false;
             var options = known.claimed;
             if (options != null && known.guest) {
                 any |= endGuest(id, force);
-            } else if (options != null && (known.call != null || known.state.mayRun())) {
-                any = true;
-                begin(id, Duty.STOP, 0, options, 1);
+            } else if (options != null) {
+                known.ending = true;
+                if (known.call != null || known.state.mayRun()) {
+                    any = true;
+                    begin(id, Duty.STOP, 0, options, 1);
+                }
             }
         }
         return any;
@@ -367,7 +371,7 @@ final class LocalServices {
 
     /** Does the same as {@link #end}, and releases the claims of stopped services. */
     boolean leave(Map<String, List<Claim>> claims) throws TreeException, InterruptedException {
-        boolean any = end(claims, false, true);
+        boolean any = end(claims, false);
         for (var service : claims.entrySet()) {
             var state = idle(service.getKey());
             if (state != null && Duty.ofLeaving(service.getValue(), self, state) == Duty.RELEASE) {

@@ -53,6 +53,8 @@ final class Master {
     private final Wanted wanted;
     private final Fences fences;
     private final Ownership ownership;
+    private final Heartbeats heartbeats;
+    private final Duration expelAfter;
     private final Ports.Guests guests;
     private final SiteSurvey survey;
     private final Absences absences;
@@ -60,13 +62,22 @@ final class Master {
     private final PlanEvents events = new PlanEvents();
     private final Map<String, Long> silentSince = new ConcurrentHashMap<>();
 
-    Master(String self, Ports ports, Wanted wanted, Fences fences, Ownership ownership, Settings settings) {
+    Master(
+            String self,
+            Ports ports,
+            Wanted wanted,
+            Fences fences,
+            Ownership ownership,
+            Heartbeats heartbeats,
+            Settings settings) {
         this.self = self;
         this.store = ports.store();
         this.host = ports.host();
         this.wanted = wanted;
         this.fences = fences;
         this.ownership = ownership;
+        this.heartbeats = heartbeats;
+        this.expelAfter = settings.lease().silence();
         this.guests = ports.agents().guests();
         this.survey = new SiteSurvey(ports, fences);
         this.absences = new Absences(settings.delays());
@@ -100,7 +111,8 @@ final class Master {
         if (next.services().values().stream().anyMatch(Assignment::awaitsStart)) {
             victims.addAll(gate.unaccounted());
         }
-        fence(partition, next, nodes, victims, exclusiveFor);
+        expelStalled(partition, fenced(next));
+        fence(partition, next, nodes, victims, gate, exclusiveFor);
         fenceUnguarded(partition, next, claims);
     }
 
@@ -146,8 +158,29 @@ final class Master {
         return proof >= store.statusVersion(node) ? proof : 0;
     }
 
+    /** A member cannot be fenced, so a stalled node whose services wait for it must leave the ring first. */
+    private void expelStalled(Partition partition, Set<String> victims) {
+        for (var node : partition.nodes()) {
+            var name = node.name();
+            if (victims.contains(name)
+                    && partition.hasMajorityWithout(node)
+                    && fences.isPossible(name)
+                    && heartbeats.expire(name, expelAfter)) {
+                var reason = "HA on " + name + " has been stalled for " + expelAfter.toSeconds()
+                        + " s, so the node is fenced to recover its services; check its disk";
+                host.log(Level.ERROR, reason);
+                host.expel(node.id(), reason);
+            }
+        }
+    }
+
     private void fence(
-            Partition partition, Plan plan, Map<String, NodeView> nodes, Set<String> victims, Duration exclusiveFor)
+            Partition partition,
+            Plan plan,
+            Map<String, NodeView> nodes,
+            Set<String> victims,
+            StartGate gate,
+            Duration exclusiveFor)
             throws TreeException, InterruptedException {
         long until = host.nanos();
         if (!partition.hasMajority() && !partition.isExclusive()) {
@@ -158,7 +191,8 @@ final class Master {
             }
         }
         for (var node : partition.nodes()) {
-            if (victims.contains(node.name()) && !fences.confirmEnd(node, exclusiveFor)) {
+            boolean accounted = !gate.unaccounted().contains(node.name());
+            if (victims.contains(node.name()) && !fences.confirmEnd(node, exclusiveFor, accounted)) {
                 fenceWhenDue(partition, node.name(), until);
             }
         }
@@ -169,6 +203,9 @@ final class Master {
      * the node, so that faster detection does not shorten the pause that a node survives.
      */
     private void fenceWhenDue(Partition partition, String node, long untilNanos) {
+        if (heartbeats.isStalled(node)) {
+            return; // still a member
+        }
         if (absences.isOver(
                 node, Presence.MISSING, untilNanos - host.earlyDetection().toNanos())) {
             fences.fence(node, partition.mayRebootOthers());
@@ -284,9 +321,13 @@ final class Master {
 
     /** A restarting node that is overdue counts as missing. */
     private NodeView awaited(String name, NodeView node, Partition partition, long now) {
+        var problem = heartbeats.isStalled(name)
+                ? "HA on " + name + " is stalled, so the service's state is unknown; check the disk of " + name
+                        + ", or run 'fence:reboot -f " + name + "'"
+                : fences.problem(name, partition);
         return node.presence() == Presence.RESTARTING && absences.isOver(name, Presence.RESTARTING, now)
                         || node.presence() == Presence.MISSING
-                ? new NodeView(Presence.MISSING, false, node.reports(), Map.of(), fences.problem(name, partition))
+                ? new NodeView(Presence.MISSING, false, node.reports(), Map.of(), problem)
                 : node;
     }
 
@@ -302,6 +343,7 @@ final class Master {
                         : !node.isOnline() && fences.isVoid(claim) && !isEvidence(service.getKey(), claim, plan);
                 if (over) {
                     store.release(service.getKey(), new Place(claim.node(), claim.boot()));
+                    host.sendHeartbeat();
                     any = true;
                 }
             }
@@ -326,7 +368,7 @@ final class Master {
 
     /** Refuses a request that the next plan would not follow. Any thread. */
     void check(Request request, StartGate gate) throws HaRefusedException {
-        var partition = host.partition();
+        var partition = heartbeats.filter(host.partition());
         var claims = store.claims();
         new RequestCheck(store, world(nodes(partition), claims, gate, sites(partition, claims))).check(request);
     }

@@ -12,6 +12,8 @@ import org.quorate.ha.manager.Report;
  * @param boot id of the boot in which it wrote this
  * @param end seconds after which its watchdog has ended all its services when it is cut off; 0 if that is not guaranteed
  * @param answers by service: the last question that it answered
+ * @param heartbeats whether it sends heartbeats; releases 0.1.0 and 0.2.0 do not
+ * @param halted whether it has stopped all its claimed services, because its machine shuts down
  */
 public record NodeDocument(
         boolean active,
@@ -21,7 +23,9 @@ public record NodeDocument(
         Map<String, Report> reports,
         Map<String, Long> answers,
         Startup startup,
-        GuestStatus guests) {
+        GuestStatus guests,
+        boolean heartbeats,
+        boolean halted) {
 
     /** Creates the status of a node that does not know guests. */
     public NodeDocument(
@@ -32,7 +36,7 @@ public record NodeDocument(
             Map<String, Report> reports,
             Map<String, Long> answers,
             Startup startup) {
-        this(active, ready, boot, end, reports, answers, startup, GuestStatus.NONE);
+        this(active, ready, boot, end, reports, answers, startup, GuestStatus.NONE, false, false);
     }
 
     /**

@@ -22,7 +22,11 @@ public record Partition(long ring, boolean quorate, List<Node> nodes, int device
      * @param member whether it is in the ring
      * @param online whether its Quorate process is, too
      */
-    public record Node(String name, int id, int votes, int cast, boolean member, boolean online) {}
+    public record Node(String name, int id, int votes, int cast, boolean member, boolean online) {
+        Node offline() {
+            return new Node(name, id, votes, cast, member, false);
+        }
+    }
 
     /** What determines the quorum besides the nodes' votes. */
     public enum Trait {
@@ -70,6 +74,15 @@ public record Partition(long ring, boolean quorate, List<Node> nodes, int device
     /** Returns whether the members have a strict majority. A quorum device stores no claims, so its votes do not count. */
     boolean hasMajority() {
         return margin() > 0;
+    }
+
+    /** Returns whether the other online nodes have a strict majority. */
+    boolean hasMajorityWithout(Node node) {
+        int remaining = nodes.stream()
+                .filter(other -> other.online() && other.id() != node.id())
+                .mapToInt(other -> Math.min(other.cast(), other.votes()))
+                .sum();
+        return 2 * remaining > nodes.stream().mapToInt(Node::votes).sum();
     }
 
     boolean isHalf() {

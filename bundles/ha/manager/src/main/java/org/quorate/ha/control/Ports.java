@@ -51,6 +51,17 @@ public record Ports(Host host, HaStore store, Agents agents, Devices devices, Op
             return Duration.ZERO;
         }
 
+        /** Notifies the other nodes that this node's HA logic makes progress. Called often; does not block or use the disk. */
+        default void sendHeartbeat() {}
+
+        /** Returns a number that changes with each heartbeat of a node. By default, no node ever stalls. */
+        default long heartbeat(int nodeId) {
+            return nanos();
+        }
+
+        /** Asks the process of a member to exit, so that its node can be fenced; does not block. */
+        default void expel(int nodeId, String reason) {}
+
         /** Returns the capacity and usage of the nodes and guests; does not block. */
         default Loads loads() {
             return Loads.UNKNOWN;

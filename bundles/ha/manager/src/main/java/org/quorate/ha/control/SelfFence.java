@@ -193,7 +193,7 @@ final class SelfFence {
                         EventTypes.WATCHDOG_ISOLATED, Severity.ERROR, "this node is isolated and stops its services")
                 .withReason(
                         ending
-                                ? "it exits and cannot notify the other nodes"
+                                ? "it exits while the other nodes rely on its watchdog"
                                 : "its lease was last renewed " + silent().toSeconds() + " s ago");
     }
 
@@ -240,11 +240,18 @@ final class SelfFence {
         }
     }
 
-    /** Prepares for the exit of the process, and returns whether {@link #guard} has to stop the services first. */
-    synchronized boolean beginExit(boolean announced) {
-        closed = true;
-        ending = !announced;
-        return ending && started;
+    /**
+     * Prepares for the exit of the process, and returns whether {@link #guard} has to stop the services first.
+     *
+     * @param withdrawn whether the other nodes know that they can no longer rely on the watchdog
+     */
+    boolean beginExit(boolean withdrawn) {
+        var claims = store.claims();
+        synchronized (this) {
+            closed = true;
+            ending = !withdrawn && started && local.end(claims);
+            return ending;
+        }
     }
 
     /** Stops the watchdog that this process started, unless services run that other nodes may start. */

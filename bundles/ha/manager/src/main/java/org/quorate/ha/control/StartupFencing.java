@@ -145,9 +145,6 @@ final class StartupFencing {
             if (!absent.member()) {
                 share(node, absent.name(), status.startup().down().contains(absent.name()));
             }
-            if (!absent.member() && status.startup().seen().contains(absent.name())) {
-                seen.add(absent.name());
-            }
         }
     }
 
@@ -183,10 +180,23 @@ final class StartupFencing {
                 partition.hasMajority() || partition.isHalf() && partition.hasLowestNode() && !partition.isForced();
         return partition.nodes().stream()
                 .filter(node -> !node.member() && !down.contains(node.name()))
-                .filter(node -> !(leads && seen.contains(node.name())))
+                .filter(node -> !(leads && isSeenByAll(node.name(), partition)))
                 .filter(node -> !(partition.isHalf() && hasLeaseExpired(node, exclusiveFor)))
                 .map(Partition.Node::name)
                 .toList();
+    }
+
+    /**
+     * Returns whether every member has met an absent node. That node then fences all of them before it starts anything; a member that it
+     * has not met, it may consider down.
+     */
+    private boolean isSeenByAll(String absent, Partition partition) {
+        return seen.contains(absent)
+                && partition.nodes().stream()
+                        .filter(node -> node.online() && !node.name().equals(self.node()))
+                        .flatMap(node -> ports.store().node(node.name()).stream())
+                        .filter(status -> status.active() && status.startup().ring() == partition.ring())
+                        .allMatch(status -> status.startup().seen().contains(absent));
     }
 
     /** Whatever a node with a watchdog started without a majority has ended by then. */

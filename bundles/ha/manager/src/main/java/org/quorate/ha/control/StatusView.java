@@ -18,7 +18,14 @@ import org.quorate.ha.manager.Order;
 import org.quorate.ha.manager.Plan;
 
 /** Builds what {@code ha:status} shows. Thread safe. */
-record StatusView(String self, Ports ports, Wanted wanted, Master master, Fences fences, Ownership ownership) {
+record StatusView(
+        String self,
+        Ports ports,
+        Wanted wanted,
+        Master master,
+        Fences fences,
+        Ownership ownership,
+        Heartbeats heartbeats) {
     HaStatus status(StartGate gate) {
         if (!ownership.problem().isEmpty()) {
             var services = wanted.resources().values().stream()
@@ -42,9 +49,16 @@ record StatusView(String self, Ports ports, Wanted wanted, Master master, Fences
         return new HaStatus(name, nodes(plan), services, problem(obstacle(plan, gate)));
     }
 
+    private Partition partition() {
+        return heartbeats.filter(ports.host().partition());
+    }
+
     private String obstacle(Plan plan, StartGate gate) {
-        if (!ports.host().partition().quorate()) {
+        if (!partition().quorate()) {
             return HaStatus.STALE;
+        }
+        if (heartbeats.isStalled(self)) {
+            return HaStatus.STALLED;
         }
         return plan.disarm().isEmpty()
                 ? gate.hold()
@@ -53,7 +67,7 @@ record StatusView(String self, Ports ports, Wanted wanted, Master master, Fences
 
     HaActivity activity() {
         var plan = ports.store().plan();
-        var partition = ports.host().partition();
+        var partition = partition();
         var guests = new TreeSet<String>();
         var moves = new TreeMap<String, HaActivity.Move>();
         plan.services().forEach((id, assignment) -> {
@@ -66,7 +80,11 @@ record StatusView(String self, Ports ports, Wanted wanted, Master master, Fences
             }
         });
         return new HaActivity(
-                !partition.quorate(), arming(plan, partition), plan.disarm().map(Disarm::mode), guests, moves);
+                !partition.quorate() || heartbeats.isStalled(self),
+                arming(plan, partition),
+                plan.disarm().map(Disarm::mode),
+                guests,
+                moves);
     }
 
     private Arming arming(Plan plan, Partition partition) {
@@ -89,7 +107,7 @@ record StatusView(String self, Ports ports, Wanted wanted, Master master, Fences
     private List<HaNode> nodes(Plan plan) {
         var fenced = Master.fenced(plan);
         var devices = ports.devices().nodes();
-        return master.nodes(ports.host().partition()).entrySet().stream()
+        return master.nodes(partition()).entrySet().stream()
                 .map(node -> {
                     var name = node.getKey();
                     var present = plan.maintenance().contains(name) ? HaNode.State.MAINTENANCE : HaNode.State.ONLINE;

@@ -211,6 +211,8 @@ final class Documents {
                 .add("may_run", array(node.startup().mayRun()))
                 .add("seen", array(node.startup().seen()))
                 .add("down", array(node.startup().down()))
+                .add("heartbeats", node.heartbeats())
+                .add("halted", node.halted())
                 .add("guests", write(node.guests()))
                 .add("results", results));
     }
@@ -295,7 +297,9 @@ final class Documents {
                         strings(object, "may_run"),
                         strings(object, "seen"),
                         strings(object, "down")),
-                readGuests(object));
+                readGuests(object),
+                object.getBoolean("heartbeats", false),
+                object.getBoolean("halted", false));
     }
 
     // ---- ha/owner

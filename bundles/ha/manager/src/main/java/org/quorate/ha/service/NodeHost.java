@@ -19,6 +19,7 @@ import org.quorate.ha.manager.Loads;
 import org.quorate.node.NodeIdentity;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumStatus;
+import org.quorate.ring.RingControl;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeValues;
 import org.quorate.tree.ClusterTree;
@@ -29,6 +30,8 @@ record NodeHost(
         Quorum quorum,
         ClusterStatus status,
         Rings rings,
+        HeartbeatValue heartbeats,
+        Supplier<Optional<RingControl>> ringControl,
         ClusterTree tree,
         Supplier<Optional<ClusterConfig>> configuration,
         Runnable poll,
@@ -83,6 +86,21 @@ record NodeHost(
                 .map(cluster -> Duration.ofMillis(cluster.totem().tokenMillis()).minus(HEARTBEAT_DETECTION))
                 .filter(Duration::isPositive)
                 .orElse(Duration.ZERO);
+    }
+
+    @Override
+    public void sendHeartbeat() {
+        heartbeats.send();
+    }
+
+    @Override
+    public long heartbeat(int nodeId) {
+        return heartbeats.of(nodeId);
+    }
+
+    @Override
+    public void expel(int nodeId, String reason) {
+        ringControl.get().ifPresent(control -> control.kill(nodeId, reason));
     }
 
     @Override

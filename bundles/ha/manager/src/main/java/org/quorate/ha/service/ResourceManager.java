@@ -56,6 +56,7 @@ import org.quorate.ha.manager.Request;
 import org.quorate.node.FatalErrors;
 import org.quorate.node.NodeIdentity;
 import org.quorate.quorum.Quorum;
+import org.quorate.ring.RingControl;
 import org.quorate.spi.ha.ResourceRuntime;
 import org.quorate.spi.metrics.MetricSink;
 import org.quorate.spi.metrics.MetricSource;
@@ -149,7 +150,8 @@ public final class ResourceManager implements HighAvailability, MetricSource {
 
         @AttributeDefinition(
                 name = "Lease",
-                description = "Seconds after which a node with a watchdog stops its services when it is isolated.",
+                description =
+                        "Seconds after which a node with a watchdog stops its services when it is isolated, and after which a node whose HA is stalled is fenced.",
                 min = "5")
         int lease_seconds() default 60;
     }
@@ -183,6 +185,7 @@ public final class ResourceManager implements HighAvailability, MetricSource {
     private final AtomicBoolean waiting = new AtomicBoolean();
     private final AtomicReference<@Nullable EventLog> events = new AtomicReference<>();
     private final AtomicReference<@Nullable ActiveConfiguration> configuration = new AtomicReference<>();
+    private final AtomicReference<@Nullable RingControl> ringControl = new AtomicReference<>();
 
     /** Takes part as soon as there is something to run, and a quorum. */
     @Activate
@@ -223,6 +226,8 @@ public final class ResourceManager implements HighAvailability, MetricSource {
                 quorum,
                 members,
                 rings,
+                new HeartbeatValue(members),
+                () -> Optional.ofNullable(ringControl.get()),
                 tree,
                 () -> Optional.ofNullable(configuration.get()).map(ActiveConfiguration::cluster),
                 this::lookSoon,
@@ -306,6 +311,15 @@ public final class ResourceManager implements HighAvailability, MetricSource {
 
     void unbindConfiguration(ActiveConfiguration active) {
         configuration.compareAndSet(active, null);
+    }
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    void bindRingControl(RingControl control) {
+        ringControl.set(control);
+    }
+
+    void unbindRingControl(RingControl control) {
+        ringControl.compareAndSet(control, null);
     }
 
     private void record(Occurrence occurrence) {

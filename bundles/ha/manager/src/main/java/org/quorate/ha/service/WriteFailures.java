@@ -3,8 +3,8 @@ package org.quorate.ha.service;
 import java.time.Duration;
 
 /**
- * Decides how long HA retries after I/O errors. A node that cannot write still counts as online, so no other node takes over its
- * services or its role as master until it exits. Thread safe.
+ * Decides how long HA retries after I/O errors. A node that cannot write stays a member, so it cannot be fenced until it
+ * exits. Thread safe.
  */
 final class WriteFailures {
     static final Duration LIMIT = Duration.ofSeconds(30);

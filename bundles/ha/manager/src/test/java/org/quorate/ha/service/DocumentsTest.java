@@ -127,7 +127,8 @@ class DocumentsTest {
                 Set.of("vm"),
                 Map.of("vm:100", new Site.Outcome(7, "no route")),
                 Set.of("vm:101"));
-        var node = new NodeDocument(true, true, "boot", 0, Map.of(), Map.of(), NodeDocument.Startup.NONE, guests);
+        var node = new NodeDocument(
+                true, true, "boot", 0, Map.of(), Map.of(), NodeDocument.Startup.NONE, guests, true, true);
         assertThat(Documents.readNode(Documents.write(node))).isEqualTo(node);
     }
 }

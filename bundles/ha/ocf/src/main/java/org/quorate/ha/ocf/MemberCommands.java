@@ -59,9 +59,7 @@ public final class MemberCommands {
         boolean reachable = status.nodes().stream()
                 .anyMatch(each -> each.name().equals(node)
                         && (each.state() == HaNode.State.ONLINE || each.state() == HaNode.State.MAINTENANCE));
-        var state = status.problem().startsWith(HaStatus.STALE)
-                ? "stale"
-                : reachable ? files.state(node, service.id(), member) : "unknown";
+        var state = status.isStale() ? "stale" : reachable ? files.state(node, service.id(), member) : "unknown";
         return new Member(service.id(), member, agent, node, state);
     }
 }

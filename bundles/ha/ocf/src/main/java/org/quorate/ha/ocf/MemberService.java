@@ -145,7 +145,7 @@ public final class MemberService {
 
     private void publish() {
         var status = availability.status();
-        if (status.problem().startsWith(HaStatus.STALE)) {
+        if (status.isStale()) {
             return;
         }
         var lines = new ArrayList<String>();

@@ -1,0 +1,102 @@
+package org.quorate.ha.control;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Detects members whose HA logic is stalled, for example because their disk is frozen and none of their writes is acknowledged. Such a
+ * node stays in the ring, but sends no {@linkplain Ports.Host#sendHeartbeat heartbeat}.
+ *
+ * <p>A stalled node counts as offline. A wrong verdict cannot start a service twice, because the node keeps its claims until it is
+ * fenced. Thread safe.
+ */
+final class Heartbeats {
+    /** Longer than the timeout of one write. */
+    static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    private final String self;
+    private final HaStore store;
+    private final Ports.Host host;
+
+    // Guarded by this.
+    private final Map<String, Sample> samples = new HashMap<>();
+    private long ring;
+
+    /**
+     * The last heartbeat of a node.
+     *
+     * @param sinceNanos since when this node has been waiting for the next one
+     */
+    private record Sample(long value, long sinceNanos, boolean stalled) {}
+
+    Heartbeats(String self, Ports ports) {
+        this.self = self;
+        this.store = ports.store();
+        this.host = ports.host();
+    }
+
+    /** Sends a heartbeat after a successful poll. */
+    synchronized void send() {
+        host.sendHeartbeat();
+        samples.put(self, new Sample(0, host.nanos(), false));
+    }
+
+    /** Reads the heartbeats, and returns the partition with the other stalled nodes marked as offline. */
+    synchronized Partition filter(Partition partition) {
+        if (partition.ring() != ring) {
+            ring = partition.ring();
+            restartTimers();
+        }
+        var nodes = partition.nodes().stream()
+                .map(node -> observe(node, partition) && !node.name().equals(self) ? node.offline() : node)
+                .toList();
+        return new Partition(partition.ring(), partition.quorate(), nodes, partition.deviceVotes(), partition.traits());
+    }
+
+    private boolean observe(Partition.Node node, Partition partition) {
+        boolean expected = partition.quorate()
+                && node.online()
+                && store.node(node.name())
+                        .filter(status -> status.active() && status.heartbeats())
+                        .isPresent();
+        if (!expected) {
+            samples.remove(node.name());
+            return false;
+        }
+        long value = node.name().equals(self) ? 0 : host.heartbeat(node.id());
+        var last = samples.get(node.name());
+        var next = last == null || last.value() != value
+                ? new Sample(value, host.nanos(), false)
+                : new Sample(value, last.sinceNanos(), last.stalled() || hasWaited(last, TIMEOUT));
+        samples.put(node.name(), next);
+        return next.stalled();
+    }
+
+    private boolean hasWaited(Sample sample, Duration time) {
+        return host.nanos() - sample.sinceNanos() >= time.toNanos();
+    }
+
+    /** Restarts the wait for all other nodes, because a fault of the ring or of this node may have delayed them. Verdicts remain. */
+    synchronized void restartTimers() {
+        long now = host.nanos();
+        samples.replaceAll(
+                (node, sample) -> node.equals(self) ? sample : new Sample(sample.value(), now, sample.stalled()));
+    }
+
+    /** Returns the verdict of the last {@link #filter}. */
+    synchronized boolean isStalled(String node) {
+        var sample = samples.get(node);
+        return sample != null && sample.stalled();
+    }
+
+    /** Returns true once each time that a stalled node has been silent for the given time. */
+    synchronized boolean expire(String node, Duration time) {
+        var sample = samples.get(node);
+        if (sample == null || !sample.stalled() || !hasWaited(sample, time)) {
+            return false;
+        }
+        samples.put(node, new Sample(sample.value(), host.nanos(), true));
+        return true;
+    }
+}
