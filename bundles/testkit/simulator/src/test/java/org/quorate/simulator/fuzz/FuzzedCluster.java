@@ -224,11 +224,19 @@ final class FuzzedCluster {
         }
     }
 
+    /** Any member may set the votes of another, as {@code corosync-quorumtool -v} does. The change lasts until that node restarts. */
+    private static boolean hasChangedVotes(SimulatedNode node) {
+        return node.count().members().getOrDefault(node.id(), 1) != 1;
+    }
+
     /** Waits until all is as it was; then a node is exchanged, and its tree must become that of the others. */
     void recover() {
         long begun = world.now();
         await(RING_PATIENCE, this::isOneRing, "one ring");
         longest = Math.max(longest, world.now() - begun);
+        await(TREE_PATIENCE, this::isSynced, "all synced");
+        world.nodes().stream().filter(FuzzedCluster::hasChangedVotes).forEach(SimulatedNode::crash);
+        await(RING_PATIENCE, this::isOneRing, "one ring with the configured votes");
         var one = world.nodes().get(random.nextInt(NODES));
         one.crash();
         pass(5 * World.SECOND);
