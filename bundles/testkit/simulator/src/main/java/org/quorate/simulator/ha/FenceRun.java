@@ -14,6 +14,8 @@ final class FenceRun {
     /** Each machine has this many levels of one power device. */
     static final int LEVELS = 2;
 
+    private static final String NOT_WRITABLE = "the cluster file system is not writable";
+
     private final HaWorld world;
     private final SimulatedDevices devices;
     private final NodeProcess process;
@@ -32,11 +34,14 @@ final class FenceRun {
     }
 
     void begin() {
-        if (NodeProcess.attempt(() -> version = process.store.catchUp())) {
-            nextLevel();
-        } else {
-            done.accept("the cluster file system is not writable");
-        }
+        process.store.writes.sync(error -> {
+            version = process.store.version();
+            if (error.isEmpty()) {
+                nextLevel();
+            } else {
+                done.accept(NOT_WRITABLE);
+            }
+        });
     }
 
     private void nextLevel() {
@@ -46,8 +51,7 @@ final class FenceRun {
         if (!escalation.hasEnded()) {
             nextCall(new PowerSequence(escalation.switchesOn()));
         } else if (escalation.confirmedBy().isPresent()) {
-            devices.prove(victim, version, "by a device");
-            done.accept("");
+            devices.prove(victim, version, "by a device", error -> done.accept(error.isEmpty() ? "" : NOT_WRITABLE));
         } else {
             done.accept(escalation.text());
         }

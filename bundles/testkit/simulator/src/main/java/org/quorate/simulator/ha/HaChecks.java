@@ -1,20 +1,28 @@
 package org.quorate.simulator.ha;
 
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.quorate.ha.HaStatus;
 import org.quorate.ha.ServiceState;
+import org.quorate.ha.control.HaStore.TextFile;
+import org.quorate.simulator.invariant.Violation;
 
 /** Checks the invariants against what really runs on the machines, and keeps the first violation. */
 final class HaChecks {
     /** One node may reboot another, and be rebooted in return; a third reboot in that chain is a loop. */
     private static final int MAX_CHAIN = 2;
 
+    /** For this long, HA takes an empty file for one that is being written. */
+    private static final long EDIT_MILLIS = 2000;
+
     private final HaWorld world;
     private final Map<HaInvariant, Long> counts = new EnumMap<>(HaInvariant.class);
     private Optional<HaOutcome.Failure> failure = Optional.empty();
+    private final Map<NodeProcess, Long> rulesEmptySince = new HashMap<>();
+    private boolean rulesErased;
 
     HaChecks(HaWorld world) {
         this.world = world;
@@ -31,6 +39,11 @@ final class HaChecks {
         try {
             event.run();
             check(HaInvariant.NO_DEFECT, true, () -> "");
+        } catch (Violation e) {
+            check(
+                    HaInvariant.CLUSTER,
+                    false,
+                    () -> e.failure().invariant() + ": " + e.failure().text());
         } catch (RuntimeException | AssertionError e) {
             check(HaInvariant.NO_DEFECT, false, () -> e + " at " + e.getStackTrace()[0]);
         }
@@ -40,12 +53,21 @@ final class HaChecks {
         check(HaInvariant.NO_DEFECT, false, () -> text);
     }
 
+    /** Notes the rules that a poll finds. If an editor's second write is lost, the empty file becomes the valid one. */
+    void reads(NodeProcess process, TextFile rules) {
+        if (rules.equals(TextFile.ABSENT) || !rules.text().isEmpty()) {
+            rulesEmptySince.remove(process);
+        } else {
+            rulesErased |= world.now() - rulesEmptySince.computeIfAbsent(process, _ -> world.now()) >= EDIT_MILLIS;
+        }
+    }
+
     void started(Machine machine, String service) {
         var hosts = world.machines.stream()
                 .filter(each -> each.services.containsKey(service))
                 .toList();
         check(HaInvariant.ONE_NODE, hosts.size() == 1, () -> service + " runs on " + hosts);
-        if (service.equals(HaWorld.RESTRICTED)) {
+        if (service.equals(HaWorld.RESTRICTED) && !rulesErased) {
             check(
                     HaInvariant.STRICT_RULES,
                     machine.id < world.machines.size(),
@@ -79,7 +101,10 @@ final class HaChecks {
                 HaInvariant.RECOVERY,
                 allServicesRun(),
                 () -> "not all services run: "
-                        + world.machines.getFirst().files.plan.services());
+                        + world.machines
+                                .getFirst()
+                                .process()
+                                .map(process -> process.store.plan().services()));
     }
 
     Optional<HaOutcome.Failure> failure() {
@@ -87,6 +112,12 @@ final class HaChecks {
     }
 
     Map<HaInvariant, Long> counts() {
-        return Map.copyOf(counts);
+        var all = new EnumMap<>(counts);
+        all.put(
+                HaInvariant.CLUSTER,
+                world.cluster.judge().checks().values().stream()
+                        .mapToLong(Long::longValue)
+                        .sum());
+        return Map.copyOf(all);
     }
 }

@@ -13,7 +13,9 @@ public enum HaInvariant {
     /** Checked at the end. */
     RECOVERY("every service runs once the faults have ended"),
     /** Checked at each event. */
-    NO_DEFECT("no core throws an unexpected exception");
+    NO_DEFECT("no core throws an unexpected exception"),
+    /** Checked at each event; see {@link org.quorate.simulator.Invariant}. */
+    CLUSTER("the safety invariants of the ring, the votes and the file system hold");
 
     private final String text;
 

@@ -1,10 +1,10 @@
 package org.quorate.simulator.ha;
 
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.quorate.simulator.world.Chance;
 
 /** Injects the faults of a plan. Each class draws from its own stream, so leaving one out does not move the others. */
@@ -67,8 +67,7 @@ final class HaNemesis {
                     machine.powerOn();
                 }
             }
-            var ring = world.machines.getFirst().ring;
-            rescue &= !(ring.isIntact() && ring.members.size() == world.machines.size());
+            rescue &= !world.isWhole();
             powerOnLater();
         });
     }
@@ -101,7 +100,7 @@ final class HaNemesis {
             case OPERATOR -> operator.act(machine, chance);
             case GUESTS -> operator.actOnGuest(machine, chance);
             case EXPECTED_VOTES -> lowerExpectedVotes(machine);
-            case SEPARATE -> !rescue && !isAnySeparated() && exit(machine, false, () -> separate(machine, chance));
+            case SEPARATE -> !rescue && !isAnySeparated() && separate(machine, chance);
             case STAGGERED_RESTART -> !rescue && !isAnySeparated() && restartAll(machine, chance);
             case DEVICE_VOTE -> world.plan.layout().hasQuorumDevice() && moveDeviceVote(machine);
         };
@@ -109,8 +108,7 @@ final class HaNemesis {
 
     private boolean moveDeviceVote(Machine machine) {
         world.machines.forEach(each -> each.rebootChain = 0); // the network to the device has changed
-        world.membership.favour(world.machines.indexOf(machine));
-        world.membership.count();
+        world.device.favour(world.machines.indexOf(machine));
         return true;
     }
 
@@ -128,7 +126,7 @@ final class HaNemesis {
         long acknowledged = chance.between(15_000, 25_000);
         long returns = acknowledged + chance.between(5000, 20_000);
         after(acknowledged, () -> {
-            if (machine.process().isEmpty() && !witness.separated) {
+            if (machine.process().isEmpty() && !witness.isSeparated()) {
                 world.note("the operator stops the services of " + machine);
                 machine.services.clear();
                 witness.process().ifPresent(process -> new SimulatedDevices(world, process).acknowledge(machine));
@@ -146,7 +144,7 @@ final class HaNemesis {
         machine.powerOff("power loss");
         var witness = world.machines.get(chance.below(world.machines.size()));
         after(chance.between(5000, 20_000), () -> {
-            if (!machine.isOn() && !witness.separated) {
+            if (!machine.isOn() && !witness.isSeparated()) {
                 witness.process().ifPresent(process -> new SimulatedDevices(world, process).acknowledge(machine));
             }
         });
@@ -175,8 +173,8 @@ final class HaNemesis {
                 chance.oneIn(2) ? segments : chance.below(segments);
         world.note("network segment of each node: "
                 + world.machines.stream().map(machine -> machine.segment).toList());
-        world.membership.favour(chance.below(world.machines.size()));
-        world.membership.changed();
+        world.device.favour(chance.below(world.machines.size()));
+        world.rewire();
         long current = world.unique();
         split = current;
         after(chance.magnitude(3000, 400_000), () -> {
@@ -190,46 +188,38 @@ final class HaNemesis {
     private void heal() {
         world.note("all links are restored");
         world.machines.forEach(machine -> machine.segment = 0);
-        world.membership.changed();
+        world.rewire();
     }
 
     private boolean lowerExpectedVotes(Machine machine) {
-        var ring = machine.ring;
-        if (rescue || ring.quorate || !ring.isIntact() || isAnySeparated()) {
+        if (rescue || machine.node.isQuorate() || !machine.isInIntactRing() || isAnySeparated()) {
             return false;
         }
         rescue = true;
-        ring.members.forEach(member -> member.expected = ring.members.size());
-        world.membership.count();
+        machine.forceQuorum();
         return true;
     }
 
     private boolean isAnySeparated() {
-        return world.machines.stream().anyMatch(machine -> machine.separated);
+        return world.machines.stream().anyMatch(Machine::isSeparated);
     }
 
-    private void separate(Machine machine, Chance chance) {
-        machine.separated = !over && !rescue && !isAnySeparated();
-        machine.startProcessAfter(1000);
-        after(chance.between(5000, 15_000), () -> {
-            if (machine.separated) {
-                machine.files =
-                        machine.files.next(files -> files.nodes.keySet().removeIf(name -> !name.equals(machine.name)));
+    private boolean separate(Machine machine, Chance chance) {
+        return exit(machine, false, () -> {
+            machine.startProcessAfter(1000);
+            if (!over && !rescue && !isAnySeparated()) {
+                machine.separate();
+                after(chance.between(5000, 15_000), () -> operator.removeOtherNodes(machine));
+                after(chance.between(30_000, 60_000), () -> rejoin(machine));
             }
         });
-        after(chance.between(30_000, 60_000), () -> rejoin(machine));
     }
 
-    /** A separated node joins again with a fresh boot and the cluster's files. */
+    /** A separated node joins again with a fresh boot and the files that it had before. */
     private void rejoin(Machine machine) {
-        if (machine.separated) {
+        if (machine.isSeparated()) {
             machine.powerOff("shut down to rejoin");
-            machine.separated = false;
-            machine.files = world.machines.stream()
-                    .filter(other -> other != machine && !other.separated)
-                    .map(other -> other.files)
-                    .max(Comparator.comparingLong(files -> files.version))
-                    .orElseThrow();
+            machine.separated = Optional.empty();
         }
     }
 

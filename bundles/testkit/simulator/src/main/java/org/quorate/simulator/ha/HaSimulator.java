@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /** Runs HA simulations. Thread safe: each run has its own world. */
 public final class HaSimulator {
-    private static final long WARM_UP_MILLIS = 15_000;
+    private static final long WARM_UP_MILLIS = 8000;
 
     private HaSimulator() {}
 
@@ -17,12 +17,13 @@ public final class HaSimulator {
     static HaOutcome run(HaWorld world) {
         var plan = world.plan;
         var nemesis = new HaNemesis(world);
-        world.machines.forEach(Machine::powerOn);
+        var operator = new Operator(world);
+        operator.install();
         world.runFor(WARM_UP_MILLIS);
         nemesis.begin();
         world.runFor(plan.seconds() * 1000L);
         nemesis.end();
-        new Operator(world).recover();
+        operator.recover();
         return new HaOutcome(
                 plan,
                 world.machines.size(),

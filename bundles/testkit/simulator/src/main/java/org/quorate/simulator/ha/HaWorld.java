@@ -1,16 +1,17 @@
 package org.quorate.simulator.ha;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.control.Ports;
+import org.quorate.simulator.Plan;
 import org.quorate.simulator.world.Chance;
+import org.quorate.simulator.world.World;
 
-/** The machines, the time and the pending events of one run. Times are milliseconds. Confined to one thread. */
+/** The machines of one run, around the nodes of a simulated cluster. Times are milliseconds. Confined to one thread. */
 final class HaWorld {
     static final List<String> GUESTS = List.of("vm:100", "vm:101");
     private static final List<String> SERVICES = List.of("sim:a", "sim:b", "sim:c");
@@ -22,7 +23,13 @@ final class HaWorld {
     final List<String> services;
     final Chance chance;
     final List<Machine> machines = new ArrayList<>();
-    final Membership membership = new Membership(this);
+
+    /** The nodes with their rings, votes and replicas, the network, and the clock. */
+    final World cluster;
+
+    final Documents documents = new Documents();
+    final BlockedCalls blockedCalls = new BlockedCalls(this);
+    final QuorumDevice device = new QuorumDevice(this);
     final HaChecks checks = new HaChecks(this);
 
     /** The plugin that replaces the model of the fence agents, if any. Set before the run. */
@@ -32,13 +39,9 @@ final class HaWorld {
     /** Creates the resource agents of a process. Set before the run. */
     Function<NodeProcess, Ports.Agents> runtimes = process -> new SimulatedAgents(this, process);
 
-    private final PriorityQueue<Event> events =
-            new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::number));
     private final List<String> transcript = new ArrayList<>();
-    private long now;
+    private final boolean[][] cuts;
     private long numbers;
-
-    private record Event(long at, long number, Runnable action) {}
 
     HaWorld(HaPlan plan) {
         this.plan = plan;
@@ -46,10 +49,12 @@ final class HaWorld {
         int nodes = plan.layout().drawNodes(chance);
         this.services =
                 hasGuests() ? Stream.concat(SERVICES.stream(), GUESTS.stream()).toList() : SERVICES;
-        var files = Replica.initial(Operator.resources(services), Operator.rules(nodes));
-        GUESTS.forEach(guest -> files.locations.put(guest, "n" + nodes));
-        for (int id = 1; id <= nodes; id++) {
-            machines.add(new Machine(this, id, files));
+        this.cluster = new World(
+                new Plan(plan.seed(), 1, nodes, Set.of(), false), plan.layout().setting(nodes), false);
+        this.cuts = new boolean[nodes][nodes];
+        cluster.nodes().forEach(node -> machines.add(new Machine(this, node)));
+        if (plan.layout().hasQuorumDevice()) {
+            cluster.judge().quorumOverridden(); // the device can vote for a half with an outdated copy
         }
     }
 
@@ -58,7 +63,7 @@ final class HaWorld {
     }
 
     long now() {
-        return now;
+        return cluster.now() / World.MILLISECOND;
     }
 
     /** Returns a number that was not returned before. */
@@ -67,21 +72,40 @@ final class HaWorld {
     }
 
     void after(long millis, Runnable action) {
-        events.add(new Event(now + millis, unique(), action));
+        cluster.after(millis * World.MILLISECOND, () -> checks.run(action));
     }
 
-    /** Runs the events of that time, or until an invariant is violated. */
+    /** Runs the events of at least that time, or until an invariant is violated. */
     void runFor(long millis) {
-        long until = now + millis;
-        while (checks.failure().isEmpty()) {
-            var event = events.peek();
-            if (event == null || event.at() > until) {
-                now = until;
-                return;
+        long until = cluster.now() + millis * World.MILLISECOND;
+        checks.run(() -> {
+            while (checks.failure().isEmpty() && cluster.step(until)) {
+                // the next event
             }
-            now = events.remove().at();
-            checks.run(event.action());
+        });
+    }
+
+    /** Cuts and restores links according to the segments and the power of the machines. */
+    void rewire() {
+        for (int a = 0; a < machines.size(); a++) {
+            for (int b = 0; b < machines.size(); b++) {
+                boolean cut = a != b && !machines.get(a).reaches(machines.get(b));
+                if (cut != cuts[a][b]) {
+                    cuts[a][b] = cut;
+                    cluster.network().link(a, b).cuts += cut ? 1 : -1;
+                }
+            }
         }
+    }
+
+    /** Returns whether all nodes are in one ring, and can write. */
+    boolean isWhole() {
+        var first = machines.getFirst();
+        return first.isInIntactRing()
+                && first.node.members().size() == machines.size()
+                && machines.stream()
+                        .allMatch(machine ->
+                                machine.node.isQuorate() && machine.node.tree().isOpen());
     }
 
     Machine machine(String name) {
@@ -90,6 +114,8 @@ final class HaWorld {
 
     void note(String text) {
         if (checks.failure().isEmpty()) {
+            long now = now();
+            cluster.note(() -> text);
             transcript.add(now / 1000 + "." + Long.toString(1000 + now % 1000).substring(1) + " " + text);
         }
     }

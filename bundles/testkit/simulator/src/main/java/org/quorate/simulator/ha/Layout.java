@@ -1,8 +1,11 @@
 package org.quorate.simulator.ha;
 
 import java.util.Set;
-import org.quorate.ha.control.Partition.Trait;
+import java.util.stream.IntStream;
+import org.quorate.simulator.FaultClass;
 import org.quorate.simulator.world.Chance;
+import org.quorate.simulator.world.Setting;
+import org.quorate.simulator.world.Setting.Rules;
 
 /** The quorum rules and the means of fencing of a simulated cluster. */
 public enum Layout {
@@ -20,8 +23,11 @@ public enum Layout {
     QDEVICE_WATCHDOG,
     /** {@code auto_tie_breaker} and fence devices. */
     TIE_BREAKER,
-    /** {@code last_man_standing} and fence devices. */
+    /** {@code last_man_standing} with {@code wait_for_all}, and fence devices. */
     LAST_MAN_STANDING;
+
+    private static final int TOKEN_MILLIS = 3000;
+    private static final long LATENCY_NANOS = 200_000;
 
     int drawNodes(Chance chance) {
         return switch (this) {
@@ -40,13 +46,17 @@ public enum Layout {
         return this == QDEVICE || this == QDEVICE_WATCHDOG;
     }
 
-    Set<Trait> traits() {
-        return switch (this) {
-            case TWO_NODE -> Set.of(Trait.TWO_NODE);
-            case WAIT_FOR_ALL -> Set.of(Trait.TWO_NODE, Trait.WAIT_FOR_ALL);
-            case TIE_BREAKER -> Set.of(Trait.TIE_BREAKER);
-            case LAST_MAN_STANDING -> Set.of(Trait.SHRINKING);
-            case MAJORITY, WATCHDOG, QDEVICE, QDEVICE_WATCHDOG -> Set.of();
+    Setting setting(int nodes) {
+        var rules = switch (this) {
+            case TWO_NODE, MAJORITY, WATCHDOG -> Rules.MAJORITY;
+            case WAIT_FOR_ALL -> Rules.WAIT_FOR_ALL;
+            case QDEVICE, QDEVICE_WATCHDOG -> Rules.QUORUM_DEVICE;
+            case TIE_BREAKER -> Rules.TIE_BREAKER;
+            case LAST_MAN_STANDING -> Rules.LAST_MAN_STANDING;
         };
+        Set<FaultClass> twoNode =
+                this == TWO_NODE || this == WAIT_FOR_ALL ? Set.of(FaultClass.TWO_NODE_SPLIT) : Set.of();
+        var ids = IntStream.rangeClosed(1, nodes).boxed().toList();
+        return new Setting(ids, TOKEN_MILLIS, LATENCY_NANOS, 0, 0, rules, twoNode);
     }
 }

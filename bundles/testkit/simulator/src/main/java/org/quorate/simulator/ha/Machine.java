@@ -1,15 +1,18 @@
 package org.quorate.simulator.ha;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.quorate.clusterfs.tree.DamagedTreeException;
+import org.quorate.clusterfs.tree.Guests;
+import org.quorate.clusterfs.tree.TreeLoader;
 import org.quorate.ha.control.Ports;
+import org.quorate.simulator.node.SimulatedNode;
 
-/** A machine: its power, its disk, its watchdog, the services that really run on it, and the node's process. */
+/** A machine: its power, its watchdog, the services that really run on it, and the node's process. */
 final class Machine implements Ports.WatchdogDevice {
     static final Duration WATCHDOG_TIMEOUT = Duration.ofSeconds(6);
 
@@ -24,21 +27,17 @@ final class Machine implements Ports.WatchdogDevice {
 
     final int id;
     final String name;
+    final SimulatedNode node;
     final Map<String, Extent> services = new TreeMap<>();
 
     /** The guests for which a paused process awaits a migration. */
     final Set<String> incoming = new TreeSet<>();
 
-    Replica files;
-    long lastRing;
-    Membership.Ring ring = new Membership.Ring(0, List.of());
-    int expected;
-    boolean hasSeenAll;
-
     /** Machines with the same number can reach each other. */
     int segment;
 
-    boolean separated;
+    /** The machine's own copy of the files, while it is separated from the cluster. */
+    Optional<Volume> separated = Optional.empty();
 
     /** Length of the chain of reboots by fence devices that led to this boot. */
     int rebootChain;
@@ -55,11 +54,11 @@ final class Machine implements Ports.WatchdogDevice {
     /** Identifies the watchdog's current timeout; 0 while it is stopped. */
     private long feeding;
 
-    Machine(HaWorld world, int id, Replica files) {
+    Machine(HaWorld world, SimulatedNode node) {
         this.world = world;
-        this.id = id;
+        this.id = node.id();
         this.name = "n" + id;
-        this.files = files;
+        this.node = node;
     }
 
     Optional<NodeProcess> process() {
@@ -74,14 +73,30 @@ final class Machine implements Ports.WatchdogDevice {
         return boot;
     }
 
-    int side() {
-        return separated ? -id : segment;
+    boolean isSeparated() {
+        return separated.isPresent();
+    }
+
+    boolean reaches(Machine other) {
+        return on && other.on && segment == other.segment;
+    }
+
+    /** Returns whether all members of the node's ring are still in it and connected. */
+    boolean isInIntactRing() {
+        return node.isAlive()
+                && node.isOperational()
+                && node.members().stream()
+                        .map(member -> world.machines.get(member - 1))
+                        .allMatch(member -> reaches(member)
+                                && member.node.isAlive()
+                                && member.node.ring().equals(node.ring()));
     }
 
     void powerOn() {
         if (!on) {
             on = true;
             boot++;
+            world.rewire();
             world.note(name + " boots");
             startProcessAfter(world.chance.between(2000, 8000));
         }
@@ -95,6 +110,8 @@ final class Machine implements Ports.WatchdogDevice {
             services.clear();
             incoming.clear();
             endProcess();
+            node.disk().losePower();
+            world.rewire();
         }
     }
 
@@ -112,22 +129,37 @@ final class Machine implements Ports.WatchdogDevice {
         int during = boot;
         world.after(millis, () -> {
             if (on && boot == during && process.isEmpty()) {
-                world.note(name + " starts its process" + (separated ? " in local mode" : ""));
-                expected = world.machines.size();
-                hasSeenAll = false;
-                process = Optional.of(new NodeProcess(world, this));
-                if (world.chance.oneIn(2)) {
-                    world.membership.formAlone(this);
+                world.note(name + " starts its process" + (isSeparated() ? " in local mode" : ""));
+                if (!isSeparated()) {
+                    node.startNow();
                 }
-                world.membership.changed();
+                var started = new NodeProcess(world, this, separated.orElse(new Volume.Replicated(node)));
+                process = Optional.of(started);
+                node.observe(started);
             }
         });
     }
 
+    /** Does what {@code pvecm expected} does with the votes that are present. */
+    void forceQuorum() {
+        world.cluster.judge().quorumOverridden();
+        node.expectVotes(Math.max(1, node.count().totalVotes()));
+    }
+
+    /** Lets the next process run in local mode, on a copy of the stored files. */
+    void separate() {
+        try {
+            separated =
+                    Optional.of(new Volume.Separated(TreeLoader.load(node.disk().rows(), Guests.NONE)));
+        } catch (DamagedTreeException e) {
+            throw new AssertionError("no fault has damaged the store of " + name, e);
+        }
+    }
+
     void endProcess() {
         process = Optional.empty();
-        ring = new Membership.Ring(0, List.of());
-        world.membership.changed();
+        node.crash();
+        world.device.decideSoon();
     }
 
     @Override

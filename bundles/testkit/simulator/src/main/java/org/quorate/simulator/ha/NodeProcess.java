@@ -4,6 +4,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.quorate.clusterfs.tree.Tree;
 import org.quorate.ha.control.Controller;
 import org.quorate.ha.control.Departure;
 import org.quorate.ha.control.Partition;
@@ -13,41 +14,47 @@ import org.quorate.ha.manager.Absences;
 import org.quorate.ha.manager.Lease;
 import org.quorate.ha.manager.Losses;
 import org.quorate.ha.manager.Place;
+import org.quorate.simulator.node.NodeObserver;
 import org.quorate.tree.TreeException;
 
 /** One life of a node's process. It drives the production {@link Controller} as {@code ResourceManager} and {@code WatchdogTimer} do. */
-final class NodeProcess implements Ports.Host {
-    /** Shorter than the defaults, so that more happens in a simulated minute. */
+final class NodeProcess implements Ports.Host, NodeObserver {
+    /** Shorter than the defaults, so that more happens in a simulated minute. The lease outlasts a ring change and a replica's rejoin. */
     private static final Settings SETTINGS = new Settings(
             new Absences.Patience(Duration.ofSeconds(5), Duration.ofSeconds(15), Duration.ofSeconds(25)),
             Duration.ofSeconds(3),
-            new Lease(Duration.ofSeconds(10), Duration.ofSeconds(6), Machine.WATCHDOG_TIMEOUT));
+            new Lease(Duration.ofSeconds(25), Duration.ofSeconds(6), Machine.WATCHDOG_TIMEOUT));
 
     private static final long TICK_MILLIS = 1000;
     private static final long WAKE_MILLIS = 50;
     private static final int STOP_TICKS = 8;
 
     final Machine machine;
-    final SimulatedStore store;
+    final ClusterFiles store;
     final Controller controller;
 
     private final HaWorld world;
+    private final Volume volume;
+    private Tree seen = Tree.empty();
     private Partition partition;
     private Losses losses = Losses.UNKNOWN;
     private boolean waking;
+    private boolean polling;
+    private boolean renewing;
     private boolean leaving;
     private boolean polls = true;
 
-    /** A call that may be refused by the cluster file system. */
-    interface Attempt {
+    /** A call that may block, and may be refused by the cluster file system. */
+    private interface Attempt {
         void run() throws TreeException, InterruptedException;
     }
 
-    NodeProcess(HaWorld world, Machine machine) {
+    NodeProcess(HaWorld world, Machine machine, Volume volume) {
         this.world = world;
         this.machine = machine;
-        this.store = new SimulatedStore(world, machine);
-        this.partition = world.membership.partition(machine);
+        this.volume = volume;
+        this.store = new ClusterFiles(world, this, volume);
+        this.partition = machine.isSeparated() ? Partitions.alone(machine) : Partitions.beforeRing(world);
         Optional<Ports.WatchdogDevice> watchdog =
                 world.plan.layout().hasWatchdogs() ? Optional.of(machine) : Optional.empty();
         var agents = world.runtimes.apply(this);
@@ -63,51 +70,92 @@ final class NodeProcess implements Ports.Host {
         after(TICK_MILLIS, this::tick);
     }
 
+    /** Returns whether this process and the run continue. */
+    boolean isAlive() {
+        return machine.process().orElse(null) == this && world.checks.failure().isEmpty();
+    }
+
     /** Schedules an action that is dropped if this process has ended by then. */
     void after(long millis, Runnable action) {
         world.after(millis, () -> {
-            if (machine.process().orElse(null) == this) {
+            if (isAlive()) {
                 action.run();
             }
         });
     }
 
-    /** Returns whether the call succeeded. */
-    static boolean attempt(Attempt call) {
+    /** Runs a call of the polling thread. After a refusal, the next poll tries again. */
+    private void onPollingThread(Attempt call) {
+        polling = true;
         try {
             call.run();
-            return true;
-        } catch (TreeException _) {
-            return false;
-        } catch (InterruptedException e) {
-            throw new AssertionError("a simulated call must not block", e);
+        } catch (TreeException | InterruptedException _) {
+            // refused, or the process has ended
+        } finally {
+            polling = false;
         }
+    }
+
+    private boolean isPolling() {
+        return polling || store.isAwaitingWrite();
     }
 
     private void tick() {
-        poll();
+        after(TICK_MILLIS, this::tick);
         if (controller.isGuarded()) {
-            if (attempt(store::catchUp)) {
-                controller.renewLease(nanos(), partition);
-            }
+            renewLease();
             controller.guard();
         }
-        after(TICK_MILLIS, this::tick);
+        poll();
+    }
+
+    private void renewLease() {
+        if (!renewing) {
+            renewing = true;
+            long began = nanos();
+            var then = partition;
+            store.writes.sync(error -> {
+                renewing = false;
+                if (error.isEmpty()) {
+                    controller.renewLease(began, then);
+                }
+            });
+        }
     }
 
     private void poll() {
-        if (!world.chance.oneIn(4)) {
-            store.refresh();
-        }
-        if (polls) {
-            attempt(controller::poll);
+        if (isPolling()) {
+            wake();
+        } else if (polls) {
+            world.checks.reads(this, store.rules());
+            onPollingThread(controller::poll);
         }
     }
 
-    /** Takes in a new ring or tally. */
-    void counted() {
-        partition = world.membership.partition(machine);
-        losses = losses.next(partition.ring(), partition.quorate(), Membership.ids(machine.ring), nanos());
+    @Override
+    public void counted() {
+        var previous = partition;
+        var members = machine.node.count().members().keySet();
+        partition = Partitions.counted(world, machine.node);
+        losses = losses.next(partition.ring(), partition.quorate(), members, nanos());
+        if (partition.ring() != previous.ring()) {
+            machine.rebootChain = 2 * members.size() > world.machines.size() ? 0 : machine.rebootChain;
+            world.device.decideSoon();
+        }
+        if (partition.ring() != previous.ring() || partition.quorate() != previous.quorate()) {
+            world.note(machine + " is in ring " + partition.ring() + " " + members
+                    + (partition.quorate() ? "" : " without quorum"));
+        }
+    }
+
+    @Override
+    public void applied() {
+        if (volume.tree() != seen) {
+            seen = volume.tree();
+            if (controller.takesPart()) {
+                wake();
+            }
+        }
     }
 
     boolean isLeaving() {
@@ -128,15 +176,22 @@ final class NodeProcess implements Ports.Host {
         }
         await(() -> !departs || controller.hasDeparted(), STOP_TICKS, () -> {
             polls = false;
-            attempt(controller::announceExit);
+            await(() -> !isPolling(), Integer.MAX_VALUE, () -> announceExit(next));
+        });
+    }
+
+    private void announceExit(Runnable next) {
+        onPollingThread(controller::announceExit);
+        if (isAlive()) {
             boolean stops = controller.beginExit();
             await(() -> !stops || !controller.guard(), STOP_TICKS, () -> {
                 controller.exit(!stops || !controller.guard());
                 world.note(machine + " exits");
+                machine.node.leave();
                 machine.endProcess();
                 next.run();
             });
-        });
+        }
     }
 
     private void await(BooleanSupplier condition, int ticks, Runnable next) {
@@ -149,7 +204,7 @@ final class NodeProcess implements Ports.Host {
 
     @Override
     public long nanos() {
-        return world.now() * 1_000_000;
+        return world.cluster.now();
     }
 
     @Override

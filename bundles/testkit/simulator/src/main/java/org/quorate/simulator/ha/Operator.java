@@ -1,13 +1,15 @@
 package org.quorate.simulator.ha;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.quorate.clusterfs.tree.Change;
 import org.quorate.ha.DisarmMode;
-import org.quorate.ha.control.HaStore.TextFile;
 import org.quorate.ha.manager.Request;
 import org.quorate.simulator.world.Chance;
 
@@ -15,6 +17,7 @@ import org.quorate.simulator.world.Chance;
 record Operator(HaWorld world) {
     private static final long STEP_MILLIS = 5000;
     private static final int RECOVERY_STEPS = 40;
+    private static final int BOOT_SECONDS = 60;
 
     static String resources(List<String> services) {
         return services.stream()
@@ -31,44 +34,54 @@ record Operator(HaWorld world) {
                 + IntStream.range(1, nodes).mapToObj(id -> "n" + id).collect(Collectors.joining(",")) + "\n";
     }
 
-    private static boolean change(Machine machine, Consumer<Replica> change) {
-        return !machine.separated
-                && machine.process()
-                        .filter(process -> NodeProcess.attempt(() -> process.store.change(change)))
-                        .isPresent();
+    /** Begins a write, and returns whether the machine is a cluster member with quorum. */
+    private static boolean change(Machine machine, Consumer<ClusterFiles> change) {
+        var process = machine.process().filter(_ -> machine.node.isQuorate());
+        process.ifPresent(each -> change.accept(each.store));
+        return process.isPresent();
+    }
+
+    private static boolean put(Machine machine, String path, String text) {
+        return change(machine, files -> files.writes.put(path, text.getBytes(UTF_8), _ -> {}));
     }
 
     private static boolean editResources(Machine machine, UnaryOperator<String> edit) {
-        return change(
-                machine,
-                files -> files.resources =
-                        new TextFile(edit.apply(files.resources.text()), files.version, files.version));
+        return machine.process()
+                .filter(process -> put(
+                        machine,
+                        ClusterFiles.RESOURCES,
+                        edit.apply(process.store.resources().text())))
+                .isPresent();
     }
 
-    /** Writes into the existing file, as most editors do. */
+    private static boolean editInPlace(Machine machine, Change change) {
+        return change(machine, files -> files.writes.submit(List.of(change), _ -> {}));
+    }
+
     private static boolean writeRules(Machine machine, String text) {
-        return change(machine, files -> files.rules = new TextFile(text, files.rules.inode(), files.version));
+        return editInPlace(machine, new Change.Write(ClusterFiles.RULES, 0, text.getBytes(UTF_8)));
     }
 
-    /** Truncates the rules and saves them with a typo. */
+    /** Truncates the rules and saves them with a typo. Most editors write into the existing file like that. */
     boolean breakRules(Machine machine) {
-        boolean truncated = writeRules(machine, "");
-        var broken = rules(world.machines.size()).replace("strict", "stirct");
-        // The editor's second write reaches every replica that has the first, even if the ring breaks in between.
-        world.after(300, () -> {
-            for (var each : world.machines) {
-                if (each.files.rules.text().isEmpty()) {
-                    each.files = each.files.next(
-                            files -> files.rules = new TextFile(broken, files.rules.inode(), files.version));
-                    each.process().ifPresent(process -> process.store.refresh());
-                }
-            }
-        });
-        return truncated;
+        world.after(300, () -> writeRules(machine, rules(world.machines.size()).replace("strict", "stirct")));
+        return editInPlace(machine, new Change.Truncate(ClusterFiles.RULES, 0));
     }
 
     boolean fixRules(Machine machine) {
         return writeRules(machine, rules(world.machines.size()));
+    }
+
+    /** Removes the other nodes' status from the copy of a separated node. */
+    void removeOtherNodes(Machine machine) {
+        machine.separated.ifPresent(volume -> {
+            for (var other : world.machines) {
+                if (other != machine) {
+                    volume.submit(new Change.Delete(ClusterFiles.statusPath(other.name)), _ -> {});
+                    volume.submit(new Change.Delete("nodes/" + other.name), _ -> {});
+                }
+            }
+        });
     }
 
     /** Performs one routine action, and returns whether it was accepted. */
@@ -113,8 +126,22 @@ record Operator(HaWorld world) {
 
     private boolean ask(Machine machine, Request request) {
         world.note("  " + request.text());
-        var path = "request" + world.unique();
-        return change(machine, files -> files.requests.put(path, request));
+        return change(machine, files -> files.ask(request, _ -> {}));
+    }
+
+    /** Boots a new cluster, and configures its services. */
+    void install() {
+        world.machines.forEach(Machine::powerOn);
+        for (int i = 0; i < BOOT_SECONDS && !world.isWhole(); i++) {
+            world.runFor(1000);
+        }
+        var first = world.machines.getFirst();
+        if (world.hasGuests()) {
+            HaWorld.GUESTS.forEach(
+                    guest -> put(first, ClusterFiles.guestPath(guest, world.machines.getLast().name), "memory: 512\n"));
+        }
+        put(first, ClusterFiles.RULES, rules(world.machines.size()));
+        put(first, ClusterFiles.RESOURCES, resources(world.services));
     }
 
     /** Repairs everything after the faults, clears errors by disabling the services, and waits until all of them run. */
@@ -125,11 +152,10 @@ record Operator(HaWorld world) {
             world.machines.forEach(Machine::powerOn);
             world.runFor(3 * STEP_MILLIS);
         } while (++steps < RECOVERY_STEPS
-                && !(first.ring.isIntact()
-                        && first.ring.members.size() == world.machines.size()
-                        && first.ring.members.stream()
-                                .noneMatch(
-                                        member -> member.process().orElseThrow().isLeaving())));
+                && !(world.isWhole()
+                        && world.machines.stream()
+                                .noneMatch(machine ->
+                                        machine.process().orElseThrow().isLeaving())));
         fixRules(first);
         if (world.hasGuests()) {
             ask(first, new Request.Arming(Optional.empty()));

@@ -80,12 +80,12 @@ final class SimulatedAgents implements Ports.Agents {
             machine.services.remove(service);
             return new ResourceAnswer.Stopped();
         }
-        if (countedRing != machine.ring.sequence || !machine.ring.quorate || !machine.ring.isIntact()) {
-            countedRing = machine.ring.sequence;
+        var partition = process.partition();
+        if (countedRing != partition.ring() || !partition.quorate() || !machine.isInIntactRing()) {
+            countedRing = partition.ring();
             failedStops.clear();
         }
         if (failedStops.merge(service, 1, Integer::sum) >= FAILED_STOPS && !process.isLeaving()) {
-            process.store.refresh();
             world.checks.stopKeepsFailing(machine, service, process.controller.status());
         }
         return new ResourceAnswer.Failed("stop failed", world.chance.oneIn(2) ? Remedy.HERE : Remedy.ELSEWHERE);

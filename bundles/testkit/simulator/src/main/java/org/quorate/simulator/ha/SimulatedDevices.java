@@ -8,6 +8,7 @@ import org.quorate.fence.FenceAction;
 import org.quorate.fence.FenceRequest;
 import org.quorate.fence.sequence.Permit;
 import org.quorate.ha.control.Ports;
+import org.quorate.tree.TreeException;
 
 /** The fencing service of one process. */
 record SimulatedDevices(HaWorld world, NodeProcess process) implements Ports.Devices {
@@ -31,9 +32,10 @@ record SimulatedDevices(HaWorld world, NodeProcess process) implements Ports.Dev
         var victim = world.machine(node);
         process.after(100, () -> {
             if (!nodes().isEmpty() && !victim.isOn() && refusal(victim).isEmpty()) {
-                NodeProcess.attempt(() -> prove(victim, process.store.catchUp(), "as its device reports it off"));
+                proveIfOff(victim, "as its device reports it off", _ -> done.run());
+            } else {
+                done.run();
             }
-            done.run();
         });
     }
 
@@ -50,32 +52,50 @@ record SimulatedDevices(HaWorld world, NodeProcess process) implements Ports.Dev
     }
 
     @Override
-    public void selfFenced(String node, long version) {
+    public void selfFenced(String node, long version) throws InterruptedException {
         if (refusal(world.machine(node)).isEmpty()) {
-            prove(world.machine(node), version, BY_WATCHDOG);
+            try {
+                process.store.await(done -> prove(world.machine(node), version, BY_WATCHDOG, done));
+            } catch (TreeException _) {
+                // the next poll tries again
+            }
         }
     }
 
     /** Does what {@code fence:ack} does. */
     void acknowledge(Machine victim) {
         if (refusal(victim).isEmpty()) {
-            NodeProcess.attempt(() -> prove(victim, process.store.catchUp(), "as confirmed by the operator"));
+            prove(victim, process.store.version(), "as confirmed by the operator", _ -> {});
         }
+    }
+
+    /** Reads the version before the power state, so that the proof cannot cover the claims of a later boot. */
+    private void proveIfOff(Machine victim, String how, Writes.Done done) {
+        process.store.writes.sync(error -> {
+            if (error.isEmpty() && !victim.isOn()) {
+                prove(victim, process.store.version(), how, done);
+            } else {
+                done.accept(error);
+            }
+        });
     }
 
     Optional<String> refusal(Machine victim) {
-        var ring = process.machine.ring;
+        var partition = process.partition();
         return Permit.refusal(
                 new FenceRequest(victim.name, FenceAction.OFF, "root@pam", false),
-                ring.quorate,
+                partition.quorate(),
                 victim == process.machine,
-                ring.members.contains(victim));
+                partition.nodes().stream().anyMatch(node -> node.id() == victim.id && node.member()));
     }
 
-    void prove(Machine victim, long version, String how) {
+    void prove(Machine victim, long version, String how, Writes.Done done) {
         var proof = new Ports.Proof(process.machine.name, version, how.equals(BY_WATCHDOG));
-        if (NodeProcess.attempt(() -> process.store.change(files -> files.proofs.put(victim.name, proof)))) {
-            world.note(process.machine + " records that " + victim + " is fenced, " + how);
-        }
+        process.store.record(victim.name, proof, error -> {
+            if (error.isEmpty()) {
+                world.note(process.machine + " records that " + victim + " is fenced, " + how);
+            }
+            done.accept(error);
+        });
     }
 }

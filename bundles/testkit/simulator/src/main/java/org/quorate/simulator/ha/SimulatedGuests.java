@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.quorate.ha.control.Ports;
 import org.quorate.ha.manager.Duty;
 import org.quorate.simulator.ha.Machine.Extent;
@@ -56,7 +55,7 @@ final class SimulatedGuests implements Ports.Agents, Ports.Guests {
     }
 
     private boolean isHere(String service) {
-        return machine.name.equals(machine.files.locations.get(service));
+        return machine.name.equals(process.store.location(service));
     }
 
     @Override
@@ -71,7 +70,7 @@ final class SimulatedGuests implements Ports.Agents, Ports.Guests {
 
     @Override
     public Optional<String> location(String service) {
-        return process.store.location(service);
+        return HaWorld.GUESTS.contains(service) ? Optional.of(process.store.location(service)) : Optional.empty();
     }
 
     @Override
@@ -88,47 +87,57 @@ final class SimulatedGuests implements Ports.Agents, Ports.Guests {
         } else if (!live) {
             machine.services.remove(service);
         }
-        begin(service, 8000, done, () -> commit(service, receiver));
+        begin(service, 8000, done, () -> commit(service, receiver, done));
     }
 
-    private void begin(String service, long maxMillis, Consumer<String> done, Supplier<String> result) {
+    private void begin(String service, long maxMillis, Consumer<String> done, Runnable commit) {
         Consumer<String> end = done::accept;
         moves.put(service, end);
         process.after(world.chance.between(50, maxMillis), () -> {
             if (moves.remove(service, end)) {
-                end.accept(result.get());
+                commit.run();
             }
         });
     }
 
     /** The source pauses before the rename and does not resume while its outcome is unknown. */
-    private String commit(String service, Machine receiver) {
+    private void commit(String service, Machine receiver, Consumer<String> done) {
         boolean runs = machine.services.containsKey(service);
-        boolean received = receiver.incoming.remove(service);
-        if (runs && !received || !machine.ring.members.contains(receiver) || world.chance.oneIn(6)) {
-            return "the transfer failed";
+        if (runs && !receiver.incoming.contains(service)
+                || !machine.node.members().contains(receiver.id)
+                || world.chance.oneIn(6)) {
+            receiver.incoming.remove(service);
+            done.accept("the transfer failed");
+            return;
         }
         machine.services.remove(service);
-        if (!rename(service, machine.name, receiver.name)) {
-            return "the rename failed";
-        }
-        if (runs) {
-            world.note(receiver + " resumes " + service);
-            receiver.services.put(service, Extent.WHOLE);
-            world.checks.started(receiver, service);
-        }
-        return "";
+        rename(service, machine.name, receiver.name, problem -> {
+            if (receiver.incoming.remove(service) && runs && problem.isEmpty()) {
+                world.note(receiver + " resumes " + service);
+                receiver.services.put(service, Extent.WHOLE);
+                world.checks.started(receiver, service);
+            }
+            done.accept(problem);
+        });
     }
 
-    private boolean rename(String service, String from, String to) {
-        return NodeProcess.attempt(() -> process.store.change(files -> files.locations.replace(service, from, to)))
-                && to.equals(machine.files.locations.get(service));
+    private void rename(String service, String from, String to, Consumer<String> done) {
+        process.store.writes.rename(
+                ClusterFiles.guestPath(service, from),
+                ClusterFiles.guestPath(service, to),
+                error -> done.accept(error.isEmpty() ? "" : "the rename failed"));
     }
 
     @Override
     public void recover(String service, String source, Consumer<String> done) {
         world.note(machine + " recovers " + service + " from " + source);
-        begin(service, 1000, done, () -> rename(service, source, machine.name) ? "" : "the rename failed");
+        begin(service, 1000, done, () -> {
+            if (isHere(service)) {
+                done.accept("");
+            } else {
+                rename(service, source, machine.name, done);
+            }
+        });
     }
 
     @Override

@@ -1,6 +1,6 @@
 /**
- * Runs the production HA and fencing cores on simulated machines. Membership, quorum and replication are models here; the other
- * packages of the simulator test their real cores. {@link org.quorate.simulator.ha.HaSimulator} is the entry point.
+ * Runs the production HA and fencing cores on simulated machines, on top of the production ring, vote and replica cores. {@link
+ * org.quorate.simulator.ha.HaSimulator} is the entry point.
  */
 @NullMarked
 package org.quorate.simulator.ha;

@@ -1,5 +1,6 @@
 package org.quorate.simulator.node;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.commit.Acknowledgements;
@@ -17,6 +18,7 @@ public final class Request {
     private final long deadlineNanos;
     private boolean answered;
     private @Nullable Errno error;
+    private Optional<Errno> failure = Optional.empty();
     private long version;
     private boolean inOrder;
     private Consumer<Boolean> ended = _ -> {};
@@ -87,6 +89,11 @@ public final class Request {
         ended = callback;
     }
 
+    /** Returns why the request has failed; empty after a success. */
+    Optional<Errno> failure() {
+        return failure;
+    }
+
     @Nullable
     Tree before() {
         return before;
@@ -117,6 +124,7 @@ public final class Request {
         boolean success = !late && errno == null && error == null;
         if (!answered) {
             answered = true;
+            failure = Optional.ofNullable(late ? Errno.EBUSY : errno == null ? error : errno);
             ended.accept(success);
         }
         return success;

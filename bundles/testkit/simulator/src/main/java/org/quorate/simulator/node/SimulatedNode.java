@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.OptionalLong;
 import org.quorate.clusterfs.replica.RingVotes;
+import org.quorate.quorum.votes.DeviceVote;
 import org.quorate.quorum.votes.VoteCount;
 import org.quorate.quorum.votes.VoteEvent;
 import org.quorate.simulator.Invariant;
@@ -60,6 +61,7 @@ public final class SimulatedNode implements Executive.Host {
     private TreeProcess tree;
     private Messenger messenger;
     private Receipts receipts = new Receipts();
+    private NodeObserver observer = NodeObserver.NONE;
     private int life;
     private boolean alive;
     private boolean paused;
@@ -99,6 +101,17 @@ public final class SimulatedNode implements Executive.Host {
             armIn(Slot.START, delayNanos);
             schedule();
         }
+    }
+
+    /** Starts the stopped process. It has read its store when this returns, but is in no ring yet. */
+    public void startNow() {
+        start();
+        afterwards();
+    }
+
+    /** Adds a service that observes the running process until it ends. */
+    public void observe(NodeObserver service) {
+        observer = service;
     }
 
     private void start() {
@@ -150,6 +163,7 @@ public final class SimulatedNode implements Executive.Host {
             life++;
             paused = false;
             pausedUntil = 0;
+            observer = NodeObserver.NONE;
             tree.died();
             deadlines.clear();
             unread.clear();
@@ -172,6 +186,14 @@ public final class SimulatedNode implements Executive.Host {
     public void expectVotes(int expected) {
         votes.on(new VoteEvent.ExpectVotesRequested(expected));
         afterRequest();
+    }
+
+    /** Passes on the decision of the quorum device about the present ring. */
+    public void deviceVotes(DeviceVote vote) {
+        if (alive) {
+            votes.on(new VoteEvent.DeviceSaid(vote));
+            afterRequest();
+        }
     }
 
     /** It says goodbye and ends. */
@@ -304,6 +326,7 @@ public final class SimulatedNode implements Executive.Host {
                 case Slot.VOTE_WINDOW -> votes.on(new VoteEvent.WindowExpired());
                 default -> tree.expired(slot);
             }
+            observer.applied();
             return alive;
         } catch (RuntimeException | AssertionError e) {
             throw defect(e);
@@ -574,6 +597,10 @@ public final class SimulatedNode implements Executive.Host {
     /** The world it is in. */
     public World world() {
         return world;
+    }
+
+    NodeObserver observer() {
+        return observer;
     }
 
     Cpg cpg() {

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.commit.Acknowledgements;
 import org.quorate.clusterfs.commit.Acknowledgements.Pending;
@@ -491,6 +493,13 @@ public final class TreeProcess implements CpgListener {
     public void ask(org.quorate.clusterfs.tree.Change change, int number) {
         long now = node.now();
         submit(new Request(change, number, node.world().client().lastAcknowledged(), now, now + DEADLINE_NANOS));
+    }
+
+    /** Submits an unchecked change. {@code done} receives its error, or empty after the acknowledgement. */
+    public void ask(org.quorate.clusterfs.tree.Change change, Consumer<Optional<Errno>> done) {
+        var request = new Request(change, -1, -1, node.now(), node.now() + DEADLINE_NANOS);
+        request.whenEnded(_ -> done.accept(request.failure()));
+        submit(request);
     }
 
     private void submit(Request request) {

@@ -116,6 +116,7 @@ final class Votes implements Service {
                             .note(() -> node + " counts " + count.totalVotes() + " votes, quorum " + count.quorum()
                                     + ": " + count.verdict());
                     node.tree().votesMayHaveChanged();
+                    node.observer().counted();
                 }
                 case VoteEffect.ArmWindow(int millis) -> node.armIn(Slot.VOTE_WINDOW, millis * 1_000_000L);
                 case VoteEffect.DisarmWindow() -> node.disarm(Slot.VOTE_WINDOW);

@@ -15,7 +15,9 @@ public final class Happening {
         /** A fault begins. */
         FAULT,
         /** A fault ends. */
-        END_OF_FAULT
+        END_OF_FAULT,
+        /** An action that was scheduled with {@link World#after}. */
+        ACTION
     }
 
     long at;

@@ -64,7 +64,9 @@ public record Setting(
         /** Both. */
         TIE_BREAKER_AND_WAIT_FOR_ALL,
         /** With {@code last_man_standing}, which needs {@code wait_for_all}. */
-        LAST_MAN_STANDING
+        LAST_MAN_STANDING,
+        /** With a quorum device that has one vote. No seed draws this, because only the HA simulation has such a device. */
+        QUORUM_DEVICE
     }
 
     /** Creates a setting without heartbeats. */
@@ -123,7 +125,7 @@ public record Setting(
         boolean busy = chance.oneIn(10);
         long writes = chance.magnitude(SECOND, 10 * SECOND);
         long messages = busy ? SECOND / 10 : chance.magnitude(2 * SECOND, 15 * SECOND);
-        var rules = chance.oneIn(2) ? Rules.MAJORITY : Rules.values()[chance.below(Rules.values().length)];
+        var rules = chance.oneIn(2) ? Rules.MAJORITY : Rules.values()[chance.below(Rules.QUORUM_DEVICE.ordinal())];
         boolean quick = chance.oneIn(3);
         int token = (quick ? 1000 : 3000) + Math.max(0, count - 2) * 650;
         var ids = ids(count, chance);
@@ -192,8 +194,8 @@ public record Setting(
                 tie && !isTwoNode() ? Optional.of(new TieBreaker.Lowest()) : Optional.empty(),
                 false,
                 false,
-                false,
-                OptionalInt.empty());
+                rules == Rules.QUORUM_DEVICE,
+                rules == Rules.QUORUM_DEVICE ? OptionalInt.of(1) : OptionalInt.empty());
         try {
             return VoteRules.of(self, votes.getOrDefault(self, 1), votes, options);
         } catch (UnusableRulesException e) {

@@ -3,6 +3,7 @@ package org.quorate.simulator.world;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.simulator.Invariant;
@@ -75,22 +76,38 @@ public final class World {
         nemesis.begin();
     }
 
-    /** Everything happens that is due by then. */
+    /** Runs all events that are due by that time. */
     public void run(long until) {
-        for (var due = agenda.poll(until); due != null; due = agenda.poll(until)) {
-            now = due.at();
-            watchForStorms();
-            trace.add(now, (long) due.kind().ordinal() << 40 | (long) due.node() << 20 | due.from());
-            switch (due.kind()) {
-                case FRAME -> nodes.get(due.node()).arrived(due);
-                case WAKE -> nodes.get(due.node()).wake(due);
-                case CLIENT -> client.act(due.node());
-                case FAULT -> nemesis.strike(due.node());
-                case END_OF_FAULT -> nemesis.end(due.what());
-            }
-            agenda.reuse(due);
+        while (step(until)) {
+            // the next event
         }
-        now = until;
+    }
+
+    /** Runs the next event. If none is due by that time, advances the clock and returns false. An action may call this again. */
+    public boolean step(long until) {
+        var due = agenda.poll(until);
+        if (due == null) {
+            now = Math.max(now, until);
+            return false;
+        }
+        now = due.at();
+        watchForStorms();
+        trace.add(now, (long) due.kind().ordinal() << 40 | (long) due.node() << 20 | due.from());
+        switch (due.kind()) {
+            case FRAME -> nodes.get(due.node()).arrived(due);
+            case WAKE -> nodes.get(due.node()).wake(due);
+            case CLIENT -> client.act(due.node());
+            case FAULT -> nemesis.strike(due.node());
+            case END_OF_FAULT -> nemesis.end(due.what());
+            case ACTION -> ((Runnable) Objects.requireNonNull(due.what())).run();
+        }
+        agenda.reuse(due);
+        return true;
+    }
+
+    /** Schedules an action. */
+    public void after(long nanos, Runnable action) {
+        at(now + nanos, Happening.Kind.ACTION, 0, 0, 0, action);
     }
 
     /** What multiplies for ever would keep a run from ending. */

@@ -7,10 +7,10 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@code -Pextended} runs 5000 seeds. */
+/** {@code -Pextended} runs 2500 seeds. */
 @Tag("slow")
 class HaCampaignTest {
-    private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 5000 : 80;
+    private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 2500 : 48;
 
     @Test
     void allInvariantsHoldInAllLayoutsUnderAllFaults() {

@@ -15,11 +15,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SplitInHalvesTest {
     private static final long SETTLE_MILLIS = 90_000;
 
-    @ParameterizedTest
-    @ValueSource(ints = {2, 4})
-    void theForcedHalfStopsItsServicesWhenItLosesTheVoteOfTheDevice(int nodes) {
-        var world = splitAndForce(Layout.QDEVICE_WATCHDOG, nodes);
-        voteFor(world, nodes - 1);
+    /** Needs four nodes: the device's vote is always expected, so a single node cannot be forced. */
+    @Test
+    void theForcedHalfStopsItsServicesWhenItLosesTheVoteOfTheDevice() {
+        var world = splitAndForce(Layout.QDEVICE_WATCHDOG, 4);
+        voteFor(world, 3);
         assertThat(services(half(world, 1))).contains("sim:b", "sim:c");
 
         voteFor(world, 0);
@@ -57,17 +57,17 @@ class SplitInHalvesTest {
     /** Runs {@code pvecm expected} in the half with the higher node IDs. */
     private static HaWorld splitAndForce(Layout layout, int nodes) {
         var world = split(layout, nodes);
-        half(world, 1).forEach(machine -> machine.expected = nodes / 2);
+        half(world, 1).getFirst().forceQuorum();
         voteFor(world, 0);
         return world;
     }
 
     private static HaWorld split(Layout layout, int nodes) {
         var world = world(layout, nodes);
-        world.machines.forEach(Machine::powerOn);
+        new Operator(world).install();
         world.runFor(SETTLE_MILLIS);
         world.machines.subList(nodes / 2, nodes).forEach(machine -> machine.segment = 1);
-        world.membership.changed();
+        world.rewire();
         world.runFor(SETTLE_MILLIS);
         return world;
     }
@@ -81,8 +81,7 @@ class SplitInHalvesTest {
     }
 
     private static void voteFor(HaWorld world, int index) {
-        world.membership.favour(index);
-        world.membership.count();
+        world.device.favour(index);
         world.runFor(SETTLE_MILLIS);
     }
 

@@ -39,19 +39,22 @@ class HaMutantTest {
                         NO_STARTUP_FENCING,
                         "TWO_NODE",
                         "BROKEN_LINK",
-                        HaInvariant.ONE_NODE),
+                        HaInvariant.ONE_NODE,
+                        4),
                 argumentSet(
                         "no startup fencing with a quorum device",
                         NO_STARTUP_FENCING,
                         "QDEVICE",
                         "BROKEN_LINK,POWER_LOSS",
-                        HaInvariant.ONE_NODE),
+                        HaInvariant.ONE_NODE,
+                        3),
                 argumentSet(
                         "no startup fencing with lowered expected votes",
                         NO_STARTUP_FENCING,
                         "MAJORITY",
                         "BROKEN_LINK,EXPECTED_VOTES,OPERATOR",
-                        HaInvariant.ONE_NODE),
+                        HaInvariant.ONE_NODE,
+                        7),
                 argumentSet(
                         "a restarted process trusts what its predecessor knew about absent nodes",
                         Edit.call(
@@ -72,7 +75,8 @@ class HaMutantTest {
                                                 HaReverts.INHERIT_DOWN)),
                         "TWO_NODE",
                         "STAGGERED_RESTART",
-                        HaInvariant.ONE_NODE),
+                        HaInvariant.ONE_NODE,
+                        1),
                 argumentSet(
                         "fenced nodes are always switched on again",
                         Edit.body(
@@ -81,13 +85,15 @@ class HaMutantTest {
                                 code -> code.iconst_1().ireturn()),
                         "TWO_NODE",
                         "BROKEN_LINK",
-                        HaInvariant.NO_FENCE_LOOP),
+                        HaInvariant.NO_FENCE_LOOP,
+                        15),
                 argumentSet(
                         "lowered expected votes renew the lease",
                         Edit.answer("ha.control.Controller", "renewLease", "isExclusive", 1),
                         "WATCHDOG",
                         "BROKEN_LINK,EXPECTED_VOTES",
-                        HaInvariant.ONE_NODE),
+                        HaInvariant.ONE_NODE,
+                        1),
                 argumentSet(
                         "no stop after a start that fails with exit code 2 to 6",
                         Edit.call(
@@ -101,13 +107,15 @@ class HaMutantTest {
                                                 MethodTypeDesc.of(HaReverts.STATE, HaReverts.STATE))),
                         "MAJORITY",
                         "FAILED_START,SERVICE_CRASH",
-                        HaInvariant.ONE_NODE),
+                        HaInvariant.ONE_NODE,
+                        36),
                 argumentSet(
                         "a failed stop is retried forever",
                         Edit.answer("ha.manager.Manager", "failedStop", "isOnline", 0),
                         "MAJORITY",
                         "FAILED_STOP,SERVICE_CRASH",
-                        HaInvariant.FAILED_STOP_IS_SHOWN),
+                        HaInvariant.FAILED_STOP_IS_SHOWN,
+                        15),
                 argumentSet(
                         "a rule with a typo is dropped",
                         Edit.body(
@@ -116,7 +124,8 @@ class HaMutantTest {
                                 code -> code.iconst_1().ireturn()),
                         "MAJORITY",
                         "RULES_TYPO,RESTART,POWER_LOSS",
-                        HaInvariant.STRICT_RULES),
+                        HaInvariant.STRICT_RULES,
+                        9),
                 argumentSet(
                         "a separated node manages the old cluster's services",
                         Edit.body(
@@ -125,21 +134,23 @@ class HaMutantTest {
                                 code -> code.iconst_1().ireturn()),
                         "MAJORITY",
                         "SEPARATE",
-                        HaInvariant.ONE_NODE),
+                        HaInvariant.ONE_NODE,
+                        1),
                 argumentSet(
                         "a fence device is believed without asking for the power state",
                         Edit.answer("fence.sequence.PowerSequence", "answered", "confirms", 1),
                         "MAJORITY",
                         "BROKEN_LINK,FENCE_DEVICE",
-                        HaInvariant.ONE_NODE));
+                        HaInvariant.ONE_NODE,
+                        24));
     }
 
     @ParameterizedTest
     @MethodSource("mutants")
-    void isFoundAndTheSameSeedPassesWithoutTheDefect(Edit edit, String layout, String faults, HaInvariant violated)
-            throws Exception {
-        long seed = (Long)
-                new MutantLoader(List.of(edit)).call(HaMutantTest.class, "hunt", layout, faults, violated.name());
+    void isFoundAndTheSameSeedPassesWithoutTheDefect(
+            Edit edit, String layout, String faults, HaInvariant violated, int knownSeed) throws Exception {
+        long seed = (Long) new MutantLoader(List.of(edit))
+                .call(HaMutantTest.class, "hunt", layout, faults, violated.name(), knownSeed);
         System.out.println("planted in " + edit.type() + "." + edit.method() + ", found by seed " + seed);
         assertThat(seed).as("first seed that violates %s", violated).isPositive();
         assertThat(HaSimulator.run(plan(seed, layout, faults)).failure()).isEmpty();
@@ -150,9 +161,10 @@ class HaMutantTest {
         return new HaPlan(seed, SECONDS, Layout.valueOf(layout), classes);
     }
 
-    /** Returns the first seed that violates the invariant, or 0. Runs in the mutant's class loader, so it takes names. */
-    static long hunt(String layout, String faults, String invariant) {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+    /** Returns a seed that violates the invariant, or 0; the search begins at a known one. Runs in the mutant's class loader, so it takes names. */
+    static long hunt(String layout, String faults, String invariant, int knownSeed) {
+        for (int i = 0; i < SEEDS; i++) {
+            long seed = (knownSeed - 1 + i) % SEEDS + 1;
             var failure = HaSimulator.run(plan(seed, layout, faults)).failure();
             if (failure.isPresent() && failure.get().invariant().name().equals(invariant)) {
                 return seed;
