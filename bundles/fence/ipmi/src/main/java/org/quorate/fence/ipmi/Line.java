@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 final class Line implements AutoCloseable {
     private static final long FIRST_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int MAX_BYTES = 1500;
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
 
     private final InetSocketAddress address;
     private final DatagramSocket socket;
@@ -52,6 +53,20 @@ final class Line implements AutoCloseable {
     /** Nanoseconds until the timeout expires. */
     long left() {
         return deadline - System.nanoTime();
+    }
+
+    /** Waits before a request is repeated. Returns false if too little time is left, or the thread is interrupted. */
+    boolean pause() {
+        if (left() < 2 * RETRY_PAUSE.toNanos()) {
+            return false;
+        }
+        try {
+            Thread.sleep(RETRY_PAUSE);
+            return true;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     /**

@@ -6,6 +6,7 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.Set;
 
 /** A session with a service processor (section 13.15 and on): both show that they know the password, and neither says it. */
 final class Session implements AutoCloseable {
@@ -19,10 +20,14 @@ final class Session implements AutoCloseable {
     private static final int CLOSE = 0x3c;
 
     private static final int RANDOM_BYTES = 16;
+    private static final int NO_RESOURCES = 0x01;
     private static final int UNKNOWN_NAME = 0x0d;
     private static final int SERVICE_PROCESSOR = 0x20;
     private static final int CONSOLE = 0x81;
     private static final int LAST_NUMBER = 63;
+
+    /** Completion codes: busy, timeout, initializing, and not possible in the present state. */
+    private static final Set<Integer> BUSY = Set.of(0xc0, 0xc3, 0xd2, 0xd5);
 
     private final Line line;
     private final Packets packets = new Packets();
@@ -80,8 +85,12 @@ final class Session implements AutoCloseable {
 
     /** One step of the agreement; its answer has the next type. */
     private byte[] ask(int type, byte[] content, int leastBytes, String what) throws IpmiException {
-        var answer = line.ask(() -> packets.encode(type, content), packet -> packets.decode(type + 1, packet));
-        int status = answer.length < 2 ? 0 : Byte.toUnsignedInt(answer[1]);
+        byte[] answer;
+        int status;
+        do {
+            answer = line.ask(() -> packets.encode(type, content), packet -> packets.decode(type + 1, packet));
+            status = answer.length < 2 ? 0 : Byte.toUnsignedInt(answer[1]);
+        } while (type == OPEN && status == NO_RESOURCES && line.pause());
         if (status == UNKNOWN_NAME) {
             throw new IpmiException("unknown user, or the user lacks the requested privilege level");
         }
@@ -92,8 +101,20 @@ final class Session implements AutoCloseable {
         return answer;
     }
 
-    /** What a command answers (section 13.8), behind its completion code. */
+    /** Sends a command (section 13.8), and returns the data after its completion code. Repeats it while the BMC is busy. */
     byte[] command(int function, int command, int... data) throws IpmiException {
+        var answer = exchange(function, command, data);
+        while (BUSY.contains(Byte.toUnsignedInt(answer[6])) && line.pause()) {
+            answer = exchange(function, command, data);
+        }
+        if (answer[6] != 0) {
+            throw new IpmiException(
+                    "the BMC rejected command %02x/%02x with code %02x".formatted(function, command, answer[6]));
+        }
+        return Arrays.copyOfRange(answer, 7, answer.length - 1);
+    }
+
+    private byte[] exchange(int function, int command, int... data) throws IpmiException {
         number = number % LAST_NUMBER + 1;
         int asked = number;
         var request = new byte[7 + data.length];
@@ -107,14 +128,9 @@ final class Session implements AutoCloseable {
             request[6 + i] = (byte) data[i];
         }
         request[request.length - 1] = checksum(request, 3, request.length - 1);
-        var answer = line.ask(
+        return line.ask(
                 () -> packets.encode(MESSAGE, request),
                 packet -> packets.decode(MESSAGE, packet).flatMap(content -> answer(content, asked, command)));
-        if (answer[6] != 0) {
-            throw new IpmiException(
-                    "the BMC rejected command %02x/%02x with code %02x".formatted(function, command, answer[6]));
-        }
-        return Arrays.copyOfRange(answer, 7, answer.length - 1);
     }
 
     private static Optional<byte[]> answer(byte[] content, int asked, int command) {
@@ -143,7 +159,7 @@ final class Session implements AutoCloseable {
     @Override
     public void close() {
         try {
-            command(APPLICATION, CLOSE, other, other >> 8, other >> 16, other >> 24);
+            exchange(APPLICATION, CLOSE, other, other >> 8, other >> 16, other >> 24);
         } catch (IpmiException e) {
             // it is over anyway
         }

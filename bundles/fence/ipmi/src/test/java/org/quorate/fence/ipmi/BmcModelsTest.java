@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.fence.ipmi.FakeBmc.Model;
 import org.quorate.spi.fence.AgentAction;
 import org.quorate.spi.fence.AgentAnswer;
+import org.quorate.spi.fence.AgentAnswer.Done;
 import org.quorate.spi.fence.FenceAgentException;
 
 /** The BMCs and options that the built-in agent handles, and those that it leaves to the program. */
@@ -69,6 +70,17 @@ class BmcModelsTest {
                     .isInstanceOf(FenceAgentException.class)
                     .hasMessageContaining(reason);
             assertThat(bmc.poweredOn).isTrue();
+        }
+    }
+
+    @Test
+    void aBusyBmcIsAskedAgain() throws Exception {
+        try (var bmc = new FakeBmc(FakeBmc.Model.SUITE_17)) {
+            bmc.busySessions.set(1);
+            bmc.busyControls.set(2);
+            assertThat(new IpmiAgent().run(AgentAction.OFF, bmc.parameters(), Duration.ofSeconds(30)))
+                    .isEqualTo(new Done());
+            assertThat(bmc.poweredOn).isFalse();
         }
     }
 }

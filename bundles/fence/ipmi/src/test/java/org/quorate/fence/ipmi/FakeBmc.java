@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
 import javax.crypto.spec.IvParameterSpec;
@@ -44,6 +45,11 @@ final class FakeBmc implements AutoCloseable {
     volatile int privilege;
     volatile boolean silent;
     volatile boolean stuck;
+
+    /** The next requests for a session, and to switch the power, that are refused. */
+    final AtomicInteger busySessions = new AtomicInteger();
+
+    final AtomicInteger busyControls = new AtomicInteger();
 
     private byte[] consoleId = {};
     private byte[] consoleRandom = {};
@@ -106,6 +112,9 @@ final class FakeBmc implements AutoCloseable {
 
     private byte[] openSession(byte[] request) {
         consoleId = part(request, 4, 4);
+        if (busySessions.getAndDecrement() > 0) {
+            return plain(0x11, bytes(request[0], 1, 0, 0), consoleId);
+        }
         boolean suite17 = request[12] == 3 && request[20] == 4 && request[28] == 1;
         return suite17
                 ? plain(0x11, bytes(request[0], 0, 4, 0), consoleId, OWN_ID, part(request, 8, 24))
@@ -157,6 +166,9 @@ final class FakeBmc implements AutoCloseable {
         var result = switch (function << 8 | request[5]) {
             case 0x001 -> bytes(0, poweredOn ? 1 : 0, 0, 0);
             case 0x002 -> {
+                if (busyControls.getAndDecrement() > 0) {
+                    yield bytes(0xc0);
+                }
                 poweredOn = stuck ? poweredOn : request[6] != 0;
                 yield bytes(0);
             }

@@ -116,7 +116,8 @@ final class Attempt {
                 var left = timeout.minusNanos(System.nanoTime() - began);
                 var able =
                         calls.stream().filter(call -> !on || call.canSwitchOn()).toList();
-                escalation.switched(all(able, call -> call.switchTo(on, left)));
+                boolean reboots = escalation.confirmedBy().isPresent();
+                escalation.switched(all(able, call -> reboots ? call.switchOnAgain(left) : call.switchTo(on, left)));
                 if (!escalation.hasEnded() && escalation.confirmedBy().isPresent() && staysOff(calls)) {
                     escalation.refused(
                             calls.stream().allMatch(Call::canSwitchOn)

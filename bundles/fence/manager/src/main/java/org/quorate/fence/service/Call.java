@@ -14,6 +14,8 @@ import org.quorate.spi.fence.AgentAnswer;
  * @param staysOff whether {@code action=off} is set
  */
 record Call(String device, Device agent, Traits traits, boolean staysOff) {
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
+
     /** Performs actions with the device's parameters. Returns at the timeout, and reports every fault as a failure. */
     interface Device {
         AgentAnswer run(AgentAction action, Duration timeout) throws InterruptedException;
@@ -46,6 +48,17 @@ record Call(String device, Device agent, Traits traits, boolean staysOff) {
     /** Returns {@link AgentAnswer.Power}, or why the power state is unknown. */
     AgentAnswer power(Duration timeout) throws InterruptedException {
         return agent.run(AgentAction.STATUS, timeout);
+    }
+
+    /** Switches the node on after this device has switched it off. Retries until the timeout, because a BMC is often busy at that moment. */
+    Optional<String> switchOnAgain(Duration timeout) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        var problem = switchTo(true, timeout);
+        while (problem.isPresent() && deadline - System.nanoTime() > 2 * RETRY_PAUSE.toNanos()) {
+            Thread.sleep(RETRY_PAUSE);
+            problem = switchTo(true, Duration.ofNanos(deadline - System.nanoTime()));
+        }
+        return problem;
     }
 
     /**

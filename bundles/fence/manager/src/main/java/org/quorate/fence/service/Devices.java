@@ -66,6 +66,7 @@ record Devices(FenceFile file, Agents agents, Duration timeout, Predicate<String
                 .<Attempt.Preparation>map(level -> available -> {
                     if (action != FenceAction.ON) {
                         miswired().refuse(node, level.steps());
+                        new PowerLoss(this).refuseIfContradicted(node, level.steps());
                     }
                     return prepare(level.steps(), available);
                 })

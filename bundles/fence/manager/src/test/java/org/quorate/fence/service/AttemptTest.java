@@ -231,9 +231,24 @@ class AttemptTest {
                 return next ? new Failed("too hot") : super.switchTo(false);
             }
         };
-        var result = run(FenceAction.REBOOT, List.of(List.of(call(tired))));
+        var result = new Attempt(prepared(List.of(List.of(call(tired)))), Duration.ofSeconds(2), () -> {}, () -> {})
+                .run(FenceAction.REBOOT, aborted::add);
         assertThat(result.calls()).hasSize(1);
         assertThat(result.text()).isEqualTo("the node was not powered on again: tired: too hot");
+    }
+
+    @Test
+    void aDeviceThatIsBusyAfterThePowerOffIsAskedAgain() throws Exception {
+        var busy = new Plug("busy") {
+            int refusals = 3;
+
+            @Override
+            AgentAnswer switchTo(boolean next) {
+                return next && refusals-- > 0 ? new Failed("busy") : super.switchTo(next);
+            }
+        };
+        assertThat(run(FenceAction.REBOOT, List.of(List.of(call(busy)))).text()).isEmpty();
+        assertThat(busy.on).isTrue();
     }
 
     /** It has not been restarted yet: what ran there would write to the storage again. */

@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.fence.FenceAction;
 
 class PowerLossTest {
     private static final String ONE_DEVICE = "device pdu pdu\nconnect pdu node=n2 plug=2\n";
+
+    private static final String BMC = "device bmc bmc\nconnect bmc node=n2\n";
 
     private final TestNode node = new TestNode();
     private final TestNode.Agent pdu = node.agent("pdu");
@@ -60,5 +65,41 @@ class PowerLossTest {
         node.write(FenceFile.PATH, ONE_DEVICE);
 
         assertThat(witnesses()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {BMC + ONE_DEVICE, ONE_DEVICE + BMC})
+    void aDeviceThatReportsOnVetoesTheOthers(String file) throws Exception {
+        var bmc = node.agent("bmc");
+        node.write(FenceFile.PATH, file);
+        pdu.power.put("2", false);
+        assertThat(witnesses()).isEmpty();
+
+        bmc.power.put("", false);
+        assertThat(witnesses()).hasSize(1);
+        pdu.power.put("2", true);
+        assertThat(witnesses()).isEmpty();
+    }
+
+    @Test
+    void anOutletThatIsAlreadyOffDoesNotFenceAMachineThatIsOn() throws Exception {
+        var bmc = node.agent("bmc");
+        node.write(FenceFile.PATH, ONE_DEVICE + BMC);
+        pdu.power.put("2", false);
+        assertThat(fence().calls()).extracting(Call::device).containsExactly("bmc");
+        assertThat(bmc.power).containsEntry("", false);
+    }
+
+    @Test
+    void aMachineThatIsOffIsFencedWithoutSwitchingItsOutlet() throws Exception {
+        node.agent("bmc").power.put("", false);
+        node.write(FenceFile.PATH, BMC + ONE_DEVICE);
+        assertThat(fence().calls()).extracting(Call::device).containsExactly("bmc");
+        assertThat(node.calls).noneMatch(call -> call.startsWith("pdu"));
+    }
+
+    private Attempt.Result fence() throws Exception {
+        return new Attempt(node.devices.levels("n2", FenceAction.OFF), node.devices.timeout(), () -> {}, () -> {})
+                .run(FenceAction.OFF, _ -> {});
     }
 }

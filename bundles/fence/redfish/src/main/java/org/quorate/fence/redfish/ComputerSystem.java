@@ -40,12 +40,10 @@ final class ComputerSystem {
             throw new RedfishException("the BMC lists no system; check the account's privileges, or set systems_uri");
         }
         boolean paged = systems.get("Members@odata.nextLink").text().isPresent();
-        if (members.size() > 1 || paged) {
-            throw new RedfishException(
-                    Kind.UNSUPPORTED,
-                    "the BMC manages several systems; set systems_uri to one of "
-                            + String.join(", ", links.stream().limit(MAX_LISTED).toList())
-                            + (paged || links.size() > MAX_LISTED ? ", ..." : ""));
+        if (members.size() > 1 || paged) { // never left to the program, which would switch the last one
+            throw new RedfishException("the BMC manages several systems; set systems_uri to one of "
+                    + String.join(", ", links.stream().limit(MAX_LISTED).toList())
+                    + (paged || links.size() > MAX_LISTED ? ", ..." : ""));
         }
         return links.getFirst();
     }
@@ -89,7 +87,7 @@ final class ComputerSystem {
         return state.equals("PoweringOn") || state.equals("PoweringOff");
     }
 
-    /** A BMC may refuse a reset during a transition, or because the state has just been reached. */
+    /** A BMC may refuse a reset during a transition and for some seconds after it, or because the state has just been reached. */
     private Document afterRefusal(Reply refusal, String before, boolean on)
             throws RedfishException, InterruptedException {
         if (refusal.status() == Reply.UNAUTHORIZED || refusal.status() == 403) {
@@ -100,7 +98,8 @@ final class ComputerSystem {
         if (reached(state, on)) {
             return system;
         }
-        if (!isTransition(before) && !isTransition(state)) {
+        boolean temporary = isTransition(before) || isTransition(state) || refusal.isStateConflict();
+        if (!temporary || deadline.left().compareTo(POLL.multipliedBy(2)) <= 0) {
             throw refusal.failure();
         }
         deadline.pause(POLL);

@@ -69,6 +69,11 @@ final class Connection implements AutoCloseable {
         throw new RedfishException(method + " " + link + " is redirected more than " + MAX_REDIRECTS + " times");
     }
 
+    /** Returns whether the BMC has answered any request. */
+    boolean wasEstablished() {
+        return established;
+    }
+
     private URI resolve(URI base, String link) throws RedfishException {
         URI uri;
         try {

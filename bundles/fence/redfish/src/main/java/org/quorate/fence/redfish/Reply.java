@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.quorate.fence.redfish.RedfishException.Kind;
 
 /**
@@ -16,6 +17,9 @@ import org.quorate.fence.redfish.RedfishException.Kind;
 record Reply(String request, int status, HttpHeaders headers, String body) {
     static final int UNAUTHORIZED = 401;
 
+    private static final Pattern STATE_MESSAGE =
+            Pattern.compile("InvalidOperationForSystemState|ResourceInUse|ResourceInStandby|TemporarilyUnavailable");
+
     private static final Duration DEFAULT_RETRY = Duration.ofSeconds(1);
     private static final Duration MIN_RETRY = Duration.ofMillis(100);
 
@@ -23,8 +27,14 @@ record Reply(String request, int status, HttpHeaders headers, String body) {
         return status / 100 == 2;
     }
 
+    /** Returns whether the same request may succeed later. A BMC that is overloaded or restarting answers with any of these. */
     boolean isBusy() {
-        return status == 503 || status == 429;
+        return status == 429 || status == 500 || (status >= 502 && status <= 504);
+    }
+
+    /** Returns whether an action was refused because of the system's present state. An iLO reports that with status 400. */
+    boolean isStateConflict() {
+        return status == 409 || STATE_MESSAGE.matcher(body).find();
     }
 
     Optional<String> header(String name) {

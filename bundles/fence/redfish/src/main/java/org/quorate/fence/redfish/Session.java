@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.fence.redfish.RedfishException.Kind;
@@ -17,6 +19,8 @@ final class Session implements AutoCloseable {
     private static final long MIN_LOGOUT_MILLIS = 800;
 
     private static final long MAX_LOGOUT_MILLIS = 5000;
+    private static final Duration MIN_REQUEST_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
     private final Connection connection;
     private final Parameters parameters;
@@ -26,11 +30,13 @@ final class Session implements AutoCloseable {
     private Optional<String> collection = Optional.empty();
     private Optional<String> location = Optional.empty();
     private boolean renewed;
+    private Duration requestTimeout;
 
     Session(Connection connection, Parameters parameters, Deadline deadline) {
         this.connection = connection;
         this.parameters = parameters;
         this.deadline = deadline;
+        this.requestTimeout = Collections.max(List.of(deadline.left().dividedBy(6), MIN_REQUEST_TIMEOUT));
     }
 
     /** Logs in, and returns the reply for the service root. */
@@ -55,7 +61,7 @@ final class Session implements AutoCloseable {
         var account = Document.format(Map.of("UserName", parameters.user(), "Password", parameters.password()));
         Reply reply;
         try {
-            reply = connection.send("POST", collection.get(), Map.of(), account, deadline);
+            reply = request("POST", collection.get(), Map.of(), account);
         } catch (RedfishException e) {
             if (e.kind() == Kind.TIMEOUT) {
                 throw e;
@@ -89,7 +95,7 @@ final class Session implements AutoCloseable {
     /** Sends an idempotent request. Waits while the BMC is busy, and replaces an expired session once. */
     Reply send(String method, String link, String body) throws RedfishException, InterruptedException {
         while (true) {
-            var reply = sendTwice(method, link, body);
+            var reply = sendUntilAnswered(method, link, body);
             if (reply.status() == Reply.UNAUTHORIZED && credentials.containsKey(TOKEN) && !renewed) {
                 renewed = true;
                 logout();
@@ -97,8 +103,11 @@ final class Session implements AutoCloseable {
             } else if (reply.isBusy()) {
                 var wait = reply.retryAfter();
                 if (wait.compareTo(deadline.left()) >= 0) {
-                    throw new RedfishException(reply.failure().getMessage() + "; the BMC is busy for another "
-                            + Math.max(1, wait.toSeconds()) + " s, which exceeds the timeout");
+                    throw new RedfishException(reply.failure().getMessage()
+                            + (reply.header("Retry-After").isEmpty()
+                                    ? "; the BMC did not recover within the timeout"
+                                    : "; the BMC is busy for another " + Math.max(1, wait.toSeconds())
+                                            + " s, which exceeds the timeout"));
                 }
                 deadline.pause(wait);
             } else {
@@ -107,16 +116,40 @@ final class Session implements AutoCloseable {
         }
     }
 
-    /** A BMC may close an idle connection just as it is reused. */
-    private Reply sendTwice(String method, String link, String body) throws RedfishException, InterruptedException {
-        try {
-            return connection.send(method, link, credentials, body, deadline);
-        } catch (RedfishException e) {
-            if (e.kind() != Kind.TRANSIENT) {
-                throw e;
+    /**
+     * Repeats a request whose connection fails. A BMC may close an idle connection just as it is reused, or restart its web server. One
+     * that was never reached gets two attempts, so that the next level is not delayed.
+     */
+    private Reply sendUntilAnswered(String method, String link, String body)
+            throws RedfishException, InterruptedException {
+        for (boolean first = true; ; first = false) {
+            try {
+                return request(method, link, credentials, body);
+            } catch (RedfishException e) {
+                boolean again =
+                        first || (connection.wasEstablished() && deadline.left().compareTo(RETRY_PAUSE) > 0);
+                if (e.kind() != Kind.TRANSIENT || !again) {
+                    throw e;
+                }
+                deadline.pause(first ? Duration.ZERO : RETRY_PAUSE);
             }
-            return connection.send(method, link, credentials, body, deadline);
         }
+    }
+
+    /** Repeats a request that is not answered in time. The time doubles, so that a BMC that is merely slow still succeeds. */
+    private Reply request(String method, String link, Map<String, String> headers, String body)
+            throws RedfishException, InterruptedException {
+        while (requestTimeout.compareTo(deadline.left()) < 0) {
+            try {
+                return connection.send(method, link, headers, body, Deadline.after(requestTimeout));
+            } catch (RedfishException e) {
+                if (e.kind() != Kind.TIMEOUT) {
+                    throw e;
+                }
+                requestTimeout = requestTimeout.multipliedBy(2);
+            }
+        }
+        return connection.send(method, link, headers, body, deadline);
     }
 
     /** A failure is only logged, because it does not change the result of the action. */

@@ -1,7 +1,6 @@
 package org.quorate.fence.redfish;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.quorate.fence.redfish.Devices.failure;
 import static org.quorate.fence.redfish.Devices.parameters;
 import static org.quorate.fence.redfish.Devices.pinned;
@@ -10,6 +9,7 @@ import static org.quorate.spi.fence.AgentAction.OFF;
 import static org.quorate.spi.fence.AgentAction.ON;
 import static org.quorate.spi.fence.AgentAction.STATUS;
 
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,6 @@ import org.quorate.plugin.kit.redfish.RedfishMock;
 import org.quorate.plugin.kit.redfish.RedfishMock.Response;
 import org.quorate.spi.fence.AgentAnswer.Done;
 import org.quorate.spi.fence.AgentAnswer.Power;
-import org.quorate.spi.fence.FenceAgentException;
 
 @Tag("slow")
 class PowerTest extends WithBmc {
@@ -73,6 +72,30 @@ class PowerTest extends WithBmc {
     }
 
     @Test
+    void onIsRepeatedWhileTheSystemSettles() throws Exception {
+        bmc.system().setState("Off");
+        answerFirst(3, RESET, new Response(400, Map.of(), """
+                {"error": {"@Message.ExtendedInfo": [{"MessageId": "iLO.2.15.InvalidOperationForSystemState"}]}}"""));
+        assertThat(run(ON, pinned(bmc))).isEqualTo(new Done());
+        assertThat(bmc.system().isOn()).isTrue();
+    }
+
+    @Test
+    void serverErrorsAndLostConnectionsAreWaitedOut() throws Exception {
+        answerFirst(2, _ -> true, new Response(500, Map.of("Retry-After", "0"), ""));
+        assertThat(run(OFF, pinned(bmc))).isEqualTo(new Done());
+        answerFirst(2, RESET, Response.DISCONNECT);
+        assertThat(run(ON, pinned(bmc))).isEqualTo(new Done());
+    }
+
+    @Test
+    void aRequestWithoutAnAnswerIsRepeated() throws Exception {
+        answerFirst(1, _ -> true, Response.NONE);
+        assertThat(new RedfishAgent().run(OFF, pinned(bmc), Duration.ofSeconds(18)))
+                .isEqualTo(new Done());
+    }
+
+    @Test
     void aRefusalIsHarmlessIfTheSystemIsOffByThen() throws Exception {
         bmc.system().setState("On", "Off");
         assertThat(run(OFF, pinned(bmc))).isEqualTo(new Done());
@@ -110,7 +133,9 @@ class PowerTest extends WithBmc {
     void oneOfSeveralSystemsMustBeChosen() throws Exception {
         var second = bmc.addSystem("2");
         assertThat(failure(pinned(bmc))).endsWith("set systems_uri to one of " + SYSTEM + ", " + second.path());
-        assertThatThrownBy(() -> run(OFF, parameters(bmc, "ssl_insecure=1"))).isInstanceOf(FenceAgentException.class);
+        assertThat(failure(parameters(bmc, "ssl_insecure=1")))
+                .as("not left to the program")
+                .contains("several systems");
         assertThat(failure(pinned(bmc, "systems_uri=/redfish/v1/Systems/3"))).contains("HTTP 404", "systems_uri");
         assertThat(bmc.requests()).noneMatch(RESET);
 

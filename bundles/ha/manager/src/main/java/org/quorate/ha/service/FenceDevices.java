@@ -120,12 +120,11 @@ final class FenceDevices implements Ports.Devices {
 
     private static boolean isOff(Fencing fencing, String node) {
         try {
-            var states = fencing.check(Set.of(node)).stream()
-                    .map(FencePath::look)
-                    .filter(look -> look.filter(FencePath.Look::isUntestable).isEmpty())
-                    .map(look -> look.map(FencePath.Look::power).orElse(Power.UNKNOWN))
-                    .collect(Collectors.toSet());
-            return states.equals(Set.of(Power.OFF));
+            // One device is enough: the outlet of a machine that was shut down is still on.
+            return fencing.check(Set.of(node)).stream()
+                    .flatMap(path -> path.look().stream())
+                    .anyMatch(
+                            look -> look.power() == Power.OFF && look.problem().isEmpty());
         } catch (FenceRefusedException | InterruptedException e) {
             return false; // the attempt to fence reports the reason
         }
