@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which of several links to a node is the best: one that is answered, that has held since it last failed, of the highest
+ * Which of several links to a node is the best: one that is answered, that carries large packets, that has held since it last failed, of the highest
  * priority, of the best quality, with the lowest number. For the sake of quality a link is left only if another one is clearly
  * better, and come back to only when it is about as good: so none of two equal ones is left for the other again and again.
  */
@@ -42,12 +42,12 @@ final class Choice {
 
     /** Whether the link is answered, and has held, as well as the best. */
     static boolean isAsHealthy(PeerLink link, PeerLink best, long now) {
-        return health(link.monitor(), best.monitor(), now) >= 0;
+        return health(link, best, now) >= 0;
     }
 
     /** @param link has a higher number than the best up to now */
     private static boolean isBetter(PeerLink link, PeerLink best, @Nullable PeerLink current, long now) {
-        int standing = health(link.monitor(), best.monitor(), now);
+        int standing = health(link, best, now);
         if (standing == 0) {
             standing = Integer.compare(link.monitor().priority(), best.monitor().priority());
         }
@@ -62,9 +62,14 @@ final class Choice {
                 : isClearlyBetter(link.monitor(), best.monitor());
     }
 
-    private static int health(Monitor a, Monitor b, long now) {
-        int answered = Boolean.compare(b.isSuspect(), a.isSuspect());
-        return answered != 0 ? answered : Boolean.compare(b.isOnProbation(now), a.isOnProbation(now));
+    private static int health(PeerLink a, PeerLink b, long now) {
+        int order = Boolean.compare(b.monitor().isSuspect(), a.monitor().isSuspect());
+        if (order == 0) {
+            order = Boolean.compare(b.path().isNarrow(), a.path().isNarrow());
+        }
+        return order != 0
+                ? order
+                : Boolean.compare(b.monitor().isOnProbation(now), a.monitor().isOnProbation(now));
     }
 
     private static boolean isClearlyBetter(Monitor a, Monitor b) {

@@ -10,7 +10,7 @@ import org.quorate.link.packet.Packets;
  *
  * <p>The size in use is tried first, then those that networks have, then whether a little more would do; so most links take
  * two or three probes. A probe is repeated before its size is given up, as one may get lost. If nothing is known, or nothing
- * is answered, packets have a size that every path takes: the link stays in use. Sizes are those of IP packets.
+ * is answered, packets have a size that every path takes: the link stays up, but another one is preferred. Sizes are those of IP packets.
  */
 final class PathMtu {
     /** Payload of UDP that every path takes: libknet reckons with 576 bytes, 40 of IP and 28 more. */
@@ -55,6 +55,7 @@ final class PathMtu {
     private int configured;
     private long intervalNanos;
     private int known;
+    private boolean narrow;
 
     private boolean searching;
     private boolean confirming;
@@ -99,6 +100,11 @@ final class PathMtu {
         return configured != 0 || known != 0;
     }
 
+    /** Returns whether no probe of the last search was answered, so that even packets of the minimum size may be lost. */
+    boolean isNarrow() {
+        return narrow;
+    }
+
     /** The size of packets. */
     int bytes() {
         if (configured != 0) {
@@ -116,6 +122,7 @@ final class PathMtu {
     void start(long now) {
         wanted = known;
         known = 0;
+        narrow = false;
         begin(now);
     }
 
@@ -186,6 +193,7 @@ final class PathMtu {
             return false;
         }
         known = Math.max(known, size);
+        narrow = false;
         if (searching) {
             good = Math.max(good, size);
             if (bad <= good) {
@@ -274,7 +282,8 @@ final class PathMtu {
     private void end(long now) {
         searching = false;
         known = good > least ? good : 0;
-        if (known == 0) {
+        narrow = known == 0;
+        if (narrow) {
             next = now + Math.min(repeatNanos, intervalNanos);
             repeatNanos = Math.min(2 * repeatNanos, intervalNanos);
             return;

@@ -6,6 +6,7 @@ import static org.quorate.link.SimulatedNetwork.MULTICAST;
 
 import java.util.Objects;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -112,6 +113,20 @@ class FailoverScenarioTest {
         assertThat(net.node(1).used(2)).isEqualTo(1);
         assertThat(net.node(1).used(3)).isEqualTo(1);
         assertThat(stream(2000, SMALL_BYTES)).containsOnly(STEP);
+    }
+
+    @Test
+    void aLinkThatLosesLargePacketsIsAvoidedUntilItIsRepaired() {
+        connect();
+        net.path(1, 3, 0).mtuBytes = 300;
+        assertThat(stream(5000, LARGE_BYTES)[1]).isLessThan(1500 * MILLI);
+        assertThat(stream(60_000, LARGE_BYTES)).containsOnly(STEP);
+        assertThat(net.node(1).used(2)).isZero();
+        assertThat(net.node(1).used(3)).isEqualTo(1);
+
+        net.path(1, 3, 0).mtuBytes = 1500;
+        assertThat(stream(40_000, LARGE_BYTES)).containsOnly(STEP);
+        assertThat(net.node(1).used(3)).isZero();
     }
 
     private void connect() {
