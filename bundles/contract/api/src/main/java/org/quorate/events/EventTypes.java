@@ -40,6 +40,15 @@ public final class EventTypes {
     /** A node dropped out of the ring unannounced. Data: {@code peer}, {@code last_view} in which it was a member. */
     public static final String MEMBER_LOST = "member.lost";
 
+    /**
+     * A node, possibly this one, is kept out of the ring. Data: {@code peer}, {@code symptom} (large-packets, slow, unstable or disk),
+     * {@code probation_ms}.
+     */
+    public static final String MEMBER_QUARANTINED = "member.quarantined";
+
+    /** A quarantine has ended. Data: {@code peer}, {@code duration_ms}. */
+    public static final String MEMBER_RELEASED = "member.released";
+
     /** This node became quorate. Data: {@code votes}, {@code needed}, and after a loss {@code duration_ms} without quorum. */
     public static final String QUORUM_GAINED = "quorum.gained";
 

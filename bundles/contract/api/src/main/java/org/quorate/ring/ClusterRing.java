@@ -26,6 +26,11 @@ public interface ClusterRing {
         return List.of();
     }
 
+    /** Returns the nodes that are quarantined, possibly including this one. Never blocks. */
+    default List<QuarantinedNode> quarantined() {
+        return List.of();
+    }
+
     /** Returns how the ring uses the transports of a bundle. Waits a few seconds at most for the ring's thread. */
     default TransportUse transportUse(long bundleId) {
         return TransportUse.UNUSED;

@@ -153,7 +153,8 @@ final class Exclusions {
             case MUTUAL, DISAGREED -> Optional.of(node);
             case MEMBER -> {
                 int member = reportedBy.getOrDefault(node, node);
-                yield majority ? Optional.of(members.contains(member) ? member : node) : Optional.empty();
+                boolean received = hasHeard(node) || audible.contains(node);
+                yield majority && received ? Optional.of(members.contains(member) ? member : node) : Optional.empty();
             }
         };
     }

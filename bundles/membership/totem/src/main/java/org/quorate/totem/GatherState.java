@@ -213,7 +213,12 @@ final class GatherState {
         return others;
     }
 
-    /** Declares members failed whose heartbeats have stopped. */
+    /** Returns the other candidates that have not been declared failed. */
+    List<Integer> others() {
+        return candidates.remaining().stream().filter(node -> node != self).toList();
+    }
+
+    /** Declares members failed whose heartbeats have stopped, or that are quarantined. */
     void fail(List<Integer> members) {
         candidates.failAll(members);
         exclusions.recordTimeouts(members);

@@ -64,6 +64,7 @@ public final class Ring {
     private RingSettings settings;
     private Phase phase = Phase.OPERATIONAL;
     private long highestSequence;
+    private long tokens;
     private boolean mergeArmed;
     private long lastTickNanos;
 
@@ -138,6 +139,34 @@ public final class Ring {
         return detector.suspend(nowNanos);
     }
 
+    /** Declares a node failed if it is a member or a candidate, and returns the effects as {@link #on} does. */
+    public List<RingEffect> evict(int node, String reason, long nowNanos) {
+        effects.clear();
+        now = nowNanos;
+        if (gatherState.others().contains(node)) {
+            gatherState.fail(List.of(node));
+            gather(reason);
+        }
+        return effects;
+    }
+
+    /** Announces that this node leaves, forms a ring of its own, and returns the effects as {@link #on} does. */
+    public List<RingEffect> withdraw(String reason, long nowNanos) {
+        effects.clear();
+        now = nowNanos;
+        effects.add(new Broadcast(gatherState.leaveJoin(ring().sequence())));
+        if (!gatherState.others().isEmpty()) {
+            gatherState.fail(gatherState.others());
+            gather(reason);
+        }
+        return effects;
+    }
+
+    /** Returns the members of {@link #ring}. */
+    public List<Integer> members() {
+        return formation.members();
+    }
+
     /** What the ring does now. */
     public Phase phase() {
         return phase;
@@ -185,6 +214,11 @@ public final class Ring {
     /** Nanoseconds that the token was away, if it has just come back and did not rest meanwhile; else -1. Each rotation is answered once. */
     public long takeRotation() {
         return watch.takeRotation();
+    }
+
+    /** Returns the number of tokens that were accepted since the start. */
+    public long tokens() {
+        return tokens;
     }
 
     /** Packets that were sent again on the request of others, since the start. */
@@ -286,6 +320,7 @@ public final class Ring {
             gatherState.areAllThere();
         }
         detector.predecessorHeard(now);
+        tokens++;
         path.returned(token);
         visit(token);
     }

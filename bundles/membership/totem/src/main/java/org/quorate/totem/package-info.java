@@ -7,7 +7,7 @@
  * difference. Used by one thread.
  */
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 @NullMarked
 package org.quorate.totem;
 

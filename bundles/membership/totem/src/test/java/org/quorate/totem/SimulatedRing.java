@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -28,6 +29,8 @@ import org.quorate.totem.frame.Join;
 import org.quorate.totem.frame.MalformedFrameException;
 import org.quorate.totem.frame.Multicast;
 import org.quorate.totem.frame.RingId;
+import org.quorate.totem.quarantine.Quarantine;
+import org.quorate.totem.quarantine.Quarantined;
 import org.quorate.totem.service.Executive;
 import org.quorate.totem.service.QuorumBarrier;
 import org.quorate.totem.service.Service;
@@ -64,6 +67,9 @@ final class SimulatedRing {
     /** Nodes that detect failures by heartbeats. */
     IntPredicate usesHeartbeats = _ -> false;
 
+    /** Whether nodes reserve ring numbers and quarantine sick members. Without it, they behave like release 0.2.0. */
+    IntPredicate usesQuarantine = _ -> false;
+
     /** Packets that are lost for a reason of their own. */
     LossRule lossRule = (from, to, packet) -> false;
 
@@ -89,6 +95,28 @@ final class SimulatedRing {
     @FunctionalInterface
     interface LossRule {
         boolean loses(int from, int to, byte[] packet);
+    }
+
+    /** One direction of a switch port, with a queue of 200 ms. */
+    private static final class Port {
+        private static final long QUEUE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+        private static final int HEADER_BYTES = 100;
+
+        private int kilobits;
+        private long freeAt;
+
+        /** Returns the delay so far, or -1 if the packet is dropped. */
+        long pass(int bytes, long now, long delay) {
+            if (kilobits == 0) {
+                return delay;
+            }
+            long start = Math.max(freeAt, now + delay);
+            if (start - now - delay > QUEUE_NANOS) {
+                return -1;
+            }
+            freeAt = start + (bytes + HEADER_BYTES) * 8_000_000L / kilobits;
+            return freeAt - now;
+        }
     }
 
     private record Happening(long at, long order, Runnable action) {}
@@ -158,6 +186,11 @@ final class SimulatedRing {
         }
         long delay = from == to ? 1_000 : 20_000 + (steady ? 60_000 : random.nextInt(60_000));
         var target = node(to);
+        long queued = from == to ? 0 : node(from).egress.pass(bytes.length, now, 0);
+        queued = from == to || queued < 0 ? queued : target.ingress.pass(bytes.length, now, queued);
+        if (queued < 0) {
+            return;
+        }
         int life = target.life;
         var packet = leaveNoMark.contains(from) || seeNoMark.contains(to) ? withoutMark(bytes) : bytes;
         if (withoutHeartbeats.contains(from)
@@ -165,7 +198,8 @@ final class SimulatedRing {
                 && multicast.originator() == from) {
             ByteBuffer.wrap(packet).putInt(37, 0);
         }
-        at(now + delay, () -> target.arrived(packet, life));
+        long blocked = Math.max(0, node(from).pausedUntil - now); // an earlier effect waits for the disk
+        at(now + blocked + queued + delay, () -> target.arrived(packet, life));
     }
 
     private static byte[] withoutMark(byte[] bytes) {
@@ -207,6 +241,18 @@ final class SimulatedRing {
         int rings;
         boolean alive;
         int life;
+
+        /** How long the disk takes to store a ring number. */
+        long fsyncMillis;
+
+        /** The quarantines that this node knows, by node. */
+        final Map<Integer, Quarantined> quarantined = new TreeMap<>();
+
+        /** The number of ring ids that were stored on the ring's thread after the start. */
+        int blockingWrites;
+
+        private final Port ingress = new Port();
+        private final Port egress = new Port();
         private long stored;
         private long pausedUntil;
         private final Queue<byte[]> unread = new ArrayDeque<>();
@@ -233,7 +279,12 @@ final class SimulatedRing {
             executive.add(new QuorumBarrier());
             executive.add(administration.apply(this));
             cpg.join(GROUP, 100 + id, new Recorder());
-            on(new RingEvent.Started(stored));
+            quarantined.clear();
+            long last = stored;
+            if (usesQuarantine.test(id)) {
+                reserved(Quarantine.firstReservation(last));
+            }
+            on(new RingEvent.Started(last));
         }
 
         private RingSettings ownSettings() {
@@ -274,6 +325,12 @@ final class SimulatedRing {
             alive = false;
         }
 
+        /** Limits both directions of the node's port; 0 removes the limit. */
+        void limitKilobits(int kilobits) {
+            ingress.kilobits = kilobits;
+            egress.kilobits = kilobits;
+        }
+
         void send(String text) {
             send(text, Sequel.ANY);
         }
@@ -309,7 +366,7 @@ final class SimulatedRing {
         @Override
         public void perform(RingEffect effect) {
             switch (effect) {
-                case RingEffect.Persist(var sequence) -> stored = sequence;
+                case RingEffect.Persist(var sequence) -> persist(sequence);
                 case RingEffect.Broadcast(var frame) -> {
                     var bytes = encode(frame);
                     nodes.keySet().stream().filter(to -> to != id).forEach(to -> transmit(id, to, bytes));
@@ -339,6 +396,37 @@ final class SimulatedRing {
 
         @Override
         public void synchronised() {}
+
+        private void persist(long sequence) {
+            if (sequence > stored) {
+                stored = sequence;
+                blockingWrites++;
+                if (fsyncMillis > 0) {
+                    pauseMillis(fsyncMillis);
+                }
+            }
+        }
+
+        @Override
+        public void reserve(long sequence) {
+            at(now + TimeUnit.MILLISECONDS.toNanos(fsyncMillis), () -> reserved(sequence));
+        }
+
+        private void reserved(long sequence) {
+            stored = Math.max(stored, sequence);
+            executive.reserved(stored, now);
+        }
+
+        @Override
+        public boolean hasQuorum(Collection<Integer> others) {
+            return usesQuarantine.test(id) && 2 * others.size() > nodes.size();
+        }
+
+        @Override
+        public void quarantined(List<Quarantined> all) {
+            quarantined.clear();
+            all.forEach(what -> quarantined.put(what.node(), what));
+        }
 
         private byte[] encode(Frame frame) {
             var out = ByteBuffer.allocate(FrameCodec.length(frame));

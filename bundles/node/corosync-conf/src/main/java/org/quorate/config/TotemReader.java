@@ -132,9 +132,9 @@ final class TotemReader {
     private void checkOptions() {
         totem.choice("secauth", "off", "on", "off");
         totem.choice("crypto_model", "nss", "nss", "openssl");
-        for (String key :
-                new String[] {"clear_node_high_bit", "block_unlisted_ips", "cancel_token_hold_on_retransmit", "relay"
-                }) {
+        for (String key : new String[] {
+            "clear_node_high_bit", "block_unlisted_ips", "cancel_token_hold_on_retransmit", "relay", "quarantine"
+        }) {
             totem.choice(key, "", "yes", "no");
         }
         for (String key : new String[] {

@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +49,8 @@ import org.quorate.totem.frame.Relayed;
 import org.quorate.totem.frame.Report;
 import org.quorate.totem.frame.RingId;
 import org.quorate.totem.frame.Token;
+import org.quorate.totem.quarantine.Quarantine;
+import org.quorate.totem.quarantine.Quarantined;
 import org.quorate.totem.service.Cfg;
 import org.quorate.totem.service.Cmap;
 import org.quorate.totem.service.Executive;
@@ -79,6 +82,7 @@ final class RingHost implements Executive.Host {
     private final Counters counters = new Counters();
     private final RingMetrics metrics = new RingMetrics();
     private final Outgoing outgoing = new Outgoing();
+    private final QuarantineState quarantine = new QuarantineState();
     private final Receipts receipts = new Receipts();
     private final RelayLog relayLog = new RelayLog(this::schedule, this::log);
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
@@ -211,6 +215,10 @@ final class RingHost implements Executive.Host {
 
     RingStatus status() {
         return new RingStatus(self, installed, members, phase, wire.openName(), links(), counters.snapshot());
+    }
+
+    QuarantineState quarantine() {
+        return quarantine;
     }
 
     void collect(MetricSink sink) {
@@ -574,7 +582,11 @@ final class RingHost implements Executive.Host {
         if (!started) {
             started = true;
             try {
-                event(new RingEvent.Started(journal.read()));
+                long stored = journal.read();
+                long reserved = Quarantine.firstReservation(stored);
+                journal.write(reserved); // no other node waits for this one yet
+                executive.reserved(reserved, System.nanoTime());
+                event(new RingEvent.Started(stored));
             } catch (IOException e) {
                 cannotPersist(e);
             }
@@ -661,7 +673,7 @@ final class RingHost implements Executive.Host {
             case RingEffect.Disarm(var timer) -> timers.disarm(timer);
             case RingEffect.Persist(var sequence) -> {
                 try {
-                    journal.write(sequence);
+                    journal.use(sequence);
                 } catch (IOException e) {
                     cannotPersist(e);
                 }
@@ -701,6 +713,22 @@ final class RingHost implements Executive.Host {
             }
         }
         LOG.log(Level.INFO, "ring {0}: {1} -> {2}: {3}", executive.ring().ring(), from, to, why);
+    }
+
+    @Override
+    public void reserve(long sequence) {
+        journal.reserve(
+                sequence, stored -> execute(() -> executive.reserved(stored, System.nanoTime())), this::cannotPersist);
+    }
+
+    @Override
+    public boolean hasQuorum(Collection<Integer> nodes) {
+        return quarantine.hasQuorum(nodes, phase == RingPhase.OPERATIONAL ? installed : null);
+    }
+
+    @Override
+    public void quarantined(List<Quarantined> nodes) {
+        quarantine.changed(nodes);
     }
 
     @Override

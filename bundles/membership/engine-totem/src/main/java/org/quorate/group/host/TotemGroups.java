@@ -34,9 +34,11 @@ import org.quorate.group.client.ClientGroups;
 import org.quorate.group.guard.OpenGroups;
 import org.quorate.node.FatalErrors;
 import org.quorate.node.NodeHome;
+import org.quorate.quorum.QuorumListener;
 import org.quorate.ring.AuthenticationFailures;
 import org.quorate.ring.ClusterReload;
 import org.quorate.ring.ClusterRing;
+import org.quorate.ring.QuarantinedNode;
 import org.quorate.ring.RingControl;
 import org.quorate.ring.RingStatus;
 import org.quorate.ring.TransportUse;
@@ -65,6 +67,7 @@ public final class TotemGroups
     private final RingHost host;
     private final Startup startup;
     private final ServiceRegistration<ClientGroups> clients;
+    private final ServiceRegistration<QuorumListener> tallies;
     private final int pid = (int) ProcessHandle.current().pid();
     private final OpenGroups<LocalProcess> groups = new OpenGroups<>();
     private final Map<ServiceReference<Transport>, Transport> transports = new ConcurrentHashMap<>();
@@ -109,6 +112,8 @@ public final class TotemGroups
                 () -> Thread.ofVirtual().name("quorate-reload").start(() -> reload(configuration)),
                 new Present(),
                 removed);
+        host.quarantine().use(QuarantineRules.of(configuration.cluster(), members));
+        tallies = context.registerService(QuorumListener.class, host.quarantine(), null);
         host.start();
         startup = Startup.of(context, (delay, task) -> host.execute(() -> host.schedule(delay, task)));
         startup.afterwards(this::sayWhatIsMissing);
@@ -132,6 +137,7 @@ public final class TotemGroups
     synchronized void reconfigure(ActiveConfiguration configuration) {
         try {
             var next = ConfiguredSettings.of(configuration, home);
+            host.quarantine().use(QuarantineRules.of(configuration.cluster(), configuration.members()));
             awaiting = null;
             if (next.transport().equals(transport) || names().contains(next.transport())) {
                 host.use(next);
@@ -219,6 +225,7 @@ public final class TotemGroups
     @Deactivate
     void close(BundleContext context) throws IOException {
         clients.unregister();
+        tallies.unregister();
         context.removeBundleListener(this);
         groups.all().forEach(process -> host.await(() -> process.expel("the ring is stopping")));
         host.stop();
@@ -356,6 +363,11 @@ public final class TotemGroups
     @Override
     public List<AuthenticationFailures> authenticationFailures() {
         return host.authenticationFailures();
+    }
+
+    @Override
+    public List<QuarantinedNode> quarantined() {
+        return host.quarantine().nodes();
     }
 
     @Override

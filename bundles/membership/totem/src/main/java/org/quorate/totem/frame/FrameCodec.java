@@ -21,9 +21,10 @@ import java.util.List;
  *
  * report       | 13 h | 17 b | 21 h nodes heard | b nodes by whom it is heard |
  * relayed      | 13 origin | 17 target | 21 the frame |
+ * quarantine   | 13 code | 17 number u64 | 25 node | 29 seconds | 33 padding |
  * </pre>
  *
- * All fields are u32 unless said otherwise. {@link Multicast} draws its own. The last two are not corosync's, and only
+ * All fields are u32 unless said otherwise. {@link Multicast} draws its own. The last three are not corosync's, and only
  * go to nodes that are known to be Quorate's: by byte 4 of their joins, where corosync has 0 and receives whatever is there.
  */
 public final class FrameCodec {
@@ -35,6 +36,7 @@ public final class FrameCodec {
     static final int HOLD_CANCEL = 5;
     static final int REPORT = 0x51;
     static final int RELAYED = 0x52;
+    static final int QUARANTINE = 0x53;
 
     /** In byte 4 of a join. */
     private static final int MARK = 0x51;
@@ -99,6 +101,12 @@ public final class FrameCodec {
             }
             case REPORT -> report(in, sender);
             case RELAYED -> relayed(in, sender);
+            case QUARANTINE -> {
+                need(in, QuarantineFrame.MIN_BYTES);
+                yield new QuarantineFrame(
+                                sender, in.getInt(13), in.limit(), in.getLong(17), in.getInt(25), in.getInt(29))
+                        .toFrame();
+            }
             default -> throw new MalformedFrameException("type " + type, 3);
         };
     }
@@ -114,6 +122,7 @@ public final class FrameCodec {
             case CommitToken commit ->
                 41 + (Integer.BYTES + ENTRY_BYTES) * commit.members().size();
             case HoldCancel _ -> 25;
+            case Report report when QuarantineFrame.of(report) instanceof QuarantineFrame content -> content.bytes();
             case Report report ->
                 21 + Integer.BYTES * (report.hears().size() + report.heardBy().size());
             case Relayed relayed -> RELAYED_BYTES + length(relayed.frame());
@@ -131,6 +140,8 @@ public final class FrameCodec {
             case Join join -> encode(join, out);
             case CommitToken commit -> encode(commit, out);
             case HoldCancel cancel -> putRing(header(out, HOLD_CANCEL, cancel.sender()), cancel.ring());
+            case Report report
+            when QuarantineFrame.of(report) instanceof QuarantineFrame content -> encode(content, out);
             case Report report -> encode(report, out);
             case Relayed relayed -> {
                 header(out, RELAYED, relayed.sender()).putInt(relayed.origin()).putInt(relayed.target());
@@ -234,11 +245,25 @@ public final class FrameCodec {
         report.heardBy().forEach(out::putInt);
     }
 
+    /** The padding is pseudo-random, because a transport may compress it. */
+    private static void encode(QuarantineFrame frame, ByteBuffer out) {
+        header(out, QUARANTINE, frame.sender())
+                .putInt(frame.code())
+                .putLong(frame.number())
+                .putInt(frame.node())
+                .putInt(frame.seconds());
+        long state = 1;
+        for (int i = QuarantineFrame.MIN_BYTES; i < frame.bytes(); i++) {
+            state = state * 6364136223846793005L + 1442695040888963407L;
+            out.put((byte) (state >>> 56));
+        }
+    }
+
     /** One of the ring's own: nothing is led around twice. */
     private static Relayed relayed(ByteBuffer in, int sender) throws MalformedFrameException {
         need(in, RELAYED_BYTES + HEADER_BYTES);
         int type = in.get(RELAYED_BYTES + 3);
-        if ((type < TOKEN || type > HOLD_CANCEL) && type != REPORT) {
+        if ((type < TOKEN || type > HOLD_CANCEL) && type != REPORT && type != QUARANTINE) {
             throw new MalformedFrameException("type " + type + " in a relayed frame", RELAYED_BYTES + 3);
         }
         var frame = decode(in.slice(RELAYED_BYTES, in.limit() - RELAYED_BYTES));

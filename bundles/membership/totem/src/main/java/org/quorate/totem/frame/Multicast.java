@@ -29,6 +29,9 @@ public final class Multicast implements Frame {
     /** The feature bit of a node that answers a {@link Heartbeat}. */
     private static final int HEARTBEATS = 1;
 
+    /** The feature bit of a node that understands a {@link QuarantineFrame}. */
+    private static final int QUARANTINE = 2;
+
     private static final int RECOVERED = 1;
     private static final int ORDINARY = 2;
 
@@ -72,7 +75,7 @@ public final class Multicast implements Frame {
         INT.set(packet, 21, count);
         INT.set(packet, 25, ring.representative());
         LONG.set(packet, 29, ring.sequence());
-        INT.set(packet, 37, HEARTBEATS);
+        INT.set(packet, 37, HEARTBEATS | QUARANTINE);
         INT.set(packet, 41, MARK);
         return new Multicast(packet);
     }
@@ -110,6 +113,11 @@ public final class Multicast implements Frame {
     /** Returns whether its originator answers heartbeats. */
     public boolean supportsHeartbeats() {
         return isMarked() && ((int) INT.get(packet, 37) & HEARTBEATS) != 0;
+    }
+
+    /** Returns whether its originator answers probes and observes quarantines. */
+    public boolean supportsQuarantine() {
+        return isMarked() && ((int) INT.get(packet, 37) & QUARANTINE) != 0;
     }
 
     /** Whether the payload is a packet of an old ring. */

@@ -3,7 +3,8 @@ package org.quorate.totem.frame;
 import java.util.List;
 
 /**
- * Whom a node hears of late. Only Quorate nodes send and understand it. A report can contain a {@link Heartbeat} instead.
+ * Whom a node hears of late. Only Quorate nodes send and understand it. A report can contain a {@link Heartbeat} or a {@link
+ * QuarantineFrame} instead.
  *
  * @param hears whose reports came
  * @param heardBy those of them who hear the sender

@@ -5,7 +5,7 @@
  * kept in an {@code int}. Frames are immutable. The layouts are those of corosync 3.
  */
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 @NullMarked
 package org.quorate.totem.frame;
 

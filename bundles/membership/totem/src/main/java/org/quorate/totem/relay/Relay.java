@@ -16,6 +16,7 @@ import org.quorate.totem.frame.Frame;
 import org.quorate.totem.frame.FrameCodec;
 import org.quorate.totem.frame.Heartbeat;
 import org.quorate.totem.frame.Join;
+import org.quorate.totem.frame.QuarantineFrame;
 import org.quorate.totem.frame.Relayed;
 import org.quorate.totem.frame.Report;
 
@@ -117,7 +118,7 @@ public final class Relay {
     public @Nullable Frame received(Frame frame, long now) {
         return switch (frame) {
             case Report report
-            when Heartbeat.of(report) == null -> {
+            when Heartbeat.of(report) == null && QuarantineFrame.of(report) == null -> {
                 heard(report, now);
                 yield null;
             }

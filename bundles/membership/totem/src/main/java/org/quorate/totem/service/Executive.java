@@ -3,11 +3,13 @@ package org.quorate.totem.service;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.quorate.totem.Ring;
 import org.quorate.totem.RingEffect;
 import org.quorate.totem.RingEvent;
@@ -15,13 +17,18 @@ import org.quorate.totem.RingSettings;
 import org.quorate.totem.RingTimer;
 import org.quorate.totem.Sequel;
 import org.quorate.totem.frame.Frame;
+import org.quorate.totem.frame.Join;
 import org.quorate.totem.frame.Multicast;
 import org.quorate.totem.frame.RingId;
+import org.quorate.totem.frame.Token;
 import org.quorate.totem.pack.Assembler;
+import org.quorate.totem.quarantine.Quarantine;
+import org.quorate.totem.quarantine.Quarantined;
+import org.quorate.totem.quarantine.Surroundings;
 import org.quorate.totem.relay.Relay;
 
 /**
- * A whole node without its surroundings: ring, relay, packing, synchronisation, services. What happens goes in by {@link
+ * A whole node without its surroundings: ring, relay, quarantine, packing, synchronisation, services. What happens goes in by {@link
  * #on}; what is to be done comes out through the {@link Host}, in order.
  */
 public final class Executive {
@@ -47,6 +54,20 @@ public final class Executive {
 
         /** A packet in its place in the order, as all members have it. */
         default void delivered(Multicast multicast) {}
+
+        /** Returns whether a ring of these nodes would be quorate. A host that always returns false disables the quarantine. */
+        default boolean hasQuorum(Collection<Integer> nodes) {
+            return false;
+        }
+
+        /** Reports all quarantined nodes after a change. */
+        default void quarantined(List<Quarantined> nodes) {}
+
+        /**
+         * Starts to store a ring sequence number, without waiting for the disk. The host calls {@link Executive#reserved} afterwards. A
+         * host that has never called that method is not asked.
+         */
+        default void reserve(long sequence) {}
     }
 
     /** A synchronisation that has stood still for so many token timeouts will do so for ever. */
@@ -54,10 +75,17 @@ public final class Executive {
 
     private final Ring ring;
     private final Relay relay;
+    private final Quarantine quarantine;
+    private final SharedTimer timer;
+    private final int self;
     private final Host host;
     private final Map<Integer, Service> services = new TreeMap<>();
     private final Synchronisation synchronisation;
     private final Queue<RingEvent> events = new ArrayDeque<>();
+
+    /** The quarantine's requests to the ring. They wait until the ring's previous effects have been applied. */
+    private final Queue<Supplier<List<RingEffect>>> evictions = new ArrayDeque<>();
+
     private final Map<Integer, Assembler> normal = new HashMap<>();
     private final Map<Integer, Assembler> synchronising = new HashMap<>();
     private Map<Integer, Assembler> current = normal;
@@ -78,7 +106,10 @@ public final class Executive {
     /** A node that has not started. */
     public Executive(RingSettings settings, Host host) {
         this.ring = new Ring(settings);
-        this.relay = new Relay(settings, host::perform);
+        this.self = settings.self();
+        this.timer = new SharedTimer(host::perform);
+        this.relay = new Relay(settings, timer::performForRelay);
+        this.quarantine = new Quarantine(settings, new QuarantineSurroundings());
         this.host = host;
         this.standstillNanos = STANDSTILL_TOKENS * settings.tokenNanos();
         this.synchronisation = new Synchronisation(
@@ -115,6 +146,9 @@ public final class Executive {
         try {
             for (var next = events.poll(); next != null; next = events.poll()) {
                 handle(next);
+                while (!evictions.isEmpty()) {
+                    evictions.remove().get().forEach(this::apply);
+                }
             }
         } finally {
             running = false;
@@ -124,6 +158,14 @@ public final class Executive {
     /** Tells the members that the host is about to replace its transport, so that this node may be silent for up to a token timeout. */
     public void transportChanging(long nowNanos) {
         ring.suspendHeartbeats(nowNanos).forEach(frame -> apply(new RingEffect.Broadcast(frame)));
+    }
+
+    /**
+     * Records that a ring sequence number is on disk, so that {@link RingEffect.Persist} has nothing to do up to that number. The first
+     * call precedes {@link RingEvent.Started}; see {@link Quarantine#firstReservation}.
+     */
+    public void reserved(long sequence, long nowNanos) {
+        quarantine.reserved(sequence, nowNanos);
     }
 
     /** Puts a service's message into the order; it was begun with {@link Message#begin}. */
@@ -154,12 +196,18 @@ public final class Executive {
         switch (event) {
             case RingEvent.FrameReceived(var frame) -> {
                 var own = relay.received(frame, nowNanos);
-                if (own != null) {
+                if (own != null && quarantine.admits(own, nowNanos)) {
                     host.received(own);
+                    long tokens = ring.tokens();
                     tellRing(own == frame ? event : new RingEvent.FrameReceived(own));
+                    if (ring.tokens() != tokens && own instanceof Token token) {
+                        quarantine.visited(token, nowNanos);
+                    }
                 }
             }
-            case RingEvent.TimerExpired(var timer) when timer == RingTimer.REPORT -> relay.tick(nowNanos);
+            case RingEvent.TimerExpired(var expired)
+            when expired == RingTimer.REPORT ->
+                timer.expired(nowNanos, () -> relay.tick(nowNanos), () -> quarantine.tick(nowNanos));
             case RingEvent.Started _ -> {
                 tellRing(event);
                 relay.start(nowNanos);
@@ -168,6 +216,7 @@ public final class Executive {
                 standstillNanos = STANDSTILL_TOKENS * settings.tokenNanos();
                 tellRing(event);
                 relay.use(settings, nowNanos);
+                quarantine.use(settings);
             }
             case RingEvent.Synchronised _ when !synchronisation.isIdle() -> {
                 // The old ring's synchronisation ended with the event that brought a new ring.
@@ -185,12 +234,20 @@ public final class Executive {
     private void apply(RingEffect effect) {
         switch (effect) {
             case RingEffect.Broadcast(var frame) -> {
-                host.perform(effect);
-                relay.broadcast(frame);
+                if (!quarantine.hasWithdrawn() || frame instanceof Join join && join.isLeave()) {
+                    host.perform(effect);
+                    relay.broadcast(frame);
+                }
             }
             case RingEffect.Send(var node, var frame) -> {
+                if (!quarantine.hasWithdrawn() || node == self) {
+                    host.perform(effect);
+                    relay.send(node, frame);
+                }
+            }
+            case RingEffect.PhaseChanged(var from, var to, var _) -> {
                 host.perform(effect);
-                relay.send(node, frame);
+                quarantine.phaseChanged(from, to, nowNanos);
             }
             case RingEffect.DeliverAhead(var part) -> {
                 deliveredAhead = true;
@@ -214,6 +271,7 @@ public final class Executive {
         movedNanos = nowNanos;
         synchronising.clear();
         current = synchronising;
+        quarantine.installed(members, nowNanos);
         host.installed(install.ring(), install.members());
         for (var service : services.values()) {
             service.syncBegin(install.ring(), transitional, install.members());
@@ -237,6 +295,9 @@ public final class Executive {
 
     private void deliver(Multicast multicast) {
         host.delivered(multicast);
+        if (!synchronisation.isIdle()) {
+            quarantine.delivered(multicast);
+        }
         if (!deliveredAhead) {
             unpack(multicast);
         }
@@ -265,6 +326,7 @@ public final class Executive {
                 current = normal;
                 on(new RingEvent.Synchronised(), nowNanos);
                 host.synchronised();
+                quarantine.synchronised(nowNanos);
             }
         } else {
             malformed++;
@@ -287,5 +349,58 @@ public final class Executive {
         return ByteBuffer.wrap(data, offset + prefix.length, length - prefix.length)
                 .slice()
                 .order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    private final class QuarantineSurroundings implements Surroundings {
+        @Override
+        public long ringSequence() {
+            return ring.ring().sequence();
+        }
+
+        @Override
+        public List<Integer> members() {
+            return ring.members();
+        }
+
+        @Override
+        public boolean isOperational() {
+            return ring.phase() == Ring.Phase.OPERATIONAL;
+        }
+
+        @Override
+        public boolean hasQuorum(Collection<Integer> nodes) {
+            return host.hasQuorum(nodes);
+        }
+
+        @Override
+        public void send(int node, Frame frame) {
+            host.perform(new RingEffect.Send(node, frame));
+            relay.send(node, frame);
+        }
+
+        @Override
+        public void evict(int node, String reason) {
+            evictions.add(() -> ring.evict(node, reason, nowNanos));
+        }
+
+        @Override
+        public void withdraw(String reason) {
+            evictions.add(() -> ring.withdraw(reason, nowNanos));
+        }
+
+        @Override
+        public void reserve(long sequence) {
+            host.reserve(sequence);
+        }
+
+        @Override
+        public void schedule(long deadlineNanos) {
+            timer.scheduleQuarantine(deadlineNanos);
+        }
+
+        @Override
+        public void changed(List<Quarantined> nodes) {
+            host.quarantined(nodes);
+        }
     }
 }

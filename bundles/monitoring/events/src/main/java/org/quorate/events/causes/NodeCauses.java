@@ -19,6 +19,7 @@ final class NodeCauses {
 
     // The event that began each condition, by the name of the peer.
     private final Map<String, Event> unreachable = new HashMap<>();
+    private final Map<String, Event> quarantined = new HashMap<>();
     private final Map<String, Event> lost = new HashMap<>();
     private final Map<String, Event> left = new HashMap<>();
 
@@ -39,7 +40,7 @@ final class NodeCauses {
         var what = event.what();
         return switch (event.type()) {
             case EventTypes.LINK_DOWN -> left.get(what.text("peer"));
-            case EventTypes.MEMBER_LOST -> lastLink(event);
+            case EventTypes.MEMBER_LOST -> quarantineOrLink(event);
             case EventTypes.FENCE_STARTED -> what.text("action").equals("on") ? null : lost.get(what.text("target"));
             case EventTypes.FENCE_CONFIRMED ->
                 Set.of("watchdog", "operator").contains(what.text("evidence")) ? lost.get(what.text("target")) : null;
@@ -51,6 +52,14 @@ final class NodeCauses {
                 committed != null && committed.what().text("version").equals(what.text("version")) ? committed : null;
             default -> null;
         };
+    }
+
+    private @Nullable Event quarantineOrLink(Event loss) {
+        var quarantine = quarantined.get(loss.what().text("peer"));
+        // An unstable node is quarantined because it was lost.
+        return quarantine != null && !quarantine.what().text("symptom").equals("unstable")
+                ? quarantine
+                : lastLink(loss);
     }
 
     private @Nullable Event lastLink(Event loss) {
@@ -75,6 +84,8 @@ final class NodeCauses {
                 left.remove(peer);
             }
             case EventTypes.MEMBER_LOST -> lost.put(peer, event);
+            case EventTypes.MEMBER_QUARANTINED -> quarantined.put(peer, event);
+            case EventTypes.MEMBER_RELEASED -> quarantined.remove(peer);
             case EventTypes.MEMBER_LEFT -> left.put(peer, event);
             case EventTypes.MEMBER_JOINED -> List.of(unreachable, lost, left).forEach(peers -> peers.remove(peer));
             case EventTypes.QUORUM_LOST -> inquorate = event;
@@ -97,7 +108,7 @@ final class NodeCauses {
 
     /** After a gap in the record, any condition may have ended. */
     private void forget() {
-        List.of(unreachable, lost, left).forEach(Map::clear);
+        List.of(unreachable, quarantined, lost, left).forEach(Map::clear);
         inquorate = null;
         isolated = null;
         reset = null;

@@ -14,17 +14,19 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.events.observe.LinkTracker;
 import org.quorate.events.observe.MembershipTracker;
+import org.quorate.events.observe.QuarantineTracker;
 import org.quorate.quorum.QuorumListener;
 import org.quorate.quorum.QuorumStatus;
 import org.quorate.ring.ClusterRing;
 import org.quorate.threads.Supervised;
 
-/** Records the changes of links, membership and quorum. */
+/** Records the changes of links, quarantines, membership and quorum. */
 @Component(service = RingObserver.class, immediate = true)
 public final class RingObserver {
     private final Recorder log;
     private final MembershipTracker membership;
     private final LinkTracker links;
+    private final QuarantineTracker quarantines;
     private final ServiceRegistration<QuorumListener> listener;
     private final ScheduledExecutorService timer = Supervised.executor(
             Thread.ofPlatform().name("quorate-events-links").daemon().factory());
@@ -44,6 +46,7 @@ public final class RingObserver {
         this.log = log;
         this.membership = new MembershipTracker(log::record, log::name);
         this.links = new LinkTracker(log::record, log::name);
+        this.quarantines = new QuarantineTracker(log::record);
         this.awaitsBaseline = log.isResumed();
         this.listener = context.registerService(QuorumListener.class, this::quorumChanged, null);
         if (log.localId() != 0) {
@@ -81,6 +84,7 @@ public final class RingObserver {
         if (present != null && !log.isNodeStopping()) {
             synchronized (links) {
                 links.observe(present.status(), this::hasAnnounced, System.nanoTime());
+                quarantines.observe(present.quarantined(), System.nanoTime());
             }
         }
     }

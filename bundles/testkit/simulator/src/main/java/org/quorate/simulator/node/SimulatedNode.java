@@ -2,6 +2,7 @@ package org.quorate.simulator.node;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
 import org.quorate.clusterfs.replica.RingVotes;
@@ -26,6 +27,8 @@ import org.quorate.totem.frame.Multicast;
 import org.quorate.totem.frame.Relayed;
 import org.quorate.totem.frame.RingId;
 import org.quorate.totem.frame.Token;
+import org.quorate.totem.quarantine.Quarantine;
+import org.quorate.totem.quarantine.Quarantined;
 import org.quorate.totem.service.Cfg;
 import org.quorate.totem.service.Changeover;
 import org.quorate.totem.service.Cmap;
@@ -76,6 +79,10 @@ public final class SimulatedNode implements Executive.Host {
     private int rings;
     private long installedAt;
     private long effects;
+    private long usedSequence;
+    private long requestedSequence;
+    private long reserveNanos = 2 * World.MILLISECOND;
+    private List<Quarantined> quarantined = List.of();
 
     private record Unread(FrameReceived event, boolean forged) {}
 
@@ -142,7 +149,12 @@ public final class SimulatedNode implements Executive.Host {
         executive.add(votes);
         messenger = new Messenger(this);
         votes.on(new VoteEvent.Attached());
-        on(new RingEvent.Started(disk.ringSequence()));
+        quarantined = List.of();
+        long stored = disk.ringSequence();
+        usedSequence = stored;
+        requestedSequence = Quarantine.firstReservation(stored);
+        reserved();
+        on(new RingEvent.Started(stored));
         messenger.start();
         tree.start();
     }
@@ -201,7 +213,17 @@ public final class SimulatedNode implements Executive.Host {
         if (alive && !isPaused()) {
             votes.on(new VoteEvent.Detaching());
             on(new RingEvent.Stopping());
+            disk.persist(usedSequence);
             crash();
+        }
+    }
+
+    /** Sets how long the disk takes to store a reserved ring sequence number, also for the one that is being stored. */
+    public void reserveTakes(long nanos) {
+        reserveNanos = nanos;
+        if (isArmed(Slot.RESERVE)) {
+            armIn(Slot.RESERVE, nanos);
+            schedule();
         }
     }
 
@@ -323,6 +345,7 @@ public final class SimulatedNode implements Executive.Host {
         try {
             switch (slot) {
                 case Slot.START -> start();
+                case Slot.RESERVE -> reserved();
                 case Slot.VOTE_WINDOW -> votes.on(new VoteEvent.WindowExpired());
                 default -> tree.expired(slot);
             }
@@ -432,7 +455,10 @@ public final class SimulatedNode implements Executive.Host {
             case RingEffect.Send(var to, var frame) -> world.network().send(this, to, frame);
             case RingEffect.Arm(var timer, var deadline) -> deadlines.arm(timer.ordinal(), deadline);
             case RingEffect.Disarm(var timer) -> deadlines.disarm(timer.ordinal());
-            case RingEffect.Persist(var sequence) -> disk.persist(sequence);
+            case RingEffect.Persist(var sequence) -> {
+                usedSequence = Math.max(usedSequence, sequence);
+                disk.persist(Math.max(disk.ringSequence(), sequence));
+            }
             case RingEffect.DiscardReceived() -> unread.clear();
             case RingEffect.PhaseChanged(var from, var to, var why) -> {
                 operational = to == Ring.Phase.OPERATIONAL;
@@ -446,6 +472,30 @@ public final class SimulatedNode implements Executive.Host {
                     RingEffect.InstallTransitional _,
                     RingEffect.InstallRegular _ -> throw new AssertionError("the executive must handle " + effect);
         }
+    }
+
+    @Override
+    public void reserve(long sequence) {
+        requestedSequence = sequence;
+        if (!isArmed(Slot.RESERVE)) {
+            armIn(Slot.RESERVE, reserveNanos);
+        }
+    }
+
+    private void reserved() {
+        disk.persist(Math.max(disk.ringSequence(), requestedSequence));
+        executive.reserved(requestedSequence, now());
+    }
+
+    @Override
+    public boolean hasQuorum(Collection<Integer> nodes) {
+        return votes.isMajority(nodes) && (!operational || !executive.isSynchronised() || isQuorate());
+    }
+
+    @Override
+    public void quarantined(List<Quarantined> nodes) {
+        quarantined = nodes;
+        world.note(() -> this + " knows the quarantines " + nodes);
     }
 
     @Override
@@ -539,6 +589,11 @@ public final class SimulatedNode implements Executive.Host {
     /** Its members. */
     public List<Integer> members() {
         return members;
+    }
+
+    /** Returns the nodes that this one knows to be quarantined. */
+    public List<Quarantined> quarantined() {
+        return alive ? quarantined : List.of();
     }
 
     /** Rings installed since the beginning of the world. */

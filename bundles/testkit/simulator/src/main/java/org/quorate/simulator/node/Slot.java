@@ -25,7 +25,10 @@ final class Slot {
     /** The node starts. */
     static final int START = 18;
 
-    static final int COUNT = 19;
+    /** The disk has stored the reserved ring sequence number. */
+    static final int RESERVE = 19;
+
+    static final int COUNT = 20;
 
     static {
         assert RingTimer.values().length == VOTE_WINDOW : "the timer slots do not match RingTimer";

@@ -1,6 +1,7 @@
 package org.quorate.simulator.node;
 
 import java.nio.ByteBuffer;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -49,6 +50,15 @@ final class Votes implements Service {
                     count.quorate(), ring, configured, count.members(), count.totalVotes() - count.quorum());
         }
         return forTree;
+    }
+
+    /** Returns whether the nodes hold more than half of the configured votes. */
+    boolean isMajority(Collection<Integer> nodes) {
+        int margin = 0;
+        for (var entry : configured.entrySet()) {
+            margin += nodes.contains(entry.getKey()) ? entry.getValue() : -entry.getValue();
+        }
+        return margin > 0;
     }
 
     /** The node votes from now on. */

@@ -37,7 +37,12 @@ public final class Healing {
         world.note(() -> "nodes without further faults: " + core);
         long begun = world.now();
         long bound = begun + TOKENS * world.setting().tokenMillis() * World.MILLISECOND + ON_TOP;
-        world.run(bound);
+        for (long probation = 0; world.now() < bound; ) {
+            long longest = Math.max(probation, longestProbation(core));
+            bound += longest - probation;
+            probation = longest;
+            world.run(Math.min(bound, world.now() + World.SECOND));
+        }
         if (!areInOneRing(core)) {
             throw late(core);
         }
@@ -52,6 +57,16 @@ public final class Healing {
         world.client().end();
         world.run(world.now() + REST);
         world.judge().atRest(core);
+    }
+
+    /** A quarantined node must prove itself before it returns, so the bound of I16 includes one probation. */
+    private static long longestProbation(List<SimulatedNode> core) {
+        return core.stream()
+                .flatMap(node -> node.quarantined().stream())
+                .filter(what -> core.stream().anyMatch(node -> node.id() == what.node()))
+                .mapToLong(what -> what.probationSeconds() * World.SECOND)
+                .max()
+                .orElse(0);
     }
 
     /** All, or the first that have a majority of votes; the others are cut off from it. */

@@ -17,6 +17,7 @@ import org.quorate.totem.frame.Join;
 import org.quorate.totem.frame.MalformedFrameException;
 import org.quorate.totem.frame.MergeDetect;
 import org.quorate.totem.frame.Multicast;
+import org.quorate.totem.frame.QuarantineFrame;
 import org.quorate.totem.frame.Relayed;
 import org.quorate.totem.frame.Report;
 import org.quorate.totem.frame.Token;
@@ -249,6 +250,9 @@ public final class Network {
     private static int payloadBytes(Frame frame) {
         return switch (frame) {
             case Multicast packet -> packet.bytes().length - Multicast.HEADER_BYTES;
+            case Report report
+            when QuarantineFrame.of(report) instanceof QuarantineFrame content ->
+                content.bytes() - QuarantineFrame.MIN_BYTES;
             case Relayed relayed -> payloadBytes(relayed.frame());
             default -> 0;
         };
@@ -304,6 +308,7 @@ public final class Network {
             case Report report
             when Heartbeat.of(report) instanceof Heartbeat heartbeat ->
                 "heartbeat " + heartbeat.kind() + " of ring " + heartbeat.ring() + ", silent " + heartbeat.silent();
+            case Report report when QuarantineFrame.of(report) instanceof QuarantineFrame content -> content.toString();
             case Report report -> "link report, receives from " + report.hears() + ", received by " + report.heardBy();
             case Relayed relayed ->
                 "relayed to " + Integer.toUnsignedString(relayed.target()) + " from "

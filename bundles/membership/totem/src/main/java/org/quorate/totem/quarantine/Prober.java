@@ -1,0 +1,64 @@
+package org.quorate.totem.quarantine;
+
+import org.quorate.totem.RingSettings;
+import org.quorate.totem.frame.Multicast;
+import org.quorate.totem.frame.QuarantineFrame;
+
+/** Sends probes. A probe's number consists of a series and an index within that series. */
+final class Prober {
+    /** The ring's packets are larger than this only if the transport fragments them to fit the path. */
+    private static final int MAX_DATAGRAM_BYTES = 9000;
+
+    /** Fills an Ethernet frame, also with encryption and relaying. */
+    private static final int FRAGMENT_BYTES = 1350;
+
+    /** The header of the packing in a multicast. */
+    private static final int PACKING_BYTES = 8;
+
+    private final int self;
+    private final Surroundings surroundings;
+    private int largeBytes;
+    private int lastSeries;
+
+    Prober(RingSettings settings, Surroundings surroundings) {
+        this.self = settings.self();
+        this.surroundings = surroundings;
+        use(settings);
+    }
+
+    void use(RingSettings settings) {
+        int fullBytes = Multicast.HEADER_BYTES + PACKING_BYTES + settings.areaBytes();
+        largeBytes = fullBytes <= MAX_DATAGRAM_BYTES ? fullBytes : FRAGMENT_BYTES;
+    }
+
+    int largeBytes() {
+        return largeBytes;
+    }
+
+    /** Returns the number of a new series; never 0. */
+    int nextSeries() {
+        return ++lastSeries;
+    }
+
+    void sendSmall(int node) {
+        surroundings.send(
+                node, QuarantineFrame.probe(self, QuarantineFrame.MIN_BYTES, 0).toFrame());
+    }
+
+    void sendLarge(int node, int series, int index) {
+        long number = (long) series << Integer.SIZE | index;
+        surroundings.send(node, QuarantineFrame.probe(self, largeBytes, number).toFrame());
+    }
+
+    static boolean isLarge(QuarantineFrame echo) {
+        return echo.bytes() > QuarantineFrame.MIN_BYTES;
+    }
+
+    static int series(QuarantineFrame echo) {
+        return (int) (echo.number() >>> Integer.SIZE);
+    }
+
+    static int index(QuarantineFrame echo) {
+        return (int) echo.number();
+    }
+}

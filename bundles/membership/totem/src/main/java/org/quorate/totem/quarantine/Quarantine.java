@@ -1,0 +1,329 @@
+package org.quorate.totem.quarantine;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.quorate.totem.Ring;
+import org.quorate.totem.RingSettings;
+import org.quorate.totem.frame.Frame;
+import org.quorate.totem.frame.FrameCodec;
+import org.quorate.totem.frame.Join;
+import org.quorate.totem.frame.Multicast;
+import org.quorate.totem.frame.QuarantineFrame;
+import org.quorate.totem.frame.Token;
+import org.quorate.totem.quarantine.ProbeSeries.Result;
+import org.quorate.totem.quarantine.Quarantined.Cause;
+
+/** Decides which nodes are kept out of the ring. It sees every frame before the ring does, and drops those of quarantined nodes. */
+public final class Quarantine {
+    static final int TICKS_PER_SECOND = 20;
+    private static final long TICK_NANOS = TimeUnit.SECONDS.toNanos(1) / TICKS_PER_SECOND;
+
+    /** The minimum time between two diagnoses of a stalled ring, and of a slow one. */
+    private static final long STALLED_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private static final long SLOW_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** No member is evicted for this long after an eviction has cost the quorum. */
+    private static final long RESTRAINT_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** This node withdraws after it has kept others waiting for its disk for so long. */
+    private static final int WITHDRAW_TICKS = TICKS_PER_SECOND;
+
+    private static final int WITHDRAWN_NOTICE_TICKS = 5;
+
+    private final int self;
+    private final Surroundings surroundings;
+    private final Prober prober;
+    private final Register register;
+    private final Reservation reservation;
+    private final ProgressWatch progress = new ProgressWatch();
+
+    /** Whether each node understands probes. A Quorate node is assumed to, until its multicasts show otherwise. */
+    private final Map<Integer, Boolean> supports = new TreeMap<>(Integer::compareUnsigned);
+
+    private List<Integer> installed = List.of();
+    private List<Integer> remainingAtEviction = List.of();
+    private final List<Integer> departed = new ArrayList<>();
+    private @Nullable Diagnosis diagnosis;
+    private long diagnosedNanos = Long.MIN_VALUE;
+    private long restrainedUntilNanos = Long.MIN_VALUE;
+    private long committedNanos;
+    private int blockedTicks;
+    private boolean scheduled;
+
+    /** Creates the core of a node that has not started. */
+    public Quarantine(RingSettings settings, Surroundings surroundings) {
+        this.self = settings.self();
+        this.surroundings = surroundings;
+        this.prober = new Prober(settings, surroundings);
+        this.register = new Register(self, surroundings, prober);
+        this.reservation = new Reservation(surroundings);
+    }
+
+    /** Returns the number that a host must store before it starts the ring, given the one that it has read. */
+    public static long firstReservation(long storedSequence) {
+        return storedSequence + Reservation.AHEAD;
+    }
+
+    /** Applies new settings. */
+    public void use(RingSettings settings) {
+        prober.use(settings);
+    }
+
+    /** Records that a ring sequence number is on disk. */
+    public void reserved(long sequence, long now) {
+        reservation.reserved(sequence);
+        if (!reservation.isExhausted()) {
+            blockedTicks = 0;
+            register.release(what -> what.node() == self && what.decidedBy() == self, now);
+        }
+    }
+
+    /** Returns whether this node has withdrawn, so that its ring must send nothing to other nodes except a leave. */
+    public boolean hasWithdrawn() {
+        return blockedTicks >= WITHDRAW_TICKS;
+    }
+
+    // ---- frames
+
+    /** Examines a received frame, and returns whether the ring may have it. */
+    public boolean admits(Frame frame, long now) {
+        boolean admitted = examine(frame, now);
+        keepTicking(now);
+        return admitted;
+    }
+
+    private boolean examine(Frame frame, long now) {
+        if (QuarantineFrame.of(frame) instanceof QuarantineFrame own) {
+            received(own);
+            return false;
+        }
+        int origin = frame instanceof Join join ? join.originator() : frame.sender();
+        if (frame instanceof Join join && !isStale(join)) {
+            noteSender(join);
+        }
+        if (origin != self && (hasWithdrawn() || register.excludes(origin) || !reservation.admits(frame))) {
+            return false;
+        }
+        if (frame instanceof Join join && !register.isEmpty() && !isStale(join)) {
+            followReadmission(join, now);
+        }
+        return true;
+    }
+
+    private void received(QuarantineFrame frame) {
+        if (frame.sender() == self) {
+            return;
+        }
+        switch (frame.code()) {
+            case QuarantineFrame.PROBE -> {
+                if (!hasWithdrawn()) {
+                    surroundings.send(frame.sender(), frame.echo(self).toFrame());
+                }
+            }
+            case QuarantineFrame.ECHO -> {
+                register.echoed(frame);
+                if (diagnosis != null) {
+                    diagnosis.echoed(frame);
+                }
+            }
+            default -> register.noticed(frame);
+        }
+    }
+
+    private boolean isStale(Join join) {
+        return join.ringSequence() < surroundings.ringSequence()
+                && surroundings.members().contains(join.originator());
+    }
+
+    private void noteSender(Join join) {
+        int node = join.originator();
+        if (!join.isLeave()) {
+            noteSupport(node, join.isMarked());
+        } else if (register.excludes(node)) {
+            register.stopped(node);
+        } else if (installed.contains(node)) {
+            register.record(node).announcedLeave();
+        }
+    }
+
+    private void noteSupport(int node, boolean supported) {
+        if (node != self && (supports.size() < FrameCodec.MAX_NODES || supports.containsKey(node))) {
+            supports.put(node, supported);
+        }
+    }
+
+    /** A node that proposes a quarantined one has either readmitted it or knows nothing of the quarantine. Refusing would split the ring. */
+    private void followReadmission(Join join, long now) {
+        var members = surroundings.members();
+        register.release(
+                what -> register.excludes(what.node())
+                        && !members.contains(what.node())
+                        && join.candidates().contains(what.node())
+                        && !join.failed().contains(what.node()),
+                now);
+    }
+
+    // ---- what happens in the ring
+
+    /** Records a packet that was delivered while the services synchronize. Every member sends one. */
+    public void delivered(Multicast multicast) {
+        noteSupport(multicast.originator(), multicast.supportsQuarantine());
+    }
+
+    /** Records a change of phase. In a large ring, the commit token may be the first packet that is too large for a member. */
+    public void phaseChanged(Ring.Phase from, Ring.Phase to, long now) {
+        if (to == Ring.Phase.COMMIT) {
+            committedNanos = now;
+            reservation.renewFor(surroundings.ringSequence());
+        } else if (from == Ring.Phase.COMMIT
+                && to == Ring.Phase.GATHER
+                && now - committedNanos >= ProgressWatch.STALLED_NANOS) {
+            diagnose(STALLED_PAUSE_NANOS, now);
+        }
+    }
+
+    /** Records a new ring. */
+    public void installed(List<Integer> members, long now) {
+        for (int node : installed) {
+            if (!members.contains(node)) {
+                register.record(node).left(now);
+                departed.add(node);
+            }
+        }
+        members.forEach(node -> register.record(node).joined());
+        departed.removeAll(members);
+        installed = members;
+        // Only the reports about this node and about withdrawn nodes can be outdated by a ring.
+        register.release(
+                what -> !register.excludes(what.node())
+                        && !hasWithdrawn()
+                        && members.contains(what.node())
+                        && members.contains(what.decidedBy()),
+                now);
+    }
+
+    /** Records that the services have synchronized, so that the members' votes and features are known. */
+    public void synchronised(long now) {
+        for (int node : departed) {
+            if (register.record(node).isUnstable(now) && isSupported(node) && mayEvict(installed, now)) {
+                impose(node, Cause.UNSTABLE, now);
+            }
+        }
+        departed.clear();
+        keepTicking(now);
+    }
+
+    /** Records a token that the ring has accepted. */
+    public void visited(Token token, long now) {
+        switch (progress.visited(token, now)) {
+            case NORMAL -> {}
+            case SLOW -> diagnose(SLOW_PAUSE_NANOS, now);
+            case STALLED -> diagnose(STALLED_PAUSE_NANOS, now);
+        }
+    }
+
+    // ---- decisions
+
+    private void diagnose(long pauseNanos, long now) {
+        if (diagnosis != null || now < diagnosedNanos + pauseNanos) {
+            return;
+        }
+        var members = surroundings.members();
+        var others = members.stream().filter(node -> node != self).toList();
+        boolean anyIsDispensable = others.stream()
+                .anyMatch(other ->
+                        mayEvict(members.stream().filter(node -> node != other).toList(), now));
+        if (anyIsDispensable && others.stream().allMatch(this::isSupported)) {
+            diagnosis = new Diagnosis(others, prober);
+            keepTicking(now);
+        } else {
+            diagnosedNanos = now;
+        }
+    }
+
+    private void conclude(Diagnosis finished, long now) {
+        diagnosis = null;
+        diagnosedNanos = now;
+        var healthy = new ArrayList<>(finished.nodesWith(Result.HEALTHY));
+        healthy.retainAll(surroundings.members());
+        healthy.add(self);
+        if (mayEvict(healthy, now)) {
+            finished.nodesWith(Result.LOSES_LARGE_PACKETS).forEach(node -> impose(node, Cause.LARGE_PACKETS, now));
+            finished.nodesWith(Result.SLOW).forEach(node -> impose(node, Cause.SLOW, now));
+        }
+    }
+
+    private void impose(int node, Cause cause, long now) {
+        register.impose(node, cause, now);
+        remainingAtEviction = surroundings.members().stream()
+                .filter(member -> !register.excludes(member))
+                .toList();
+    }
+
+    /** A member without support would readmit the evicted node at once. */
+    private boolean mayEvict(List<Integer> remaining, long now) {
+        return now >= restrainedUntilNanos
+                && remaining.stream().allMatch(this::isSupported)
+                && register.leavesQuorum(remaining);
+    }
+
+    private boolean isSupported(int node) {
+        return node == self || supports.getOrDefault(node, false);
+    }
+
+    // ---- time
+
+    /** Does what is due. */
+    public void tick(long now) {
+        scheduled = false;
+        if (diagnosis != null && diagnosis.tick()) {
+            conclude(diagnosis, now);
+        }
+        register.tick(now);
+        releaseIfQuorumIsMissing(now);
+        if (reservation.isExhausted()) {
+            awaitDisk();
+        }
+        keepTicking(now);
+    }
+
+    private void releaseIfQuorumIsMissing(long now) {
+        var members = surroundings.members();
+        if (!register.isEmpty()
+                && !register.leavesQuorum(members)
+                && register.release(what -> register.excludes(what.node()), now)
+                && members.equals(remainingAtEviction)) {
+            restrainedUntilNanos = now + RESTRAINT_NANOS;
+        }
+    }
+
+    /** An operational ring can go on while it ignores a newcomer. In any other state, other nodes wait for this one. */
+    private void awaitDisk() {
+        if (!hasWithdrawn()
+                && surroundings.isOperational()
+                && surroundings.members().size() > 1) {
+            blockedTicks = 0;
+            return;
+        }
+        if (++blockedTicks == WITHDRAW_TICKS) {
+            surroundings.withdraw("this node withdraws: " + Cause.DISK.description());
+        }
+        if (hasWithdrawn() && blockedTicks % WITHDRAWN_NOTICE_TICKS == 0) {
+            var what = new Quarantined(self, Cause.DISK, self, 0);
+            register.note(what);
+            supports.keySet().stream().filter(this::isSupported).forEach(node -> register.notify(node, what));
+        }
+    }
+
+    private void keepTicking(long now) {
+        if (!scheduled && (diagnosis != null || !register.isEmpty() || reservation.isExhausted())) {
+            scheduled = true;
+            surroundings.schedule(now + TICK_NANOS);
+        }
+    }
+}

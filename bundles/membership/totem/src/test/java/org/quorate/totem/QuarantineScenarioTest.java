@@ -1,0 +1,337 @@
+package org.quorate.totem;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.totem.frame.QuarantineFrame;
+import org.quorate.totem.quarantine.Quarantined;
+import org.quorate.totem.quarantine.Quarantined.Cause;
+
+/** Checks that one sick node does not stop the others. All times are simulated. */
+@Tag("slow")
+class QuarantineScenarioTest {
+    private static final long MAX_STALL_MILLIS = 5000;
+    private static final int STEP_MILLIS = 10;
+    private static final String PAYLOAD = "x".repeat(1000);
+
+    private SimulatedRing cluster = cluster(3);
+
+    @Test
+    void aSlowDiskDoesNotDelayTheReturnOfAPausedNode() {
+        start();
+        cluster.node(3).fsyncMillis = 5000;
+        cluster.node(3).pauseMillis(2000);
+
+        assertThat(longestStall(1, 30)).isLessThan(1500);
+        assertMembers(1, 2, 3);
+        assertThat(cluster.node(3).blockingWrites).isZero();
+    }
+
+    @Test
+    void aNodeWithdrawsUntilItsDiskHasStoredAHigherRingId() {
+        start();
+        cluster.node(3).fsyncMillis = 20_000;
+        cluster.node(2).crash();
+        cluster.advanceMillis(3000);
+        cluster.node(2).start(); // skips its reservation
+
+        assertThat(longestStall(1, 15)).isLessThan(MAX_STALL_MILLIS);
+        assertMembers(1, 2);
+        assertThat(cluster.node(3).members).containsExactly(3);
+        assertThat(cluster.alive())
+                .allSatisfy(node -> assertThat(about(3, node.id).cause()).isEqualTo(Cause.DISK));
+
+        assertThat(longestStall(1, 10)).isLessThan(500);
+        assertMembers(1, 2, 3);
+        assertNoQuarantine();
+        assertThat(cluster.node(3).blockingWrites).isZero();
+    }
+
+    @Test
+    void aRingWhoseDisksAreAllSlowLetsTheNewcomerWait() {
+        start();
+        cluster.node(2).crash();
+        cluster.advanceMillis(3000);
+        cluster.node(1).fsyncMillis = 5000;
+        cluster.node(3).fsyncMillis = 5000;
+        cluster.node(2).start();
+
+        assertThat(longestStall(1, 4)).isLessThan(500);
+        assertMembers(1, 3);
+        cluster.advanceMillis(8000);
+        assertMembers(1, 2, 3);
+    }
+
+    @Test
+    void theReservationIsRenewedBeforeItRunsOut() {
+        start();
+        cluster.alive().forEach(node -> node.fsyncMillis = 5000);
+        for (int i = 0; i < 600; i++) {
+            cluster.node(1).on(new RingEvent.Reform());
+            cluster.advanceMillis(100);
+            assertMembers(1, 2, 3);
+        }
+        assertThat(cluster.node(1).ring.sequence()).isGreaterThan(2400);
+        assertThat(cluster.alive())
+                .allSatisfy(node -> assertThat(node.blockingWrites).isZero());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3, 3, true, false",
+        "3, 1, true, false",
+        "3, 2, false, true",
+        "3, 3, true, true",
+        "5, 2, true, false",
+        "12, 7, true, false"
+    })
+    void aNodeThatLosesLargePacketsIsQuarantinedUntilTheyArrive(int count, int sick, boolean in, boolean out) {
+        cluster = cluster(count);
+        start();
+        int writer = sick == 1 ? 2 : 1;
+        cluster.lossRule =
+                (from, to, packet) -> packet.length > 200 && from != to && (in && to == sick || out && from == sick);
+        cluster.node(sick).send(PAYLOAD);
+
+        assertThat(longestStall(writer, 10)).isLessThan(MAX_STALL_MILLIS);
+        int rings = cluster.node(writer).rings;
+        assertThat(longestStall(writer, 70)).isLessThan(100);
+        assertThat(cluster.node(writer).rings).isEqualTo(rings);
+        assertThat(cluster.node(writer).members).hasSize(count - 1).doesNotContain(sick);
+        assertThat(cluster.alive())
+                .allSatisfy(node -> assertThat(about(sick, node.id).cause()).isEqualTo(Cause.LARGE_PACKETS));
+
+        cluster.lossRule = (_, _, _) -> false;
+        assertThat(longestStall(writer, 8)).isLessThan(500);
+        assertThat(cluster.node(writer).members).hasSize(count);
+        assertNoQuarantine();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 12})
+    void aNodeThatIsSickFromTheStartDoesNotPreventTheFirstRing(int count) {
+        cluster = cluster(count);
+        dropLargePacketsTo(3);
+        cluster.startAll().advanceMillis(40_000);
+
+        assertThat(longestStall(1, 10)).isLessThan(100);
+        assertThat(cluster.node(1).members).hasSize(count - 1).doesNotContain(3);
+    }
+
+    @Test
+    void aNodeWithANarrowPortIsQuarantined() {
+        start();
+        cluster.node(3).limitKilobits(800);
+
+        assertThat(longestStall(1, 10)).isLessThan(MAX_STALL_MILLIS);
+        assertThat(longestStall(1, 60)).isLessThanOrEqualTo(STEP_MILLIS);
+        assertMembers(1, 2);
+        assertThat(about(3, 1).cause()).isEqualTo(Cause.SLOW);
+
+        cluster.node(3).limitKilobits(0);
+        cluster.advanceMillis(12_000);
+        assertMembers(1, 2, 3);
+    }
+
+    @Test
+    void theProbationDoublesUntilANodeThatKeepsPausingStaysOut() {
+        start();
+        var probations = new ArrayList<Integer>();
+        for (int i = 0; i < 20; i++) {
+            cluster.node(3).pauseMillis(2000);
+            assertThat(longestStall(1, 3)).isLessThan(i < 12 ? 1500 : 100);
+            var what = cluster.node(1).quarantined.get(3);
+            if (what != null && !probations.contains(what.probationSeconds())) {
+                assertThat(what.cause()).isEqualTo(Cause.UNSTABLE);
+                probations.add(what.probationSeconds());
+            }
+            cluster.advanceMillis(12_000);
+        }
+        assertThat(probations).containsExactly(5, 10, 20);
+
+        cluster.advanceMillis(10_000);
+        assertMembers(1, 2, 3);
+    }
+
+    @Test
+    void orderlyRestartsAreNoFailures() {
+        start();
+        for (int i = 0; i < 5; i++) {
+            cluster.node(3).on(new RingEvent.Stopping());
+            cluster.node(3).crash();
+            cluster.advanceMillis(1000);
+            assertNoQuarantine();
+            cluster.node(3).start();
+            cluster.advanceMillis(2000);
+            assertMembers(1, 2, 3);
+        }
+    }
+
+    @Test
+    void aMemberThatIsNeededForQuorumIsNotEvicted() {
+        start();
+        cluster.node(2).crash();
+        cluster.advanceMillis(3000);
+        cluster.node(3).limitKilobits(800);
+
+        assertThat(longestStall(1, 30)).isLessThan(500);
+        assertMembers(1, 3);
+        assertNoQuarantine();
+    }
+
+    @Test
+    void aQuarantineEndsWhenTheNodeIsNeededForQuorum() {
+        start();
+        cluster.node(3).limitKilobits(800);
+        longestStall(1, 10);
+        assertMembers(1, 2);
+
+        cluster.node(2).crash();
+        cluster.advanceMillis(10_000);
+        assertMembers(1, 3);
+
+        cluster.node(2).start();
+        longestStall(1, 20);
+        assertMembers(1, 2);
+    }
+
+    @Test
+    void twoSickNodesOfFiveAreQuarantined() {
+        cluster = cluster(5);
+        start();
+        cluster.lossRule = (from, to, packet) -> packet.length > 200 && from != to && to >= 4;
+
+        assertThat(longestStall(1, 30)).isLessThan(MAX_STALL_MILLIS);
+        assertMembers(1, 2, 3);
+    }
+
+    @Test
+    void aNarrowPathBetweenTwoMembersCostsOneOfThem() {
+        start();
+        cluster.lossRule = (from, to, packet) -> packet.length > 200 && from + to == 4 && from != to;
+
+        longestStall(1, 15);
+        int rings = cluster.node(2).rings;
+        assertThat(longestStall(2, 60)).isLessThan(100);
+        assertThat(cluster.node(2).members).hasSize(2);
+        assertThat(cluster.node(2).rings).isEqualTo(rings);
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0.05, 0.15})
+    void lossOnAllLinksSinglesOutNoNode(double loss) {
+        start();
+        int rings = cluster.node(1).rings;
+        cluster.loss = loss;
+        longestStall(1, 60);
+
+        assertThat(cluster.node(1).rings).isEqualTo(rings);
+    }
+
+    @Test
+    void aPauseWithinTheTokenTimeoutIsTolerated() {
+        cluster.usesHeartbeats = _ -> false;
+        start();
+        int rings = cluster.node(1).rings;
+        for (int i = 0; i < 30; i++) {
+            cluster.node(3).pauseMillis(1500);
+            longestStall(1, 2);
+        }
+        assertThat(cluster.node(1).rings).isEqualTo(rings);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRingWithAnOlderMemberGetsNoProbes(boolean corosync) {
+        (corosync ? cluster.leaveNoMark : cluster.withoutHeartbeats).add(2);
+        cluster.usesQuarantine = node -> node != 2;
+        start();
+        var probed = new ArrayList<Integer>();
+        cluster.lossRule =
+                (_, to, packet) -> QuarantineFrame.of(SimulatedRing.decoded(packet)) != null && probed.add(to);
+        cluster.node(3).limitKilobits(800);
+
+        assertThat(longestStall(1, 20)).isLessThan(500);
+        assertThat(probed).isEmpty();
+        assertMembers(1, 2, 3);
+    }
+
+    @Test
+    void theQuarantineOfANodeThatIsOffExpires() {
+        start();
+        dropLargePacketsTo(3);
+        longestStall(1, 10);
+        assertThat(about(3, 2).decidedBy()).isIn(1, 2);
+
+        cluster.node(3).crash();
+        cluster.advanceMillis(65_000);
+        assertNoQuarantine();
+    }
+
+    private static SimulatedRing cluster(int count) {
+        var cluster = new SimulatedRing(count, count);
+        cluster.usesHeartbeats = _ -> true;
+        cluster.usesQuarantine = _ -> true;
+        return cluster;
+    }
+
+    private void start() {
+        cluster.startAll().advanceMillis(3000);
+    }
+
+    private void dropLargePacketsTo(int node) {
+        cluster.lossRule = (from, to, packet) -> packet.length > 200 && from != to && to == node;
+    }
+
+    /** Sends one message after the other, and returns the longest time in milliseconds until all members had one. */
+    private long longestStall(int writer, int seconds) {
+        var node = cluster.node(writer);
+        long longest = 0;
+        long waiting = 0;
+        var message = "";
+        for (int step = 0; step < seconds * 1000 / STEP_MILLIS; step++) {
+            if (waiting == 0) {
+                cluster.alive().forEach(each -> each.delivered.clear());
+                cluster.alive().forEach(each -> each.deliveredIn.clear());
+                message = step + PAYLOAD;
+                node.send(message);
+            }
+            cluster.advanceMillis(STEP_MILLIS);
+            waiting += STEP_MILLIS;
+            longest = Math.max(longest, waiting);
+            var expected = writer + ":" + message;
+            // A node that joined after the delivery has not missed it.
+            if (node.delivered.contains(expected)
+                    && node.executive.isSynchronised()
+                    && (!node.deliveredIn.containsKey(node.ring)
+                            || node.members.stream()
+                                    .allMatch(id -> cluster.node(id).delivered.contains(expected)))) {
+                waiting = 0;
+            }
+        }
+        return longest;
+    }
+
+    private Quarantined about(int sick, int observer) {
+        return Objects.requireNonNull(
+                cluster.node(observer).quarantined.get(sick), "node " + observer + " knows no quarantine");
+    }
+
+    private void assertMembers(Integer... members) {
+        for (int id : members) {
+            assertThat(cluster.node(id).members).as("members on node " + id).isEqualTo(List.of(members));
+        }
+    }
+
+    private void assertNoQuarantine() {
+        assertThat(cluster.alive())
+                .allSatisfy(node -> assertThat(node.quarantined).isEmpty());
+    }
+}
