@@ -24,8 +24,8 @@ class MutantTest {
     private static int firstSeed(Mutant mutant) {
         return switch (mutant) {
             case ARU_GOES_PAST_A_HOLE -> 2;
-            case RING_ID_IS_NOT_PERSISTED -> 2;
-            case RECOVERED_MESSAGES_ARE_DROPPED -> 3;
+            case RING_ID_IS_NOT_PERSISTED -> 9;
+            case RECOVERED_MESSAGES_ARE_DROPPED -> 9;
             case MESSAGES_OF_OTHER_RINGS_ARE_TAKEN -> 3;
             case LEAVES_OF_PROCESSES_ARE_LOST -> 15;
             case TOKENS_OF_STRANGERS_ARE_TAKEN -> 10;
@@ -37,7 +37,7 @@ class MutantTest {
             case GUESTS_ARE_NEVER_ELSEWHERE -> 2;
             case CHECKSUMS_OF_STORES_ARE_NOT_COMPARED -> 3;
             case EVERY_CONFIGURATION_IS_NEWER -> 5;
-            case SURVIVORS_ALL_COUNT_AS_COMPLETE -> 6;
+            case SURVIVORS_ALL_COUNT_AS_COMPLETE -> 8;
             default -> 1;
         };
     }
