@@ -396,8 +396,6 @@ class LayeringTest {
         var rule = noClasses()
                 .that()
                 .resideOutsideOfPackages("org.quorate.support", "org.quorate.clusterfs.nio", "org.quorate.plugin.kit")
-                .and()
-                .doNotHaveSimpleName("LineageFile")
                 .should()
                 .accessField(StandardCopyOption.class, "ATOMIC_MOVE")
                 .because("a rename without fsync can leave an empty file; use DurableFiles");

@@ -218,4 +218,12 @@ public interface ClusterTree {
     default List<TreeProblem> problems() {
         return List.of();
     }
+
+    /**
+     * Describes for an operator where a change is when this node acknowledges it, such as {@code stored by a majority}. Returns an empty
+     * text while the replica is not synchronized. Does not block.
+     */
+    default String acknowledgementRule() {
+        return "";
+    }
 }

@@ -1,25 +1,25 @@
 package org.quorate.clusterfs.commit;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.replica.Checkpoint;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Tree;
 
 /**
  * The changes of one transaction. It holds only the last state of an entry that changed several times.
  *
- * @param <W> a request that waits for the commit
  * @param <B> a barrier: a write to another file that must follow this batch and precede the next
  */
-public final class Batch<W, B> {
+public final class Batch<B> {
     private final Map<Long, Optional<Entry>> rows = new LinkedHashMap<>();
-    private final List<W> waiters = new ArrayList<>();
     private @Nullable Tree tree;
     private @Nullable B barrier;
+    private @Nullable Checkpoint checkpoint;
+    private boolean urgent;
     private long bytes;
 
     Batch() {}
@@ -48,8 +48,17 @@ public final class Batch<W, B> {
         return rows;
     }
 
-    public List<W> waiters() {
-        return waiters;
+    void mark(Checkpoint last) {
+        checkpoint = last;
+    }
+
+    void hurry() {
+        urgent = true;
+    }
+
+    /** Returns the last checkpoint that this batch covers, or null. */
+    public @Nullable Checkpoint checkpoint() {
+        return checkpoint;
     }
 
     /** Returns the state after all changes of the batch, or null if the batch has none. */
@@ -68,16 +77,16 @@ public final class Batch<W, B> {
     }
 
     public boolean isEmpty() {
-        return tree == null && !isAwaited();
+        return tree == null && checkpoint == null && !isAwaited();
     }
 
     /** Returns whether a request or a barrier waits until the batch is on disk. */
     boolean isAwaited() {
-        return !waiters.isEmpty() || barrier != null;
+        return urgent || barrier != null;
     }
 
-    /** Adds the changes and the barrier of the next batch for a retry, but not its waiters. Changes never cross a barrier. */
-    public void absorb(Batch<W, B> next) {
+    /** Adds the changes and the barrier of the next batch for a retry, but not its checkpoint. Changes never cross a barrier. */
+    public void absorb(Batch<B> next) {
         assert barrier == null : "changes never cross a barrier";
         rows.putAll(next.rows);
         barrier = next.barrier;

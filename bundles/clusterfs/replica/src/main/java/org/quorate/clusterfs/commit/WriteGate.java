@@ -11,7 +11,6 @@ public final class WriteGate {
     public static final long MEMBER_TIMEOUT_SECONDS = 5;
 
     private boolean passed;
-    private boolean lacksCopies;
 
     /** What the host does next. */
     public enum Step {
@@ -19,10 +18,8 @@ public final class WriteGate {
         WAIT_FOR_MEMBERS,
         /** Keep holding changes until the next synchronisation. */
         HOLD,
-        /** Send the held changes. */
-        SEND,
-        /** Call {@link Acknowledgements#decide}, then send the held changes. */
-        ACKNOWLEDGE_AND_SEND
+        /** Send the held changes, and acknowledge those that are durable. */
+        SEND
     }
 
     /** Returns whether a replica in this state must stop sending and acknowledging. */
@@ -42,22 +39,13 @@ public final class WriteGate {
      * @param lacksCopies whether the group lacks the copies of a majority
      */
     public Step synced(boolean complete, boolean lacksCopies) {
-        return passed || complete ? pass(complete, lacksCopies) : Step.WAIT_FOR_MEMBERS;
+        return passed || complete ? timedOut(lacksCopies) : Step.WAIT_FOR_MEMBERS;
     }
 
     /** Ends the wait for other members. Call it only while the replica is synchronised and {@link #hasPassed} is false. */
-    public Step timedOut(boolean complete, boolean lacksCopies) {
-        return pass(complete, lacksCopies);
-    }
-
-    private Step pass(boolean complete, boolean lacksNow) {
-        boolean lacked = lacksCopies;
+    public Step timedOut(boolean lacksCopies) {
         passed = true;
-        lacksCopies = lacksNow;
-        if (lacksNow) {
-            return Step.HOLD;
-        }
-        return lacked || complete ? Step.ACKNOWLEDGE_AND_SEND : Step.SEND;
+        return lacksCopies ? Step.HOLD : Step.SEND;
     }
 
     /** Notes that the node has left the group. */

@@ -3,7 +3,9 @@ package org.quorate.clusterfs.merge;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,24 @@ public record Branch(Baseline base, List<Span> spans) {
     /** Starts a branch at a tree. */
     public static Branch from(Tree base) {
         return new Branch(new Baseline(base), List.of());
+    }
+
+    /**
+     * Reconstructs the branch of a copy that did not record one, from the version up to which it shares its history with another
+     * copy. An entry that is no newer than this version, in either copy, is part of the base. An inode is the version that created it.
+     */
+    static Branch since(long fork, Tree own, Tree other) {
+        var paths = new HashMap<String, Fingerprint>();
+        for (var copies : List.of(List.of(other, own), List.of(own, other))) {
+            for (var entry : copies.getFirst().inodes()) {
+                if (entry.version() <= fork) {
+                    paths.put(entry.path(), Fingerprint.of(entry));
+                } else if (entry.inode() <= fork && copies.getLast().entry(entry.inode()) == null) {
+                    paths.putIfAbsent(entry.path(), Fingerprint.UNKNOWN);
+                }
+            }
+        }
+        return new Branch(new Baseline(fork, paths, Map.of()), List.of());
     }
 
     /** Records that these nodes apply the changes after a version, unless they do already. */

@@ -11,6 +11,9 @@ public record Fingerprint(long high, long low) {
 
     static final Fingerprint DIRECTORY = new Fingerprint(0, 1);
 
+    /** The path existed, but its content is not known. */
+    static final Fingerprint UNKNOWN = new Fingerprint(0, 2);
+
     /** Returns the fingerprint of an entry, or {@link #ABSENT} for null. */
     public static Fingerprint of(@Nullable Entry entry) {
         if (entry == null) {

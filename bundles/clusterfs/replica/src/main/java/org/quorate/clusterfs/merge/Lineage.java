@@ -12,16 +12,20 @@ import org.quorate.clusterfs.tree.Tree;
  * @param met ids of the nodes with which a {@link Standing#NEW} node has been synchronized
  * @param branch null while a majority confirms all changes
  * @param merges not yet completed, oldest first
- * @param takeover set if the last merge is to be undone should the winning copy not have reached the disk
+ * @param takeover set while a copy is being adopted, so that the adoption can be undone if that copy does not reach the disk
+ * @param affiliation null until the copy has been used in a cluster
  */
 public record Lineage(
         Standing standing,
         Set<Integer> met,
         @Nullable Branch branch,
         List<Merge> merges,
-        @Nullable Takeover takeover) {
+        @Nullable Takeover takeover,
+        Provenance provenance,
+        @Nullable Affiliation affiliation) {
     /** The lineage of a new home directory. */
-    public static final Lineage NEW = new Lineage(Standing.NEW, Set.of(), null, List.of(), null);
+    public static final Lineage NEW =
+            new Lineage(Standing.NEW, Set.of(), null, List.of(), null, Provenance.UNKNOWN, null);
 
     /** What the node knows about the other nodes. The order of the constants is part of the stored format. */
     public enum Standing {
@@ -34,11 +38,24 @@ public record Lineage(
     }
 
     /**
+     * The cluster in which the copy was last used.
+     *
+     * @param declaredName the cluster name in the copy's own {@code corosync.conf} at that time; empty if it had none
+     */
+    public record Affiliation(Cluster cluster, String declaredName) {}
+
+    /**
      * The state before another copy replaced this node's.
      *
      * @param digest of the index of the replaced copy
+     * @param mergeId of the merge that the replacement started, if it started one
      */
-    public record Takeover(String digest, Branch branch, String mergeId) {}
+    public record Takeover(
+            String digest,
+            @Nullable Branch branch,
+            String mergeId,
+            Provenance provenance,
+            @Nullable Affiliation affiliation) {}
 
     /** Keeps copies of the collections. */
     public Lineage {
@@ -57,43 +74,63 @@ public record Lineage(
         if (stored == null) {
             return reached == 0 ? NEW : NEW.with(Tree.ring(reached) > 0 ? Standing.ESTABLISHED : Standing.MIXED);
         }
-        var branch = stored.branch;
-        var merges = stored.merges;
+        var resumed = stored.withTakeover(null);
         var takeover = stored.takeover;
         if (takeover != null && takeover.digest().equals(tree.index().summary().digest())) {
-            branch = takeover.branch();
-            merges = merges.stream()
+            var merges = stored.merges.stream()
                     .filter(merge -> !merge.id().equals(takeover.mergeId()))
                     .toList();
+            resumed = resumed.with(takeover.branch())
+                    .with(merges)
+                    .with(takeover.provenance())
+                    .withAffiliation(takeover.affiliation());
+        }
+        var branch = resumed.branch;
+        var provenance = resumed.provenance;
+        if (provenance.fork() > tree.version()) { // the database was replaced by an older one
+            provenance = provenance.confirmed();
         }
         branch = branch != null && branch.leadsTo(tree) ? branch.leftBut(Set.of(), tree.version()) : null;
-        return reached == 0
-                ? new Lineage(Standing.NEW, Set.of(), branch, merges, null)
-                : new Lineage(stored.standing, stored.met, branch, merges, null);
+        if (branch != null && provenance.fork() == 0) { // release 0.2.0 recorded no fork
+            provenance = provenance.forkedAt(branch.base().version());
+        }
+        resumed = resumed.with(branch).with(provenance);
+        return reached == 0 ? resumed.with(Standing.NEW).withMet(Set.of()) : resumed;
     }
 
     /** Returns this lineage with another standing. */
     public Lineage with(Standing next) {
-        return new Lineage(next, next == Standing.NEW ? met : Set.of(), branch, merges, takeover);
+        return new Lineage(
+                next, next == Standing.NEW ? met : Set.of(), branch, merges, takeover, provenance, affiliation);
     }
 
     /** Returns this lineage with another branch, or none. */
     public Lineage with(@Nullable Branch next) {
-        return new Lineage(standing, met, next, merges, takeover);
+        return new Lineage(standing, met, next, merges, takeover, provenance, affiliation);
     }
 
     /** Returns this lineage with other pending merges. */
     public Lineage with(List<Merge> next) {
-        return new Lineage(standing, met, branch, next, takeover);
+        return new Lineage(standing, met, branch, next, takeover, provenance, affiliation);
+    }
+
+    /** Returns this lineage with another provenance. */
+    public Lineage with(Provenance next) {
+        return new Lineage(standing, met, branch, merges, takeover, next, affiliation);
     }
 
     /** Returns this lineage with other nodes met. */
     public Lineage withMet(Set<Integer> next) {
-        return new Lineage(standing, next, branch, merges, takeover);
+        return new Lineage(standing, next, branch, merges, takeover, provenance, affiliation);
     }
 
     /** Returns this lineage with another takeover, or none. */
     public Lineage withTakeover(@Nullable Takeover next) {
-        return new Lineage(standing, met, branch, merges, next);
+        return new Lineage(standing, met, branch, merges, next, provenance, affiliation);
+    }
+
+    /** Returns this lineage with another affiliation, or none. */
+    public Lineage withAffiliation(@Nullable Affiliation next) {
+        return new Lineage(standing, met, branch, merges, takeover, provenance, next);
     }
 }

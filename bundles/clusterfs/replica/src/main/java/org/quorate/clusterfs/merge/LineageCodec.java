@@ -12,10 +12,14 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.merge.Lineage.Affiliation;
+import org.quorate.clusterfs.merge.Lineage.Takeover;
 import org.quorate.clusterfs.tree.MalformedException;
 import org.quorate.clusterfs.tree.Names;
 
@@ -24,15 +28,25 @@ import org.quorate.clusterfs.tree.Names;
  * an optional value is a list of at most one element.
  *
  * <pre>
- * lineage:     | "QLN1" | standing u8 | met: list of u32 | optional branch | list of merge | optional takeover | CRC-32C |
- * branch:      | version u64 | digest | list of (path, fingerprint) | list of (node u32, after u64, up to u64, since u32) |
+ * lineage:     | "QLN1" | standing u8 | met: list of u32 | optional branch | list of merge | optional takeover | addition | CRC-32C |
+ * branch:      | version u64 | unused text | list of (path, fingerprint) | list of (node u32, after u64, up to u64, since u32) |
  * merge:       | id | list of (path, fingerprint, content) | list of (path, reason u8, content) |
  * takeover:    | digest | branch | merge id |
  * content:     | fingerprint, 16 bytes | data |
+ *
+ * addition:    | copy | for each merge: accounts | optional (digest, merge id, copy) of the takeover |
+ * copy:        | origin u8 | fork u64 | ring ends: list of u64 | optional affiliation | accounts of the branch |
+ * affiliation: | cluster name | list of (node name, id u32) | declared name |
+ * accounts:    | list of (path, content) |
  * </pre>
+ *
+ * Release 0.2.0 neither writes nor reads the addition. A takeover without a branch is only there.
  */
 public final class LineageCodec {
     private static final int MAGIC = 0x514C4E31;
+
+    /** Release 0.2.0 expects 64 hexadecimal digits here. */
+    private static final String UNUSED_DIGEST = "0".repeat(64);
 
     private interface Writer<T> {
         void write(DataOutputStream out, T value) throws IOException;
@@ -41,6 +55,12 @@ public final class LineageCodec {
     private interface Reader<T> {
         T read(DataInputStream in) throws IOException;
     }
+
+    /** What the addition stores about the current copy, or about the replaced one. */
+    private record Copy(
+            Provenance provenance,
+            @Nullable Affiliation affiliation,
+            @Nullable Branch branch) {}
 
     private LineageCodec() {}
 
@@ -53,10 +73,21 @@ public final class LineageCodec {
             writeAll(out, new TreeSet<>(lineage.met()), DataOutputStream::writeInt);
             writeAll(out, optional(lineage.branch()), LineageCodec::writeBranch);
             writeAll(out, lineage.merges(), LineageCodec::writeMerge);
-            writeAll(out, optional(lineage.takeover()), (to, takeover) -> {
-                writeText(to, takeover.digest());
-                writeBranch(to, takeover.branch());
-                writeText(to, takeover.mergeId());
+            var takeover = optional(lineage.takeover());
+            writeAll(
+                    out, takeover.stream().filter(last -> last.branch() != null).toList(), (to, last) -> {
+                        writeText(to, last.digest());
+                        writeBranch(to, Objects.requireNonNull(last.branch()));
+                        writeText(to, last.mergeId());
+                    });
+            writeCopy(out, new Copy(lineage.provenance(), lineage.affiliation(), lineage.branch()));
+            for (var merge : lineage.merges()) {
+                writeAccounts(out, merge.bases());
+            }
+            writeAll(out, takeover, (to, last) -> {
+                writeText(to, last.digest());
+                writeText(to, last.mergeId());
+                writeCopy(to, new Copy(last.provenance(), last.affiliation(), last.branch()));
             });
             out.writeInt(checksum(bytes.toByteArray(), bytes.size()));
         } catch (IOException e) {
@@ -77,18 +108,97 @@ public final class LineageCodec {
             }
             var standing = readConstant(in, Lineage.Standing.values());
             var met = Set.copyOf(readAll(in, DataInputStream::readInt));
-            var branch = readAll(in, LineageCodec::readBranch);
+            var branch = readOptional(in, LineageCodec::readBranch);
             var merges = readAll(in, LineageCodec::readMerge);
-            var takeover = readAll(in, from -> new Lineage.Takeover(readText(from), readBranch(from), readText(from)));
-            return new Lineage(
-                    standing,
-                    met,
-                    branch.isEmpty() ? null : branch.getFirst(),
-                    merges,
-                    takeover.isEmpty() ? null : takeover.getFirst());
+            var takeover = readOptional(
+                    in,
+                    from -> new Takeover(readText(from), readBranch(from), readText(from), Provenance.UNKNOWN, null));
+            var lineage = new Lineage(standing, met, branch, merges, takeover, Provenance.UNKNOWN, null);
+            return in.available() == 0 ? lineage : readAddition(in, lineage);
         } catch (IOException e) {
             throw new MalformedException("invalid content: " + e);
         }
+    }
+
+    private static Lineage readAddition(DataInputStream in, Lineage lineage) throws IOException {
+        var copy = readCopy(in, lineage.branch());
+        var merges = new ArrayList<Merge>();
+        for (var merge : lineage.merges()) {
+            merges.add(new Merge(merge.id(), merge.edits(), merge.conflicts(), readAccounts(in)));
+        }
+        var last = lineage.takeover();
+        var takeover = readOptional(in, from -> {
+            var digest = readText(from);
+            var mergeId = readText(from);
+            var replaced = readCopy(from, last == null ? null : last.branch());
+            return new Takeover(digest, replaced.branch(), mergeId, replaced.provenance(), replaced.affiliation());
+        });
+        return new Lineage(
+                lineage.standing(),
+                lineage.met(),
+                copy.branch(),
+                merges,
+                takeover,
+                copy.provenance(),
+                copy.affiliation());
+    }
+
+    private static void writeCopy(DataOutputStream out, Copy copy) throws IOException {
+        out.writeByte(copy.provenance().origin().ordinal());
+        out.writeLong(copy.provenance().fork());
+        writeAll(out, copy.provenance().ringEnds(), DataOutputStream::writeLong);
+        writeAll(out, optional(copy.affiliation()), (to, affiliation) -> {
+            writeText(to, affiliation.cluster().name());
+            writeAll(to, new TreeMap<>(affiliation.cluster().nodes()).entrySet(), (list, node) -> {
+                writeText(list, node.getKey());
+                list.writeInt(node.getValue());
+            });
+            writeText(to, affiliation.declaredName());
+        });
+        var branch = copy.branch();
+        writeAccounts(out, branch == null ? Map.of() : branch.base().accounts());
+    }
+
+    private static Copy readCopy(DataInputStream in, @Nullable Branch branch) throws IOException {
+        var provenance = new Provenance(
+                readConstant(in, Provenance.Origin.values()), in.readLong(), readAll(in, DataInputStream::readLong));
+        var affiliation = readOptional(
+                in,
+                from -> new Affiliation(
+                        new Cluster(readText(from), readMap(from, DataInputStream::readInt)), readText(from)));
+        var accounts = readAccounts(in);
+        return new Copy(
+                provenance,
+                affiliation,
+                branch == null
+                        ? null
+                        : new Branch(
+                                new Baseline(
+                                        branch.base().version(), branch.base().paths(), accounts),
+                                branch.spans()));
+    }
+
+    private static void writeAccounts(DataOutputStream out, Map<String, Content> accounts) throws IOException {
+        writeAll(out, new TreeMap<>(accounts).entrySet(), (to, file) -> {
+            writeText(to, file.getKey());
+            writeContent(to, file.getValue());
+        });
+    }
+
+    private static Map<String, Content> readAccounts(DataInputStream in) throws IOException {
+        return readMap(in, LineageCodec::readContent);
+    }
+
+    private static <T> Map<String, T> readMap(DataInputStream in, Reader<T> reader) throws IOException {
+        var map = new LinkedHashMap<String, T>();
+        readAll(in, from -> Map.entry(readText(from), reader.read(from)))
+                .forEach(entry -> map.put(entry.getKey(), entry.getValue()));
+        return map;
+    }
+
+    private static <T> @Nullable T readOptional(DataInputStream in, Reader<T> reader) throws IOException {
+        var values = readAll(in, reader);
+        return values.isEmpty() ? null : values.getFirst();
     }
 
     private static <T> List<T> optional(@Nullable T value) {
@@ -103,7 +213,7 @@ public final class LineageCodec {
 
     private static void writeBranch(DataOutputStream out, Branch branch) throws IOException {
         out.writeLong(branch.base().version());
-        writeText(out, branch.base().digest());
+        writeText(out, UNUSED_DIGEST);
         writeAll(out, branch.base().paths().entrySet(), (to, entry) -> {
             writeText(to, entry.getKey());
             writeFingerprint(to, entry.getValue());
@@ -118,13 +228,11 @@ public final class LineageCodec {
 
     private static Branch readBranch(DataInputStream in) throws IOException {
         long version = in.readLong();
-        var digest = readText(in);
-        var paths = new LinkedHashMap<String, Fingerprint>();
-        readAll(in, from -> Map.entry(readText(from), readFingerprint(from)))
-                .forEach(entry -> paths.put(entry.getKey(), entry.getValue()));
+        readText(in);
+        var paths = readMap(in, LineageCodec::readFingerprint);
         var spans =
                 readAll(in, from -> new Branch.Span(from.readInt(), from.readLong(), from.readLong(), from.readInt()));
-        return new Branch(new Baseline(version, digest, paths), spans);
+        return new Branch(new Baseline(version, paths, Map.of()), spans);
     }
 
     private static void writeMerge(DataOutputStream out, Merge merge) throws IOException {
@@ -148,7 +256,8 @@ public final class LineageCodec {
                 readAll(
                         in,
                         from -> new Conflict(
-                                readText(from), readConstant(from, Conflict.Reason.values()), readContent(from))));
+                                readText(from), readConstant(from, Conflict.Reason.values()), readContent(from))),
+                Map.of());
     }
 
     private static void writeContent(DataOutputStream out, Content content) throws IOException {

@@ -2,6 +2,7 @@ package org.quorate.clusterfs.merge;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What remains to be done for a branch that another copy replaced.
@@ -9,8 +10,9 @@ import java.util.List;
  * @param id names the losing copy; equal on all nodes that had it
  * @param edits to be replayed: deletions from the leaves up, then the rest from the root down
  * @param conflicts found so far
+ * @param bases for the edits of account files, the content from which both sides started, if it is known
  */
-public record Merge(String id, List<Edit> edits, List<Conflict> conflicts) {
+public record Merge(String id, List<Edit> edits, List<Conflict> conflicts, Map<String, Content> bases) {
     /** Sets a path to {@code wanted}, provided that it still is {@code expected}. */
     public record Edit(String path, Fingerprint expected, Content wanted) {}
 
@@ -18,17 +20,23 @@ public record Merge(String id, List<Edit> edits, List<Conflict> conflicts) {
     public Merge {
         edits = List.copyOf(edits);
         conflicts = List.copyOf(conflicts);
+        bases = Map.copyOf(bases);
+    }
+
+    /** Returns whether there is nothing to replay or to report. */
+    public boolean isEmpty() {
+        return edits.isEmpty() && conflicts.isEmpty();
     }
 
     /** Returns this merge with other edits. */
     public Merge with(List<Edit> remaining) {
-        return new Merge(id, remaining, conflicts);
+        return new Merge(id, remaining, conflicts, bases);
     }
 
     /** Returns this merge with one more conflict. */
     public Merge with(Conflict conflict) {
         var all = new ArrayList<>(conflicts);
         all.add(conflict);
-        return new Merge(id, edits, all);
+        return new Merge(id, edits, all, bases);
     }
 }

@@ -92,12 +92,17 @@ public final class Replay {
             if (found.equals(edit.wanted().fingerprint())) {
                 continue;
             }
-            if (!found.equals(edit.expected())) {
-                conflicts.add(new Conflict(edit.path(), changedSince(edit, found), edit.wanted()));
+            var possible = found.equals(edit.expected())
+                    ? edit
+                    : reconcile(
+                            edit,
+                            Content.of(current.find(edit.path())),
+                            merge.bases().get(edit.path()));
+            if (possible == null) {
                 continue;
             }
             remaining.add(edit);
-            var reason = add(edit);
+            var reason = add(possible);
             if (reason != null) {
                 blocked.add(new Conflict(edit.path(), reason, edit.wanted()));
             }
@@ -106,7 +111,30 @@ public final class Replay {
             conflicts.addAll(blocked);
             remaining.clear();
         }
-        return new Batch(new Merge(merge.id(), remaining, conflicts), List.copyOf(steps));
+        return new Batch(new Merge(merge.id(), remaining, conflicts, merge.bases()), List.copyOf(steps));
+    }
+
+    /** Handles a path that the winning side has changed too. Returns the edit that remains, or null. */
+    private @Nullable Edit reconcile(Edit edit, Content theirs, @Nullable Content base) {
+        var path = edit.path();
+        if (!AccountMerge.PATHS.contains(path)
+                || !theirs.isFile()
+                || !edit.wanted().isFile()) {
+            conflicts.add(new Conflict(path, changedSince(edit, theirs.fingerprint()), edit.wanted()));
+            return null;
+        }
+        var result = AccountMerge.of(
+                path, base == null ? null : base.data(), edit.wanted().data(), theirs.data());
+        var merged = Content.file(result.content());
+        boolean changes = !merged.fingerprint().equals(theirs.fingerprint());
+        if (result.conflict()
+                && conflicts.stream().noneMatch(conflict -> conflict.path().equals(path))) {
+            conflicts.add(new Conflict(path, Reason.BOTH_CHANGED, edit.wanted()));
+            if (changes) {
+                conflicts.add(new Conflict(path, Reason.OVERWRITTEN, theirs));
+            }
+        }
+        return changes ? new Edit(path, theirs.fingerprint(), merged) : null;
     }
 
     private static Reason changedSince(Edit edit, Fingerprint found) {
@@ -141,7 +169,7 @@ public final class Replay {
         if (wanted.isDirectory()) {
             changes.add(new Change.Mkdir(path));
         } else if (wanted.isFile() && !before.equals(wanted.fingerprint())) {
-            temporary = Unmerged.temporaryBeside(path, name + "-" + steps.size());
+            temporary = path.substring(0, path.lastIndexOf('/') + 1) + ".put-merge-" + name + "-" + steps.size();
             changes.add(new Change.Create(temporary));
             if (wanted.data().length > 0) {
                 changes.add(new Change.Write(temporary, 0, wanted.data()));

@@ -1,9 +1,12 @@
 package org.quorate.clusterfs.merge;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +15,7 @@ import org.quorate.clusterfs.merge.Merge.Edit;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.GuestConfig;
 import org.quorate.clusterfs.tree.Tree;
+import org.quorate.tree.RuntimeState;
 
 /**
  * Compares this node's copy and the copy that replaces it with the base of the branch.
@@ -19,13 +23,11 @@ import org.quorate.clusterfs.tree.Tree;
  * <p>The winner may already contain a part of the branch, if other nodes were on it. Those changes must not be replayed:
  * the winning side may have changed or deleted the files since.
  */
-public final class ThreeWay {
-    private static final int ID_DIGITS = 8;
-
+final class ThreeWay {
+    private final Defeat defeat;
     private final Branch branch;
     private final Tree own;
     private final Tree winner;
-    private final int self;
     private final Set<Integer> winners;
 
     /** Both copies have applied every change up to this version. */
@@ -34,24 +36,20 @@ public final class ThreeWay {
     private final Set<Integer> guestsDeleted = new HashSet<>();
     private final List<Edit> edits = new ArrayList<>();
     private final List<Conflict> conflicts = new ArrayList<>();
+    private final Map<String, Content> bases = new HashMap<>();
 
-    private ThreeWay(Branch branch, Tree own, Tree winner, int self, Set<Integer> winners) {
+    private ThreeWay(Defeat defeat, Branch branch) {
+        this.defeat = defeat;
         this.branch = branch;
-        this.own = own;
-        this.winner = winner;
-        this.self = self;
-        this.winners = winners;
+        this.own = defeat.own();
+        this.winner = defeat.winner();
+        this.winners = defeat.winners();
         this.common = branch.newestCommon(own, winner);
     }
 
-    /**
-     * Returns the changes of the branch that the winner lacks.
-     *
-     * @param self this node's id
-     * @param winners ids of the nodes that have the winning copy
-     */
-    public static Merge of(Branch branch, Tree own, Tree winner, int self, Set<Integer> winners) {
-        return new ThreeWay(branch, own, winner, self, winners).compare();
+    /** Returns the changes of the branch that the winner lacks. */
+    static Merge of(Defeat defeat, Branch branch) {
+        return new ThreeWay(defeat, branch).compare();
     }
 
     private Merge compare() {
@@ -66,22 +64,21 @@ public final class ThreeWay {
         }
         var written = new ArrayList<Entry>();
         for (var entry : own.inodes()) {
-            if (entry.version() > common && !Unmerged.contains(entry.path())) {
+            if (entry.version() > common && !RuntimeState.contains(entry.path())) {
                 written.add(entry);
             }
         }
-        deleted.removeIf(Unmerged::contains);
+        deleted.removeIf(RuntimeState::contains);
         deleted.forEach(this::deleted);
         written.sort(Comparator.comparing(Entry::path));
         written.forEach(this::written);
-        var id = own.version() + "-" + own.index().summary().digest().substring(0, ID_DIGITS);
-        return new Merge(id, edits, conflicts);
+        return new Merge(defeat.id(), edits, conflicts, bases);
     }
 
     private boolean isFromBranch(@Nullable Entry theirs) {
         return theirs != null
                 && theirs.version() > branch.base().version()
-                && branch.wrote(theirs, self, own.version());
+                && branch.wrote(theirs, defeat.self(), own.version());
     }
 
     private void deleted(String path) {
@@ -119,9 +116,21 @@ public final class ThreeWay {
         if (!older && isContained(entry.version())) {
             return;
         }
-        if (!fromBranch && !found.equals(base)) {
+        boolean unchanged = fromBranch || found.equals(base);
+        if (AccountMerge.PATHS.contains(path) && (unchanged || theirs != null)) {
+            // If the winner's nodes applied a part of the branch, the two versions have a later base than the recorded
+            // one.
+            var recorded = Collections.disjoint(branch.nodes(), winners)
+                    ? branch.base().accounts().get(path)
+                    : null;
+            var start = unchanged ? Content.of(theirs) : recorded;
+            if (start != null) {
+                bases.put(path, start);
+            }
+            edits.add(new Edit(path, unchanged ? found : base, wanted));
+        } else if (!unchanged) {
             conflicts.add(new Conflict(path, theirs == null ? Reason.DELETED_BY_OTHERS : Reason.BOTH_CHANGED, wanted));
-        } else if (movesDestroyedGuest(path)) {
+        } else if (movesDestroyedGuest(path) || (defeat.fenced() && movesGuest(path))) {
             conflicts.add(new Conflict(path, Reason.GUEST_ID, wanted));
         } else {
             edits.add(new Edit(path, found, wanted));
@@ -130,6 +139,12 @@ public final class ThreeWay {
 
     private boolean isContained(long version) {
         return version <= common || branch.wasAppliedBy(winners, version);
+    }
+
+    /** The side that fenced this one may be running the guest where its own copy has it. */
+    private boolean movesGuest(String path) {
+        var guest = GuestConfig.of(path);
+        return guest != null && guestsDeleted.contains(guest.id()) && winner.find(path) == null;
     }
 
     private boolean movesDestroyedGuest(String path) {

@@ -5,30 +5,33 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What the members say of their ring since the last change of the membership. Each says it when it is synced, so who has
- * spoken has the tree; originals never speak. All members hear the same in the same order, and conclude the same.
+ * The rings that the members have confirmed since the membership last changed. A member confirms when it is synchronized; pmxcfs never
+ * does. All members receive the same confirmations in the same order, and reach the same result.
  */
 final class Confirmation {
     private static final long NOTHING = -1;
 
     private final Map<Member, Long> rings = new HashMap<>();
-    private long told = NOTHING;
+    private long sent = NOTHING;
     private long confirmed;
+    private boolean overdue;
 
-    void forget() {
+    void clear() {
         rings.clear();
-        told = NOTHING;
+        sent = NOTHING;
         confirmed = 0;
+        overdue = false;
     }
 
-    /** Whether this node has not told that yet. From now on it has. */
-    boolean isNews(long ring) {
-        boolean news = ring != told;
-        told = ring;
-        return news;
+    /** Returns whether this node has yet to send this ring, and notes that it does. */
+    boolean mustSend(long ring) {
+        boolean changed = ring != sent;
+        sent = ring;
+        overdue &= !changed;
+        return changed;
     }
 
-    /** Takes what a member says. Answers the ring if all say now, for the first time, that a majority is in it; else 0. */
+    /** Adds a member's confirmation. Returns the ring if all members now confirm it for the first time, otherwise 0. */
     long add(Member sender, long ring, Collection<Member> members) {
         rings.put(sender, ring);
         boolean agreed =
@@ -37,16 +40,27 @@ final class Confirmation {
             return 0;
         }
         confirmed = ring;
+        overdue = false;
         return ring;
     }
 
-    /** Returns whether a member other than this one has confirmed a ring. */
-    boolean isClaimedBeside(Member self) {
-        return rings.entrySet().stream()
-                .anyMatch(said -> said.getValue() > 0 && !said.getKey().equals(self));
+    void timedOut() {
+        overdue = confirmed == 0;
     }
 
-    boolean haveSpoken(Collection<Member> members) {
+    /** Returns whether a member has not confirmed in time, or disagrees. */
+    boolean isOverdue() {
+        return overdue;
+    }
+
+    /** Returns whether a member other than this one has confirmed a ring. */
+    boolean isClaimedByOthers(Member self) {
+        return rings.entrySet().stream()
+                .anyMatch(claim -> claim.getValue() > 0 && !claim.getKey().equals(self));
+    }
+
+    /** Returns whether each of these members has sent a confirmation, with or without a ring. */
+    boolean hasAll(Collection<Member> members) {
         return rings.keySet().containsAll(members);
     }
 }

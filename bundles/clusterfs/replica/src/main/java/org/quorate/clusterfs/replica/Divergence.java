@@ -11,11 +11,13 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.merge.Branch;
+import org.quorate.clusterfs.merge.Defeat;
 import org.quorate.clusterfs.merge.Lineage;
 import org.quorate.clusterfs.merge.Lineage.Standing;
 import org.quorate.clusterfs.merge.Merge;
-import org.quorate.clusterfs.merge.ThreeWay;
-import org.quorate.clusterfs.tree.Paths;
+import org.quorate.clusterfs.merge.Provenance;
+import org.quorate.clusterfs.merge.Provenance.Origin;
+import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.wire.Ancestry;
 
@@ -24,42 +26,58 @@ import org.quorate.clusterfs.wire.Ancestry;
  * its version outranks all older copies; or it is part of a branch, so that it is merged if another copy wins.
  */
 final class Divergence {
+    private static final String FENCE_RECORDS = "ha/fenced";
+
+    /** The version of a new pmxcfs database into which {@code corosync.conf} was imported. */
+    private static final long FRESH_PMXCFS_VERSION = 3;
+
+    private final ReplicaState state;
     private final boolean standalone;
     private final Supplier<@Nullable Tree> beforeUnacknowledged;
-    private final Predicate<Tree> foreign;
+    private final Origins origins;
     private Lineage lineage;
     private boolean saved;
     private boolean withPmxcfs;
+    private boolean awaitsChange;
 
-    Divergence(Replica.Origin origin) {
-        this.standalone = origin.standalone();
-        this.beforeUnacknowledged = origin.beforeUnacknowledged();
-        this.foreign = origin.foreign();
-        this.lineage = standalone ? Lineage.NEW : origin.lineage();
+    /** The nodes of the last majority that this process has confirmed. */
+    private Set<Integer> majority = Set.of();
+
+    Divergence(ReplicaState state, Replica.Setup setup) {
+        this.state = state;
+        this.standalone = setup.standalone();
+        this.beforeUnacknowledged = setup.beforeUnacknowledged();
+        this.origins = new Origins(setup.identity());
+        this.lineage = standalone ? Lineage.NEW.with(Provenance.UNKNOWN.with(Origin.OUTSIDE)) : setup.lineage();
     }
 
     Lineage lineage() {
         return lineage;
     }
 
+    /** Returns whether changes need no confirmed ring: they are part of a branch, or there is no other copy. */
+    boolean isTracking() {
+        return standalone || lineage.branch() != null;
+    }
+
     /** Stores the initial lineage before any version is stored, so that a new home is still known as one after a restart. */
-    void joining(int self, Tree tree, Effects effects) {
+    void joining(Effects effects) {
         if (!saved) {
             saved = true;
             effects.add(new ReplicaEffect.Save(lineage));
         }
-        remaining(List.of(), self, tree, effects);
+        remaining(List.of(), effects);
     }
 
     /** Records that only these members stay with this node. */
-    void remaining(Collection<Member> members, int self, Tree tree, Effects effects) {
+    void remaining(Collection<Member> members, Effects effects) {
         withPmxcfs = false;
         var branch = lineage.branch();
         if (branch != null) {
-            var received = acknowledged(tree);
+            var received = acknowledged();
             var next = branch.leftBut(ids(members), received.version());
             if (!next.equals(branch)) {
-                update(lineage.with(next.inFlight(self, received, tree)), effects);
+                update(lineage.with(next.inFlight(state.self.nodeId(), received, state.tree)), effects);
             }
         }
     }
@@ -78,97 +96,164 @@ final class Divergence {
      *
      * @param claimed whether another member has confirmed a ring in this membership
      */
-    long ringToConfirm(Tree tree, RingVotes votes, Collection<Member> members, boolean claimed) {
+    long ringToConfirm(boolean claimed) {
         boolean known = switch (lineage.standing()) {
-            case ESTABLISHED -> true;
+            case ESTABLISHED -> origin() == Origin.CLUSTER;
             case NEW -> claimed;
             case MIXED -> false;
         };
-        return votes.hasAll(members) || known && Tree.ring(tree.version()) > 0 ? votes.ringOfMajority(members) : 0;
+        return state.votes.hasAll(state.members) || (known && Tree.ring(state.tree.version()) > 0)
+                ? state.votes.ringOfMajority(state.members)
+                : 0;
+    }
+
+    private Origin origin() {
+        return origins.of(state.tree, lineage);
     }
 
     /**
      * Starts, continues or ends the branch of a synchronized replica, before it applies further changes.
      *
      * @param base where a new branch starts
-     * @param writable whether changes can be acknowledged
      */
-    void follow(
-            Tree tree,
-            Tree base,
-            RingVotes votes,
-            Collection<Member> members,
-            int self,
-            boolean writable,
-            Effects effects) {
-        if (standalone) {
+    void follow(Tree base, Effects effects) {
+        // The votes of a new ring can arrive before its members do. Until they have, only a change shows that the
+        // cluster uses this copy.
+        awaitsChange = state.isWritable()
+                && beforeUnacknowledged.get() == null
+                && !ids(state.members).containsAll(state.votes.cast().keySet());
+        follow(base, state.isWritable() && !awaitsChange, effects);
+    }
+
+    /** Call it before each change is applied. */
+    void beforeChange(Effects effects) {
+        if (awaitsChange) {
+            awaitsChange = false;
+            follow(acknowledged(), state.isWritable(), effects);
+        }
+    }
+
+    private void follow(Tree base, boolean writable, Effects effects) {
+        if (standalone || !state.isSynced()) {
             return;
         }
-        var others = ids(members);
-        others.remove(self);
-        var next = lineage;
+        var tree = state.tree;
+        var others = ids(state.others());
+        boolean hasAll = state.votes.hasAll(state.members);
+        boolean covered = (hasAll || (!withPmxcfs && ringToConfirm(false) > 0)) && !state.confirmation.isOverdue();
+        var next = writable ? inUse(hasAll ? Origin.CLUSTER : Origin.UNCONFIRMED) : lineage;
         if (next.standing() == Standing.NEW) {
             var met = new HashSet<>(next.met());
             met.addAll(others);
             next = next.withMet(met);
         }
-        var branch = next.branch();
-        boolean covered = votes.hasAll(members) || !withPmxcfs && ringToConfirm(tree, votes, members, false) > 0;
-        if (branch == null && writable && !covered) {
-            branch = Branch.from(base).inFlight(self, base, tree);
-        } else if (withPmxcfs && covered) {
-            branch = null; // pmxcfs confirms no ring, but every node has this copy
+        if (next.branch() == null && writable && !covered) {
+            next = next.with(Branch.from(base).inFlight(state.self.nodeId(), base, tree))
+                    .with(next.provenance().forkedAt(tree.version()));
+        } else if (withPmxcfs && covered) { // pmxcfs confirms no ring, but every node has this copy
+            next = withoutBranch(next);
         }
+        var branch = next.branch();
         update(
-                next.with(
-                        branch == null
-                                ? null
-                                : branch.joinedBy(
-                                        others, tree.version(), effects.now().seconds())),
+                branch == null
+                        ? next
+                        : next.with(branch.joinedBy(
+                                others, tree.version(), effects.now().seconds())),
                 effects);
     }
 
-    /** Returns the tree before this node's oldest change that other members are not known to have. */
-    Tree acknowledged(Tree tree) {
+    /** Returns the lineage of a copy that this cluster uses, with at least the given origin. */
+    private Lineage inUse(Origin minimum) {
+        var origin = origin();
+        var next = withoutForeignPast();
+        return origins.affiliated(
+                next.with(next.provenance().with(origin).and(Provenance.UNKNOWN.with(minimum))), state.tree);
+    }
+
+    /** What the node recorded in another cluster does not apply to this one. */
+    private Lineage withoutForeignPast() {
+        return origin() == Origin.OUTSIDE && !Origins.isEmpty(state.tree) ? Lineage.NEW : lineage;
+    }
+
+    private static Lineage withoutBranch(Lineage lineage) {
+        return lineage.with((Branch) null).with(lineage.provenance().confirmed());
+    }
+
+    /** Returns the copy before this node's oldest change that is not acknowledged. */
+    Tree acknowledged() {
         var before = beforeUnacknowledged.get();
-        return before == null ? tree : before;
+        return before == null ? state.tree : before;
     }
 
-    /** Ends the branch: a majority has this copy, at a version that outranks all others. */
-    void confirmed(Effects effects) {
-        update(lineage.with(Standing.ESTABLISHED).with((Branch) null), effects);
+    /** Raises the version for a ring that all members have confirmed. */
+    void confirmed(long ring, Effects effects) {
+        var raised = state.tree.inRing(ring);
+        majority = ids(state.members);
+        if (!standalone) {
+            var next = inUse(Origin.CLUSTER).with(Standing.ESTABLISHED);
+            update(next.with(next.provenance().raised(state.tree.version(), raised.version())), effects);
+        }
+        state.raise(raised, effects);
     }
 
-    /** Keeps the changes that the winner lacks when its copy replaces this one. */
-    void replaced(Tree own, Tree winner, int self, Collection<Member> winners, Effects effects) {
-        var branch = lineage.branch();
-        if (foreign.test(own)) {
-            effects.add(new ReplicaEffect.Report("this node's copy comes from another cluster and is replaced without"
-                    + " a merge; see tree:snapshots for the replaced copy"));
-            update(Lineage.NEW, effects);
-            return;
+    /** Ends the branch: a majority has stored this copy, at a version that outranks all others. */
+    void majorityStored(Effects effects) {
+        boolean forked = lineage.branch() != null || lineage.provenance().fork() != 0;
+        if (forked && state.votes.ringOfMajority(state.members) > 0) {
+            update(withoutBranch(lineage), effects);
         }
-        if (branch == null) {
-            return;
+    }
+
+    /** Adopts what the other holders know about this node's copy, which has won, and raises its version as the verdict requires. */
+    void won(Verdict verdict, Effects effects) {
+        if (!standalone && !Origins.isEmpty(state.tree) && verdict.provenance().origin() != Origin.OUTSIDE) {
+            update(origins.affiliated(withoutForeignPast().with(verdict.provenance()), state.tree), effects);
         }
-        var merges = new ArrayList<>(lineage.merges());
-        var merge = ThreeWay.of(branch, own, winner, self, ids(winners));
-        if (branch.isSeparated(own)) {
-            effects.add(new ReplicaEffect.Report("this node's changes are not merged, because " + Paths.CONFIGURATION
-                    + " was deleted from its copy; see tree:snapshots for the replaced copy"));
-        } else if (!merge.edits().isEmpty() || !merge.conflicts().isEmpty()) {
+        state.raise(state.tree.atLeast(verdict.minimumVersion()), effects);
+    }
+
+    /** Keeps the changes that the winner lacks when its copy replaces this one. Returns whether the history must keep a snapshot. */
+    boolean lost(Tree winner, Verdict verdict, Effects effects) {
+        var own = state.tree;
+        var winners = ids(verdict.synced());
+        var next = withoutForeignPast();
+        var branch = Origins.isEmpty(own) ? null : next.branch();
+        var defeat = new Defeat(
+                state.self.nodeId(),
+                own,
+                lineage.provenance().with(origin()),
+                branch,
+                verdict.fenced().contains(state.self),
+                winner,
+                verdict.provenance(),
+                winners);
+        var merge = defeat.merge();
+        var merges = new ArrayList<>(next.merges());
+        if (!merge.isEmpty() && !standalone) {
             merges.add(merge);
-            effects.add(new ReplicaEffect.Report("another copy replaces this node's, which has changes of its own;"
-                    + " they are merged as soon as the cluster file system is writable"));
+            effects.add(new ReplicaEffect.Report(
+                    origin() == Origin.OUTSIDE
+                            ? "this node's copy does not belong to this cluster and is replaced without a merge; see tree:snapshots"
+                            : "another copy replaces this node's, which has changes of its own;"
+                                    + " they are merged or reported as soon as the cluster file system is writable"));
         }
-        var takeover = new Lineage.Takeover(own.index().summary().digest(), branch, merge.id());
-        var next = branch.continuedBy(own, winner, ids(winners), effects.now().seconds());
-        update(lineage.with(next).with(merges).withTakeover(takeover), effects);
-    }
-
-    /** Records that the host has been asked to store the winning copy; a later save need not describe the old one. */
-    void takenOver() {
-        lineage = lineage.withTakeover(null);
+        var continued = branch == null
+                ? null
+                : branch.continuedBy(own, winner, winners, effects.now().seconds());
+        var takeover = new Lineage.Takeover(
+                own.index().summary().digest(),
+                lineage.branch(),
+                merge.id(),
+                lineage.provenance(),
+                lineage.affiliation());
+        next = next.with(continued)
+                .with(merges)
+                .with(verdict.provenance()
+                        .forkedAt(continued == null ? 0 : lineage.provenance().fork()));
+        next = origins.affiliated(next, winner);
+        effects.add(new ReplicaEffect.Save(next.withTakeover(takeover)));
+        lineage = next; // the host stores the winning copy before any later lineage
+        return defeat.hasDiverged();
     }
 
     /** Stores other pending merges. */
@@ -176,45 +261,43 @@ final class Divergence {
         update(lineage.with(merges), effects);
     }
 
-    Ancestry ancestry(Tree tree) {
-        var digest = tree.index().entriesDigest();
-        var branch = mergeable(tree);
-        boolean isNew = lineage.standing() == Standing.NEW;
+    Ancestry ancestry() {
+        var directory = state.tree.find(FENCE_RECORDS);
+        var records = directory == null ? List.<Entry>of() : state.tree.children(directory.inode());
+        var origin = origin();
         return new Ancestry(
-                digest,
-                branch == null ? digest : branch.base().digest(),
-                branch == null ? tree.version() : branch.base().version(),
-                isNew && branch != null,
-                !isNew || tree.find(Paths.CONFIGURATION) != null,
-                foreign.test(tree),
-                lineage.met(),
-                branch == null ? Set.of() : branch.nodes());
-    }
-
-    private @Nullable Branch mergeable(Tree tree) {
-        var branch = lineage.branch();
-        return branch == null || branch.isSeparated(tree) ? null : branch;
+                (origin == Origin.OUTSIDE ? Provenance.UNKNOWN : lineage.provenance()).with(origin),
+                origins.identity().nodeName(),
+                records.stream().collect(Collectors.toMap(Entry::name, Entry::version)),
+                majority);
     }
 
     /**
-     * Returns the tree whose index this node sends when pmxcfs takes part in a round, or null to wait for more states.
-     * pmxcfs cannot merge. So a newcomer that would outrank a pmxcfs node with changes that it has never seen presents
-     * an empty tree, takes over the other copy, and merges its own changes into it.
+     * Returns the copy that this node presents in a round, or null to wait for more members. pmxcfs and older releases know no origin,
+     * and cannot replay what they lose. So a copy from outside, or of a new node, that would outrank their data is presented as empty.
      */
     @Nullable
-    Tree presented(Tree tree, StateRound round) {
-        var branch = mergeable(tree);
-        if (branch == null || lineage.standing() != Standing.NEW) {
+    Tree presented(StateRound round) {
+        var tree = state.tree;
+        var branch = lineage.branch();
+        boolean outside = origin() == Origin.OUTSIDE;
+        if (standalone
+                || Origins.isEmpty(tree)
+                || (!outside && (branch == null || lineage.standing() != Standing.NEW))) {
             return tree;
         }
-        if (round.unheard().stream().anyMatch(member -> !lineage.met().contains(member.nodeId()))) {
+        Predicate<Member> unknown = member ->
+                !member.equals(state.self) && (outside || !lineage.met().contains(member.nodeId()));
+        if (round.unheard().stream().anyMatch(unknown)) {
             return null;
         }
-        boolean givesWay = round.pmxcfsVersions().entrySet().stream()
-                .anyMatch(other -> !lineage.met().contains(other.getKey().nodeId())
-                        && other.getValue() > branch.base().version()
+        long shared =
+                outside || branch == null ? FRESH_PMXCFS_VERSION : branch.base().version();
+        boolean yields = round.versionsOfOlderMembers().entrySet().stream()
+                .anyMatch(other -> unknown.test(other.getKey())
+                        && other.getValue() > shared
                         && other.getValue() <= tree.version());
-        return givesWay ? Tree.empty() : tree;
+        return yields ? Tree.empty() : tree;
     }
 
     private void update(Lineage next, Effects effects) {

@@ -4,79 +4,91 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Predicate;
+import org.quorate.clusterfs.merge.Provenance;
+import org.quorate.clusterfs.merge.Provenance.Origin;
 import org.quorate.clusterfs.tree.TreeSummary;
 import org.quorate.clusterfs.wire.Ancestry;
 
 /**
- * Chooses the leader among members that have all sent their ancestry. The highest version leads, with three exceptions:
+ * Ranks the members' copies. The winner has the best {@linkplain Origin origin}; among those, it is not fenced; among those, it has the
+ * highest version. Unless every member has sent its ancestry, only the version counts. See {@code docs/design/majority.md}.
  *
- * <ul>
- *   <li>a copy from another cluster never replaces one of this cluster;
- *   <li>a copy that is exactly the base of another member's changes is that member's ancestor, whatever its version;
- *   <li>newcomers, which can merge their changes, give way to a member that has changes they have never seen.
- * </ul>
+ * @param summaries of at least one member
  */
-final class Election {
-    private final SortedMap<Member, TreeSummary> summaries;
-    private final Map<Member, Ancestry> ancestries;
-    private final Member highest;
-
-    /** The members with the copy of {@link #highest}. */
-    private final List<Member> holders;
-
-    private Election(SortedMap<Member, TreeSummary> summaries, Map<Member, Ancestry> ancestries) {
-        this.summaries = summaries;
-        this.ancestries = ancestries;
-        this.highest = Verdict.leader(summaries);
-        this.holders = summaries.keySet().stream()
-                .filter(member -> summary(member).equals(summary(highest)))
-                .toList();
-    }
-
-    /** Returns the leader among one member or more. Without the ancestry of each, the highest version leads. */
-    static Member leader(SortedMap<Member, TreeSummary> summaries, Map<Member, Ancestry> ancestries) {
-        if (!ancestries.keySet().containsAll(summaries.keySet())) {
-            return Verdict.leader(summaries);
+record Election(SortedMap<Member, TreeSummary> summaries, Map<Member, Ancestry> ancestries) {
+    /** Returns the first member that has the winning copy. */
+    Member leader() {
+        var best = summaries.firstKey();
+        for (var member : summaries.keySet()) {
+            if (outranks(member, best)) {
+                best = member;
+            }
         }
-        var all = new Election(summaries, ancestries);
-        var own = all.where(member -> !all.ancestry(member).foreign());
-        boolean hasOwnData =
-                own.keySet().stream().anyMatch(member -> all.ancestry(member).clustered());
-        return (hasOwnData ? new Election(own, ancestries) : all).leader();
+        return best;
     }
 
-    private Member leader() {
-        var descendants = where(this::descends);
-        var candidates = descendants.isEmpty() ? where(this::hasUnseenChanges) : descendants;
-        return candidates.isEmpty() ? highest : Verdict.leader(candidates);
+    private boolean outranks(Member one, Member other) {
+        if (isRanked() && origin(one) != origin(other)) {
+            return origin(one).compareTo(origin(other)) > 0;
+        }
+        if (isFenced(one) != isFenced(other)) {
+            return isFenced(other);
+        }
+        return summary(one).isAhead(summary(other));
     }
 
-    private SortedMap<Member, TreeSummary> where(Predicate<Member> test) {
-        var matching = new TreeMap<>(summaries);
-        matching.keySet().removeIf(member -> !test.test(member));
-        return matching;
+    private boolean isRanked() {
+        return ancestries.keySet().containsAll(summaries.keySet());
     }
 
-    /** A holder that was on the branch has seen its changes; if its copy equals the base, they were undone. */
-    private boolean descends(Member member) {
-        var ancestry = ancestry(member);
-        var digest = ancestry(highest).digest();
-        return ancestry.baseDigest().equals(digest)
-                && !ancestry.digest().equals(digest)
-                && holders.stream().noneMatch(holder -> ancestry.companions().contains(holder.nodeId()));
+    /** Returns the version that the winning copy must reach, so that only the version of an outside copy can decrease. */
+    long minimumVersion() {
+        var winner = summary(leader());
+        return summaries.keySet().stream()
+                .filter(member -> summary(member).isAhead(winner) && origin(member) != Origin.OUTSIDE)
+                .mapToLong(member -> summary(member).version() + 1)
+                .max()
+                .orElse(winner.version());
     }
 
-    private boolean hasUnseenChanges(Member member) {
-        var other = ancestry(member);
-        return other.clustered()
-                && !other.newcomer()
-                && holders.stream()
-                        .map(this::ancestry)
-                        .allMatch(holder -> holder.newcomer()
-                                && !holder.met().contains(member.nodeId())
-                                && summary(member).version() > holder.baseVersion());
+    /** Returns what the holders of a member's copy know about it. A copy of pmxcfs or an older release counts as the cluster's. */
+    Provenance provenance(Member member) {
+        return holders(member).stream()
+                .map(ancestries::get)
+                .map(ancestry -> ancestry == null ? Provenance.UNKNOWN.with(Origin.CLUSTER) : ancestry.provenance())
+                .reduce(Provenance.UNKNOWN, Provenance::and);
+    }
+
+    private Origin origin(Member member) {
+        return provenance(member).origin();
+    }
+
+    /**
+     * Returns whether another copy records, since its fork, that a holder of this member's copy was fenced. That is outdated if the
+     * holder has since been part of a majority without the nodes of the other copy.
+     */
+    boolean isFenced(Member member) {
+        return isRanked()
+                && summaries.keySet().stream()
+                        .filter(other -> ancestry(other).provenance().fork() != 0)
+                        .anyMatch(other ->
+                                holders(member).stream().anyMatch(holder -> isFencedBy(ancestry(holder), other)));
+    }
+
+    private boolean isFencedBy(Ancestry victim, Member other) {
+        long record = ancestry(other).fenceRecords().getOrDefault(victim.node(), 0L);
+        return record > ancestry(other).provenance().fork()
+                && record > victim.fenceRecords().getOrDefault(victim.node(), 0L)
+                && (victim.majority().isEmpty()
+                        || holders(other).stream()
+                                .anyMatch(holder -> victim.majority().contains(holder.nodeId())));
+    }
+
+    /** Returns the members that have the same copy as this one. */
+    List<Member> holders(Member member) {
+        return summaries.keySet().stream()
+                .filter(other -> summary(other).equals(summary(member)))
+                .toList();
     }
 
     private TreeSummary summary(Member member) {

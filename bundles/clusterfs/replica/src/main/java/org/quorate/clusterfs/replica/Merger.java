@@ -71,7 +71,7 @@ final class Merger {
             if (batch.steps().isEmpty() && !merge.conflicts().isEmpty()) {
                 var edits = record != null
                         ? record
-                        : new Merge(merge.id(), ConflictRecord.edits(merge, self.nodeId(), tree), List.of());
+                        : new Merge(merge.id(), ConflictRecord.edits(merge, self.nodeId(), tree), List.of(), Map.of());
                 batch = Replay.next(edits, tree, name);
                 record = batch.merge();
             } else {

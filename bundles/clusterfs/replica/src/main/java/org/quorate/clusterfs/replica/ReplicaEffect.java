@@ -33,13 +33,23 @@ public sealed interface ReplicaEffect {
      *
      * @param put entries that are new or other than before, without the root
      * @param removed entries that are gone, as they were
-     * @param ancestor whether the new tree is known to descend from the old one
+     * @param diverged whether the old tree had a state that the new one never had
      */
-    record Replaced(Tree before, Tree after, List<Entry> put, List<Entry> removed, boolean ancestor)
+    record Replaced(Tree before, Tree after, List<Entry> put, List<Entry> removed, boolean diverged)
             implements ReplicaEffect {}
 
     /** Store the lineage durably: after all earlier changes of the tree are on disk, and before any later one is. */
     record Save(Lineage lineage) implements ReplicaEffect {}
+
+    /**
+     * Report {@link ReplicaEvent.Flushed} when all earlier changes and lineages are on disk. A later checkpoint may be reported instead.
+     *
+     * @param urgent whether another member may be waiting for it
+     */
+    record Flush(Checkpoint checkpoint, boolean urgent) implements ReplicaEffect {}
+
+    /** The {@link Leave} that follows is due to the store. Join again only when it is fast enough. */
+    record Stalled() implements ReplicaEffect {}
 
     /** Submit each step as a request of this node; when all have ended, report {@link ReplicaEvent.Resubmitted}. */
     record Resubmit(long batch, List<Replay.Step> steps) implements ReplicaEffect {}

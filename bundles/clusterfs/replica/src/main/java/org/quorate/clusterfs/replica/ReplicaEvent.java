@@ -27,6 +27,9 @@ public sealed interface ReplicaEvent {
      */
     record Resubmitted(long batch, boolean acknowledged) implements ReplicaEvent {}
 
+    /** Everything before a {@link ReplicaEffect.Flush} is on disk. */
+    record Flushed(Checkpoint checkpoint) implements ReplicaEvent {}
+
     /** A timer ran out. */
     record TimerExpired(ReplicaTimer timer, long token) implements ReplicaEvent {}
 }

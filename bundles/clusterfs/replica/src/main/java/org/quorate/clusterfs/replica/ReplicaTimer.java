@@ -1,9 +1,11 @@
 package org.quorate.clusterfs.replica;
 
-/** What a replica waits for no longer than a time. */
+/** The timers of a replica. */
 public enum ReplicaTimer {
-    /** The states of all members, or the next updates. */
+    /** Limits the wait for the members' states, updates or confirmations. */
     SYNC,
-    /** The next verification. */
-    VERIFY
+    /** Starts the next verification. */
+    VERIFY,
+    /** Checks whether the local store makes progress. */
+    STORE
 }

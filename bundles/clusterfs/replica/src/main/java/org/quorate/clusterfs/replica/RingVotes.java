@@ -42,13 +42,18 @@ public record RingVotes(
      * quorum device or by {@code two_node}, do not count here: of two such memberships one member is in both.
      */
     public long ringOfMajority(Collection<Member> members) {
+        return quorate && isMajority(members) ? ring : 0;
+    }
+
+    /** Returns whether these members have more than half of all configured votes. */
+    boolean isMajority(Collection<Member> members) {
         int present = members.stream()
                 .mapToInt(Member::nodeId)
                 .distinct()
                 .map(id -> configured.getOrDefault(id, 0))
                 .sum();
         int all = configured.values().stream().mapToInt(Integer::intValue).sum();
-        return quorate && 2 * present > all ? ring : 0;
+        return 2 * present > all;
     }
 
     /** Returns whether every configured node is among these members. */

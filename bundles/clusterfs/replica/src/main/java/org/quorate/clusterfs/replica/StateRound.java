@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.tree.MalformedException;
+import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreeIndex;
 import org.quorate.clusterfs.tree.TreeSummary;
 import org.quorate.clusterfs.wire.Ancestry;
@@ -19,24 +20,21 @@ import org.quorate.clusterfs.wire.Epoch;
 import org.quorate.clusterfs.wire.Frame;
 
 /**
- * Collects what all members have.
+ * Collects the members' descriptions of their copies.
  *
- * <p>Originals send their state, an index of 40 bytes for each entry, and wait for those of all. Others begin with a summary. If all
- * have sent one, the leader is known, and states are needed only of the trees that are not the leader's, once each. As soon as a state
- * comes without a summary, the round is <em>full</em>: everybody sends its state.
+ * <p>pmxcfs sends its state, an index of 40 bytes for each entry, and waits for those of all members. Other members begin with a summary.
+ * If all have sent one, the leader is known, and only one state of each other copy is needed. As soon as a state arrives without a summary,
+ * the round is <em>full</em>: every member sends its state.
  *
- * <p>Who does not answer must not keep the others waiting for ever. A timer cannot decide that, since it runs out at
- * another place in the order on each member; so the decision is a message: the process that began the round begins it
- * again, {@link #PATIENCE_SECONDS} later by its own clock. From then on the round is full, and complete without those that had
- * all that time to answer. Originals answer the second beginning like any other.
+ * <p>A silent member must not block the others. A timer would expire at a different place in the order on each member, so the timeout is a
+ * message: the process that started the round starts it again after {@link #TIMEOUT_SECONDS}. The round is then full, and complete without
+ * the members that stayed silent. pmxcfs answers the second start like any other.
  */
 final class StateRound {
-    /**
-     * How long the states may take. The largest tree that the defaults allow has an index of 10 MiB; 32 of them need that long at 10 MiB/s.
-     */
-    static final int PATIENCE_SECONDS = 30;
+    /** The largest copy that the defaults allow has an index of 10 MiB; 32 of them take this long at 10 MiB/s. */
+    static final int TIMEOUT_SECONDS = 30;
 
-    /** What a message of a group, of 64 MiB at most, has room for. Two are enough for the largest tree. */
+    /** A group message holds at most 64 MiB. Two are enough for the largest index. */
     private static final int MAX_STATE_BYTES = (64 << 20) - 1024;
 
     private final List<Member> members;
@@ -48,6 +46,7 @@ final class StateRound {
     private final SortedMap<Member, byte[]> heads = new TreeMap<>();
     private final SortedSet<Member> silent = new TreeSet<>();
     private @Nullable Epoch epoch;
+    private @Nullable Tree presented;
     private boolean repeated;
     private boolean stateSent;
 
@@ -58,12 +57,12 @@ final class StateRound {
     void begin(Epoch next) {
         boolean again = epoch != null
                 && epoch.isOfSameProcess(next)
-                && next.timeSeconds() - epoch.timeSeconds() >= PATIENCE_SECONDS
-                && !(summaries.isEmpty() && states.isEmpty());
+                && next.timeSeconds() - epoch.timeSeconds() >= TIMEOUT_SECONDS
+                && !(summaries.isEmpty() && states.isEmpty() && ancestries.isEmpty());
         if (again) {
-            // In the first round the state of who has sent a summary may have been asked for a moment ago.
+            // A member that has answered the first start may be waiting for the silent one.
             missing().stream()
-                    .filter(member -> repeated || !summaries.containsKey(member))
+                    .filter(member -> repeated || !(summaries.containsKey(member) || ancestries.containsKey(member)))
                     .forEach(silent::add);
             repeated = true;
         }
@@ -74,6 +73,7 @@ final class StateRound {
         snapshots.clear();
         heads.clear();
         states.clear();
+        presented = null;
         stateSent = false;
     }
 
@@ -94,9 +94,14 @@ final class StateRound {
         }
     }
 
+    /** Returns the copy that this node has described in this round, or null. */
     @Nullable
-    Ancestry ancestry(Member member) {
-        return ancestries.get(member);
+    Tree presented() {
+        return presented;
+    }
+
+    void present(Tree copy) {
+        presented = copy;
     }
 
     /** Takes the size of a tree that its member offers as a snapshot. */
@@ -109,7 +114,7 @@ final class StateRound {
         snapshots.putIfAbsent(member, version);
     }
 
-    /** Returns whether all members have sent a summary and support snapshots. pmxcfs and release 0.1.0 send no ancestry. */
+    /** Returns whether all members have sent a summary and support snapshots. pmxcfs and older releases send no ancestry. */
     private boolean supportsSnapshots() {
         return !isFull() && summaries.size() == members.size() && ancestries.size() == members.size();
     }
@@ -119,7 +124,7 @@ final class StateRound {
         if (!supportsSnapshots()) {
             return null;
         }
-        var leader = Election.leader(summaries, ancestries);
+        var leader = new Election(summaries, ancestries).leader();
         var bytes = offers.get(leader);
         return bytes == null ? null : new Snapshot.Source(leader, bytes);
     }
@@ -142,7 +147,9 @@ final class StateRound {
 
     /** Returns the members that have sent nothing in this round; none once the round has been restarted for them. */
     List<Member> unheard() {
-        return repeated ? List.of() : without(without(members, summaries.keySet()), states.keySet());
+        return repeated
+                ? List.of()
+                : without(without(without(members, ancestries.keySet()), summaries.keySet()), states.keySet());
     }
 
     /** Returns whether a member runs pmxcfs: it sent a state without a summary. */
@@ -150,9 +157,15 @@ final class StateRound {
         return !summaries.keySet().containsAll(states.keySet());
     }
 
-    /** Returns the versions of the members that run pmxcfs. */
-    Map<Member, Long> pmxcfsVersions() {
+    /** Returns the members of a complete round that run pmxcfs or a release before 0.3.0. */
+    List<Member> olderMembers() {
+        return without(List.copyOf(present()), ancestries.keySet());
+    }
+
+    /** Returns the versions that pmxcfs and releases before 0.3.0 have sent so far. */
+    Map<Member, Long> versionsOfOlderMembers() {
         var versions = new TreeMap<Member, Long>();
+        summaries.forEach((member, summary) -> versions.put(member, summary.version()));
         for (var state : states.entrySet()) {
             if (!summaries.containsKey(state.getKey())) {
                 try {
@@ -163,6 +176,7 @@ final class StateRound {
                 }
             }
         }
+        versions.keySet().removeAll(ancestries.keySet());
         return versions;
     }
 
@@ -208,7 +222,7 @@ final class StateRound {
         return repeated || hasPmxcfs();
     }
 
-    /** Whose states are known to be needed. */
+    /** Returns the members whose states are known to be needed. */
     private List<Member> asked() {
         if (isFull()) {
             return members;
@@ -216,13 +230,13 @@ final class StateRound {
         if (summaries.size() < members.size()) {
             return List.of();
         }
-        var known = new HashSet<>(List.of(summaries.get(Election.leader(summaries, ancestries))));
+        var known = new HashSet<>(List.of(summaries.get(new Election(summaries, ancestries).leader())));
         return members.stream()
                 .filter(member -> known.add(summaries.get(member)))
                 .toList();
     }
 
-    /** Who is waited for. */
+    /** Returns the members that the round waits for. */
     List<Member> missing() {
         return isFull() || summaries.size() == members.size()
                 ? without(asked(), states.keySet())
@@ -237,23 +251,23 @@ final class StateRound {
         return silent.containsAll(missing());
     }
 
-    /** Those that the round does not wait for any more. */
+    /** Returns the members that the round no longer waits for. */
     SortedSet<Member> silent() {
         return silent;
     }
 
-    /** Who takes part in what follows, once the round is complete. */
+    /** Returns the members that took part in a complete round. */
     Set<Member> present() {
         return isFull() ? states.keySet() : summaries.keySet();
     }
 
-    /** Whether all who take part read bundles of updates, but for these. */
+    /** Returns whether all members that took part, except these, read bundles of updates. */
     boolean allReadBundles(Set<Member> but) {
         return present().stream().allMatch(member -> summaries.containsKey(member) || but.contains(member));
     }
 
-    /** Of a round that is complete. */
+    /** Evaluates a complete round. */
     Verdict verdict() throws MalformedException {
-        return isFull() ? Verdict.of(new TreeMap<>(), states, Map.of()) : Verdict.of(summaries, states, ancestries);
+        return Verdict.of(isFull() ? new TreeMap<>() : summaries, states, ancestries);
     }
 }

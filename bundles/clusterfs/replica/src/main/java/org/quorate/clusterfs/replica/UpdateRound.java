@@ -8,14 +8,10 @@ import org.quorate.clusterfs.tree.DamagedTreeException;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreeLoader;
-import org.quorate.clusterfs.tree.TreeSummary;
 
 /** Collects entries of the leader's tree until this node's own tree can become the same. */
 final class UpdateRound {
-    private final Member leader;
-    private final TreeSummary summary;
-    private final long minimumVersion;
-    private final boolean ancestor;
+    private final Verdict verdict;
     private final @Nullable Snapshot snapshot;
 
     /** Of the leader's tree, ascending; none until they are known. */
@@ -25,27 +21,28 @@ final class UpdateRound {
     private @Nullable Entry[] received = {};
 
     /**
-     * @param ancestor whether the leader's tree is known to descend from this node's
-     * @param snapshot has the entries that the leader omits; null if this node's tree has them
+     * The leader's tree, and its difference from this node's.
+     *
+     * @param put entries that are new or changed, without the root
      */
-    UpdateRound(Verdict verdict, boolean ancestor, @Nullable Snapshot snapshot) {
+    record Result(Tree tree, List<Entry> put, List<Entry> removed) {}
+
+    /** @param snapshot has the entries that the leader omits; null if this node's tree has them */
+    UpdateRound(Verdict verdict, @Nullable Snapshot snapshot) {
+        this.verdict = verdict;
         this.snapshot = snapshot;
-        this.minimumVersion = verdict.minimumVersion();
-        this.ancestor = ancestor;
-        this.leader = verdict.leader();
-        this.summary = verdict.summary();
-        var index = verdict.indexes().get(summary);
+        var index = verdict.indexes().get(verdict.summary());
         if (index != null) {
             expect(index.inodes());
         }
     }
 
     Member leader() {
-        return leader;
+        return verdict.leader();
     }
 
-    long minimumVersion() {
-        return minimumVersion;
+    Verdict verdict() {
+        return verdict;
     }
 
     /** The leader's tree has these inodes. Entries follow. */
@@ -72,8 +69,8 @@ final class UpdateRound {
         return all;
     }
 
-    /** The leader's tree, or why it cannot be had; nothing is done then. */
-    ReplicaEffect.Replaced finish(Tree own) throws DamagedTreeException {
+    /** Builds the leader's tree from the received entries and this node's own. */
+    Result finish(Tree own) throws DamagedTreeException {
         var rows = new ArrayList<Entry>(inodes.length);
         for (int i = 0; i < inodes.length; i++) {
             var entry = received[i];
@@ -81,7 +78,7 @@ final class UpdateRound {
         }
         var tree = TreeLoader.load(rows, own.guests());
         var index = tree.index();
-        if (!index.summary().equals(summary)) {
+        if (!index.summary().equals(verdict.summary())) {
             throw new DamagedTreeException("the entries do not match the leader's index");
         }
         var put = new ArrayList<Entry>();
@@ -97,11 +94,10 @@ final class UpdateRound {
                 removed.add(entry);
             }
         }
-        return new ReplicaEffect.Replaced(
-                own, tree.atLeast(minimumVersion), List.copyOf(put), List.copyOf(removed), ancestor);
+        return new Result(tree.atLeast(verdict.minimumVersion()), List.copyOf(put), List.copyOf(removed));
     }
 
-    /** What was not sent is as this node has it. */
+    /** Returns an entry that the leader omitted because this node has it. */
     private Entry kept(Tree own, long inode) throws DamagedTreeException {
         var entry = snapshot != null ? snapshot.entry(inode) : own.entry(inode);
         if (entry == null) {

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.quorate.clusterfs.merge.Provenance;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.MalformedException;
 import org.quorate.clusterfs.tree.Tree;
@@ -17,15 +18,16 @@ import org.quorate.clusterfs.tree.TreeSummary;
 import org.quorate.clusterfs.wire.Ancestry;
 
 /**
- * Whose tree counts: the one with the highest version, then with the youngest root, then of the first member, unless the
- * {@link Election} finds a better one. The others take it over as a whole, and then replay their own changes.
+ * The result of a round. The other members adopt the leader's copy as a whole, and then replay their own changes.
  *
- * @param leader who has it
+ * @param leader the first member that has the copy which won the {@link Election}
  * @param summary of the leader's tree
  * @param synced members that have the same tree, the leader included
  * @param indexes those that were sent, each once
- * @param unreadable members whose state is damaged; for the others they have nothing
- * @param minimumVersion to which all members raise the leader's tree, so that no member's version decreases
+ * @param unreadable members whose state is damaged; they count as having no entries
+ * @param minimumVersion to which all members raise the leader's tree
+ * @param provenance of the leader's tree at that version
+ * @param fenced members whose copy is a fenced history
  */
 record Verdict(
         Member leader,
@@ -33,9 +35,11 @@ record Verdict(
         Set<Member> synced,
         Map<TreeSummary, TreeIndex> indexes,
         List<Member> unreadable,
-        long minimumVersion) {
+        long minimumVersion,
+        Provenance provenance,
+        Set<Member> fenced) {
 
-    /** Of what members have sent: at least one summary, or one state that is readable. */
+    /** Evaluates what the members have sent, which must include a summary or a readable state. */
     static Verdict of(
             SortedMap<Member, TreeSummary> summaries,
             SortedMap<Member, byte[]> states,
@@ -55,25 +59,17 @@ record Verdict(
         if (known.isEmpty()) {
             throw new MalformedException("no member has a readable state");
         }
-        var leader = Election.leader(known, ancestries);
+        var election = new Election(known, ancestries);
+        var leader = election.leader();
         var best = Objects.requireNonNull(known.get(leader));
-        var synced = known.keySet().stream()
-                .filter(member -> best.equals(known.get(member)))
-                .collect(Collectors.toSet());
-        var highest = Objects.requireNonNull(known.get(leader(known)));
-        long minimum = highest.equals(best) ? best.version() : highest.version() + 1;
-        return new Verdict(leader, best, synced, indexes, unreadable, minimum);
-    }
-
-    /** Among one member or more. */
-    static Member leader(SortedMap<Member, TreeSummary> summaries) {
-        var best = summaries.firstEntry();
-        for (var other : summaries.entrySet()) {
-            if (other.getValue().isAhead(best.getValue())) {
-                best = other;
-            }
+        long minimum = election.minimumVersion();
+        var provenance = election.provenance(leader);
+        if (minimum > best.version()) { // the copy then outranks versions whose changes it lacks
+            provenance = provenance.forkedAt(best.version()).raised(best.version(), minimum);
         }
-        return best.getKey();
+        var fenced = known.keySet().stream().filter(election::isFenced).collect(Collectors.toSet());
+        return new Verdict(
+                leader, best, Set.copyOf(election.holders(leader)), indexes, unreadable, minimum, provenance, fenced);
     }
 
     /**

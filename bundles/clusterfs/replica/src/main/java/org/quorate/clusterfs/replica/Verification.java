@@ -7,39 +7,65 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.wire.Epoch;
 import org.quorate.clusterfs.wire.Frame;
 
-/** The tree of this node at the place in the order where a verification was asked for. */
+/** Compares the members' checksums once an hour, at the same place in the order of changes. A member that differs leaves the group. */
 final class Verification {
-    /** pmxcfs's interval. It reads the whole tree, so not more often. */
+    /** The interval of pmxcfs. A checksum reads the whole copy. */
     static final long INTERVAL_NANOS = 3_600_000_000_000L;
 
-    private record Asked(Epoch epoch, long id, Tree tree) {}
+    private record Requested(Epoch epoch, long id, Tree tree) {}
 
+    private final ReplicaState state;
     private long lastId;
-    private @Nullable Asked asked;
+    private @Nullable Requested requested;
     private Optional<Boolean> matched = Optional.empty();
 
-    long nextId() {
-        return ++lastId;
+    Verification(ReplicaState state) {
+        this.state = state;
     }
 
-    void asked(Frame.VerifyRequest request, Tree tree) {
-        asked = new Asked(request.epoch(), request.id(), tree);
+    /** Arms the timer on the lowest member. */
+    void schedule(Effects effects) {
+        if (state.isLowest() && state.members.size() > 1) {
+            state.arm(ReplicaTimer.VERIFY, INTERVAL_NANOS, effects);
+        }
+    }
+
+    void due(Effects effects) {
+        if (state.isSynced() && state.isLowest()) {
+            effects.add(
+                    new ReplicaEffect.Send(new Frame.VerifyRequest(effects.now().seconds(), state.epoch, ++lastId)));
+            state.arm(ReplicaTimer.VERIFY, INTERVAL_NANOS, effects);
+        }
+    }
+
+    void requested(Member sender, Frame.VerifyRequest request, Effects effects) {
+        if (!state.isSynced() || !request.epoch().equals(state.epoch)) {
+            return; // this node's copy is not at that place
+        }
+        requested = new Requested(request.epoch(), request.id(), state.tree);
+        if (sender.equals(state.self)) {
+            effects.add(new ReplicaEffect.Send(
+                    new Frame.Verify(effects.now().seconds(), state.epoch, request.id(), state.tree.checksum())));
+        }
+    }
+
+    void compare(Member sender, Frame.Verify verify, Effects effects) {
+        if (!state.isSynced()) {
+            return;
+        }
+        var own = requested;
+        requested = null;
+        if (own != null && own.id() == verify.id() && own.epoch().equals(verify.epoch())) {
+            boolean equal = MessageDigest.isEqual(own.tree().checksum(), verify.checksum());
+            matched = Optional.of(equal);
+            if (!equal) {
+                state.leave("the local copy differs from that of " + sender + " although both are synced", effects);
+            }
+        }
     }
 
     void forget() {
-        asked = null;
-    }
-
-    /** Whether the checksum shows that this node's tree is another. */
-    boolean differs(Frame.Verify verify) {
-        var mine = asked;
-        asked = null;
-        if (mine == null || mine.id() != verify.id() || !mine.epoch().equals(verify.epoch())) {
-            return false;
-        }
-        boolean equal = MessageDigest.isEqual(mine.tree().checksum(), verify.checksum());
-        matched = Optional.of(equal);
-        return !equal;
+        requested = null;
     }
 
     /** Returns the result of the last comparison; empty before the first. */

@@ -9,7 +9,7 @@
  * <p>Exported for the simulator, which runs this very code; no contract.
  */
 @Export(substitution = Substitution.NOIMPORT, attribute = "x-internal:=true")
-@Version("1.1.0")
+@Version("2.0.0")
 @NullMarked
 package org.quorate.clusterfs.replica;
 

@@ -176,4 +176,9 @@ public final class BundleTree implements ClusterTree {
     public List<TreeProblem> problems() {
         return tree.problems();
     }
+
+    @Override
+    public String acknowledgementRule() {
+        return tree.acknowledgementRule();
+    }
 }

@@ -167,7 +167,7 @@ public final class ClusterTreeService implements ClusterTree {
                 errors,
                 () -> votes,
                 this::hasAllNodes,
-                this::isForeign,
+                new ConfiguredIdentity(services::configuration),
                 blockingDetector,
                 listeners,
                 temporaryNames,
@@ -367,14 +367,6 @@ public final class ClusterTreeService implements ClusterTree {
         return counted.status().nodes().stream().allMatch(node -> there.contains(node.nodeId()));
     }
 
-    private boolean isForeign(Tree tree) {
-        var active = services.configuration;
-        return active != null
-                && tree.find(Paths.CONFIGURATION) != null
-                && ForeignCopy.is(
-                        tree, active.cluster(), active.members().local().name());
-    }
-
     private List<Integer> memberIds() {
         return host.members().stream().map(Member::nodeId).toList();
     }
@@ -525,6 +517,11 @@ public final class ClusterTreeService implements ClusterTree {
     @Override
     public List<TreeProblem> problems() {
         return monitor.problems();
+    }
+
+    @Override
+    public String acknowledgementRule() {
+        return host.acknowledgementRule();
     }
 
     /** Polls the health now, in addition to the periodic poll. */

@@ -100,6 +100,10 @@ final class GroupMembership {
             if (groups == null || session != null || suspended) {
                 return;
             }
+            if (!host.storeKeepsUp()) {
+                background.later(1, this::join);
+                return;
+            }
             next = new Session(host, groups);
             session = next;
         }

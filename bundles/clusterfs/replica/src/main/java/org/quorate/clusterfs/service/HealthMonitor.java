@@ -68,6 +68,12 @@ final class HealthMonitor {
     private void checkStore() {
         if (health.has(TreeProblem.STORE_FAILED)) {
             health.resolve(TreeProblem.STORE_STALLED, null);
+        } else if (host.isStalled()) {
+            health.report(
+                    TreeProblem.STORE_STALLED,
+                    "the database is too slow for the other nodes, which write without this one; check the disk, and whether another"
+                            + " program has locked the database. The node rejoins when a write takes less than 1 s",
+                    true);
         } else if (host.storeBusyFor().compareTo(STALLED) > 0) {
             health.report(
                     TreeProblem.STORE_STALLED,

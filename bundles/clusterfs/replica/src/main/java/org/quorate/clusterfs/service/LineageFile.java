@@ -1,19 +1,10 @@
 package org.quorate.clusterfs.service;
 
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
-import static java.nio.file.StandardOpenOption.CREATE_NEW;
-import static java.nio.file.StandardOpenOption.READ;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +14,7 @@ import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.MalformedException;
 import org.quorate.clusterfs.tree.Paths;
 import org.quorate.clusterfs.tree.Tree;
+import org.quorate.support.DurableFiles;
 
 /** Stores the {@link Lineage} in {@code state/tree-lineage}. It can hold files from {@code priv}, so only its owner may read it. */
 final class LineageFile {
@@ -68,7 +60,7 @@ final class LineageFile {
     private String setAside() {
         var aside = directory.resolve(NAME + ".damaged");
         try {
-            Files.move(path, aside, ATOMIC_MOVE);
+            DurableFiles.move(path, aside);
             return " and was moved to " + aside;
         } catch (IOException e) {
             return " or moved (" + e.getMessage() + ")";
@@ -82,20 +74,8 @@ final class LineageFile {
         if (Arrays.equals(next, digest)) {
             return;
         }
-        var temporary = directory.resolve(NAME + ".new");
-        var ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
         try {
-            Files.deleteIfExists(temporary);
-            try (var file = FileChannel.open(temporary, Set.of(CREATE_NEW, WRITE), ownerOnly)) {
-                for (var buffer = ByteBuffer.wrap(bytes); buffer.hasRemaining(); ) {
-                    file.write(buffer);
-                }
-                file.force(true);
-            }
-            Files.move(temporary, path, ATOMIC_MOVE);
-            try (var parent = FileChannel.open(directory, READ)) {
-                parent.force(true);
-            }
+            DurableFiles.write(path, DurableFiles.PRIVATE, bytes);
         } catch (IOException e) {
             throw new IOException(path + " cannot be written (" + e + "); check the disk and the permissions", e);
         }

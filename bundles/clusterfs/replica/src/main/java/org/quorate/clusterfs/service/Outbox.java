@@ -47,6 +47,7 @@ final class Outbox {
 
     private long heldBytes;
     private long count;
+    private volatile long durableVersion;
     private volatile @Nullable ProcessGroup open;
     private volatile @Nullable Errno refusing;
 
@@ -253,58 +254,50 @@ final class Outbox {
         return pending.remove(number);
     }
 
-    /**
-     * Begins to wait until the other members have received a change. That takes one token rotation, during which the store commits.
-     */
-    Pending<Request> replicate(ProcessGroup group, Request request) {
+    /** Begins to wait until a change is durable and all ring members have received it. */
+    void awaitAcknowledgement(ProcessGroup group, Request request, long version) {
         Pending<Request> applied;
         synchronized (acknowledgements) {
-            applied = acknowledgements.applied(request);
+            acknowledgements.forget(earlier -> earlier.future().isDone());
+            applied = acknowledgements.applied(request, version);
         }
         group.whenHeldByAll(() -> received(applied));
-        return applied;
     }
 
-    /** Notes that a change is on the local disk. Runs on the store thread. */
-    void stored(Pending<Request> applied) {
-        boolean acknowledged;
-        synchronized (acknowledgements) {
-            acknowledged = acknowledgements.stored(applied);
-        }
-        if (acknowledged) {
-            applied.request().complete();
-        }
-    }
-
-    /** Returns the tree before the oldest change that the other members are not known to have, or null. */
+    /** Returns the tree before the oldest change that is applied and not acknowledged, or null. */
     @Nullable
-    Tree beforeUnreplicated() {
+    Tree beforeUnacknowledged() {
         Optional<Request> oldest;
         synchronized (acknowledgements) {
-            oldest = acknowledgements.oldestUnreplicated();
+            oldest = acknowledgements.oldest();
         }
         return oldest.map(Request::before).orElse(null);
     }
 
-    /** After a ring change, the decision waits until the synchronisation has shown whose copy wins. */
     private void received(Pending<Request> applied) {
         synchronized (acknowledgements) {
             acknowledgements.received(applied);
         }
-        if (open != null) {
-            decide(applied.request().isPrompt());
-        }
+        decide(applied.request().isPrompt());
+    }
+
+    /** Sets the version up to which changes may be acknowledged. It counts from the next {@link #decide}. */
+    void durableUpTo(long version) {
+        durableVersion = version;
     }
 
     /**
-     * Ends the requests that all members have received. The local copy must be the group's.
+     * Ends the requests that are durable and received by all. While the outbox is closed, it is not known whose copy wins, and they wait.
      *
      * @param onRing whether this may be the ring thread
      */
     void decide(boolean onRing) {
+        if (open == null) {
+            return;
+        }
         Acknowledgements.Decision<Request> decision;
         synchronized (acknowledgements) {
-            decision = acknowledgements.decide(quorate.getAsBoolean());
+            decision = acknowledgements.decide(quorate.getAsBoolean(), durableVersion);
         }
         decision.acknowledged().forEach(request -> reply(request, onRing, request::complete));
         decision.inquorate()
@@ -319,8 +312,8 @@ final class Outbox {
         }
     }
 
-    /** Fails the changes that the other members are not known to have: another copy has won, or this node has left the group. */
-    void failUnreplicated(Errno errno) {
+    /** Fails the changes that are applied and not acknowledged: another copy has won, or this node has left the group. */
+    void failUnacknowledged(Errno errno) {
         List<Request> lost;
         synchronized (acknowledgements) {
             lost = acknowledgements.abandon();
@@ -330,7 +323,7 @@ final class Outbox {
 
     /** The group is lost, and with it the answers to what was sent. */
     void endPending(Errno errno) {
-        failUnreplicated(errno);
+        failUnacknowledged(errno);
         for (var number : List.copyOf(pending.keySet())) {
             var request = pending.remove(number);
             if (request != null) {

@@ -36,6 +36,9 @@ final class Recorders {
     /** Whether the tree has changes that were made here alone, before anybody was there to be told. */
     private boolean untold;
 
+    /** A copy with changes of its own that was replaced before the history was ready to take a snapshot of it. */
+    private ReplicaEffect.@Nullable Replaced unrecorded;
+
     Recorders(BlockingDetector blockingDetector) {
         this.blockingDetector = blockingDetector;
     }
@@ -51,6 +54,12 @@ final class Recorders {
     }
 
     void add(TreeRecorder recorder, Tree tree) {
+        var replaced = unrecorded;
+        unrecorded = null;
+        if (replaced != null) {
+            tell(recorder, new TreeStep.Found(version(replaced.before()), () -> entries(replaced.before()), false));
+            tell(recorder, step(replaced));
+        }
         tell(recorder, new TreeStep.Found(version(tree), () -> entries(tree), untold));
         list.add(recorder);
     }
@@ -92,12 +101,16 @@ final class Recorders {
         }
     }
 
-    /** A tree that the others had once is older than theirs, and has all that is as old as itself. */
     void takenOver(ReplicaEffect.Replaced replaced) {
         untold = false;
-        if (list.isEmpty()) {
-            return;
+        if (!list.isEmpty()) {
+            tell(step(replaced));
+        } else if (replaced.diverged() && unrecorded == null) {
+            unrecorded = replaced;
         }
+    }
+
+    private static TreeStep step(ReplicaEffect.Replaced replaced) {
         var before = replaced.before();
         var after = replaced.after();
         var changed = new ArrayList<>(replaced.put());
@@ -109,11 +122,8 @@ final class Recorders {
                 changed.add(entry); // the same in a directory with another name
             }
         }
-        boolean diverged = !replaced.ancestor()
-                && (after.version() <= before.version()
-                        || changed.stream().anyMatch(entry -> entry.version() <= before.version()));
         var removed = left(before, after, changed, replaced.removed());
-        tell(new TreeStep.TakenOver(version(after), placed(changed), removed, diverged));
+        return new TreeStep.TakenOver(version(after), placed(changed), removed, replaced.diverged());
     }
 
     void shared(Tree tree) {

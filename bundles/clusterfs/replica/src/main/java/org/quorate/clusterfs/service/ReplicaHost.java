@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.commit.WriteGate;
 import org.quorate.clusterfs.merge.Lineage;
 import org.quorate.clusterfs.merge.Replay;
+import org.quorate.clusterfs.replica.Checkpoint;
 import org.quorate.clusterfs.replica.Completeness;
+import org.quorate.clusterfs.replica.Identity;
 import org.quorate.clusterfs.replica.LockAge;
 import org.quorate.clusterfs.replica.Member;
 import org.quorate.clusterfs.replica.Mode;
@@ -63,6 +65,9 @@ final class ReplicaHost {
     /** Largest message that is made at once: its bytes are copied some times, which takes less than a tenth of a millisecond. */
     private static final int MAX_AT_ONCE_BYTES = 256 << 10;
 
+    /** After a stall, the node joins the group again when a commit with fsync takes less than this. */
+    private static final Duration FAST_COMMIT = Duration.ofSeconds(1);
+
     private final Guard guard = new Guard();
     private final ReplicaMetrics metrics = new ReplicaMetrics();
     private final Damage damage;
@@ -91,6 +96,7 @@ final class ReplicaHost {
     private final Map<ReplicaTimer, Future<?>> armed = new EnumMap<>(ReplicaTimer.class);
     private volatile Tree tree;
     private volatile String text = "not in the group";
+    private volatile String acknowledgementRule = "";
     private volatile List<Member> members = List.of();
     private volatile List<Member> processes = List.of();
     private RingVotes counted = RingVotes.NONE;
@@ -98,8 +104,13 @@ final class ReplicaHost {
     private boolean swept;
     private boolean merging;
 
-    /** The lineage to be stored when a damaged store has been replaced. */
+    /** The lineage to be stored, and the checkpoint to be reported, when a damaged store has been replaced. */
     private @Nullable Lineage unsaved;
+
+    private @Nullable Checkpoint unflushed;
+
+    /** Whether the node has left the group because its store was too slow, and has not joined again. */
+    private volatile boolean stalled;
 
     /** Whether the store has recovered and the node may still lack changes from the time of the failure. */
     private boolean recovering;
@@ -111,7 +122,6 @@ final class ReplicaHost {
      * @param mark what this node has had before; told when it may vote
      * @param votes of this node's ring, as they are counted now
      * @param complete whether the group has all the nodes of the ring
-     * @param foreign whether a tree comes from another cluster
      */
     ReplicaHost(
             TreeStore store,
@@ -123,7 +133,7 @@ final class ReplicaHost {
             FatalErrors errors,
             Supplier<RingVotes> votes,
             Predicate<List<Member>> complete,
-            Predicate<Tree> foreign,
+            Identity identity,
             BlockingDetector blockingDetector,
             Listeners listeners,
             TemporaryNames temporaryNames,
@@ -145,15 +155,15 @@ final class ReplicaHost {
         this.membership = new GroupMembership(this, guard, background);
         this.outbox = new Outbox(ReplicaHost::seconds, () -> votes.get().quorate(), this::removeLeftOver, background);
         this.writer = new StoreWriter(
-                store, tree, mark::stored, outbox::stored, this::storeFailed, this::storeRecovered, metrics);
+                store, tree, mark::stored, this::flushed, this::storeFailed, this::storeRecovered, metrics);
         this.resubmission = new Resubmission(outbox, new Deadlines(timer));
         var stored = mark.lineage().load(message -> health.log(ClusterLog.ERROR, message));
-        var origin = new Replica.Origin(
+        var setup = new Replica.Setup(
                 Lineage.resume(stored, mark.version(), tree),
                 damage == null && mark.lineage().isStandalone(tree),
-                outbox::beforeUnreplicated,
-                foreign);
-        this.replica = new Replica(tree, origin, now());
+                outbox::beforeUnacknowledged,
+                identity);
+        this.replica = new Replica(tree, setup, now());
         this.completeness = new Completeness(mark.version(), tree.version());
         if (!completeness.isComplete()) {
             mark.incomplete(tree.version());
@@ -189,6 +199,9 @@ final class ReplicaHost {
             if (unsaved != null) {
                 save(unsaved);
             }
+            if (unflushed != null) {
+                flush(unflushed, true);
+            }
             recorders.found(tree);
             opened(of);
         }
@@ -212,6 +225,10 @@ final class ReplicaHost {
 
     String text() {
         return text;
+    }
+
+    String acknowledgementRule() {
+        return acknowledgementRule;
     }
 
     List<Member> members() {
@@ -342,6 +359,17 @@ final class ReplicaHost {
         return writer.busyFor();
     }
 
+    /** Returns whether the node stays outside the group because its store is too slow. */
+    boolean isStalled() {
+        return stalled;
+    }
+
+    /** Returns whether the store is fast enough for the group. Called with the guard held. */
+    boolean storeKeepsUp() {
+        stalled = stalled && !damage.isThere() && !writer.probe(tree, FAST_COMMIT);
+        return !stalled;
+    }
+
     /** Returns why the store had no tree, or null if it has one. */
     @Nullable
     String damage() {
@@ -359,6 +387,7 @@ final class ReplicaHost {
                 }
             }
             answer(false);
+            outbox.decide(false);
         } catch (RuntimeException | Error e) {
             failed(e);
         }
@@ -370,7 +399,7 @@ final class ReplicaHost {
      */
     boolean take(Session from, ReplicaEvent.Delivered event) {
         boolean isSmall = event.message().remaining() <= MAX_AT_ONCE_BYTES;
-        if (!isSmall || !writer.hasRoom()) {
+        if (!isSmall) {
             return false;
         }
         var held = guard.tryEnter();
@@ -420,8 +449,15 @@ final class ReplicaHost {
         errors.stopNode("clusterfs: fatal error: " + e + "; report this, and restart the node", 1);
     }
 
-    void awaitRoom() {
-        writer.awaitRoom();
+    /** Runs on the store thread. */
+    private void flushed(Checkpoint checkpoint) {
+        Session current;
+        try (var _ = guard.enter()) {
+            current = membership.session();
+        }
+        if (current != null) {
+            on(current, new ReplicaEvent.Flushed(checkpoint));
+        }
     }
 
     /** They were counted anew, and that may have changed who may write. */
@@ -435,6 +471,7 @@ final class ReplicaHost {
                 }
             }
             answer(false);
+            outbox.decide(false);
         });
     }
 
@@ -476,12 +513,14 @@ final class ReplicaHost {
         if (!count.equals(counted) && current != null) {
             counted = count;
             perform(current, replica.on(new ReplicaEvent.Counted(count), now()));
+            acknowledgementRule = replica.mode() == Mode.SYNCED ? replica.acknowledgementRule() : "";
         }
     }
 
     // ---- effects
 
     private void perform(Session of, List<ReplicaEffect> effects) {
+        outbox.durableUpTo(replica.durableVersion());
         for (var effect : effects) {
             perform(of, effect);
         }
@@ -505,7 +544,7 @@ final class ReplicaHost {
             case ReplicaEffect.Dropped(long count, var _) -> outbox.dropped(count, Errno.EBUSY);
             case ReplicaEffect.Replaced replaced -> {
                 tree = replaced.after();
-                outbox.failUnreplicated(Errno.EBUSY);
+                outbox.failUnacknowledged(Errno.EBUSY);
                 listeners.replaced();
                 store(tree, replaced.put(), replaced.removed());
                 recorders.takenOver(replaced);
@@ -522,6 +561,8 @@ final class ReplicaHost {
                 }
             }
             case ReplicaEffect.Save(var lineage) -> save(lineage);
+            case ReplicaEffect.Flush(var checkpoint, boolean urgent) -> flush(checkpoint, urgent);
+            case ReplicaEffect.Stalled() -> stalled = true;
             case ReplicaEffect.Resubmit(long batch, var steps) -> background.execute(() -> resubmit(of, batch, steps));
             case ReplicaEffect.Merged(var id, int paths, int conflicts) ->
                 ConflictReminder.merged(health, id, paths, conflicts);
@@ -541,9 +582,9 @@ final class ReplicaHost {
         var request = made.own() ? outbox.delivered(made.count()) : null;
         if (request != null && request.made(applied)) {
             if (request.isDurable()) {
-                var pending = outbox.replicate(of.group(), request);
+                outbox.awaitAcknowledgement(of.group(), request, applied.after().version());
                 // Concurrent writers share one commit.
-                of.group().whenSent(() -> writer.awaitCommit(pending));
+                of.group().whenSent(writer::hurry);
             } else {
                 answered.add(request);
             }
@@ -566,6 +607,16 @@ final class ReplicaHost {
         unsaved = damage.isThere() ? lineage : null;
         if (unsaved == null) {
             writer.between(() -> mark.lineage().save(lineage));
+        }
+    }
+
+    private void flush(Checkpoint checkpoint, boolean urgent) {
+        unflushed = damage.isThere() ? checkpoint : null;
+        if (unflushed == null) {
+            writer.mark(checkpoint);
+            if (urgent) {
+                writer.hurry();
+            }
         }
     }
 
@@ -615,6 +666,7 @@ final class ReplicaHost {
         text = replica.text();
         members = replica.members();
         processes = replica.processes();
+        acknowledgementRule = moved.to() == Mode.SYNCED ? replica.acknowledgementRule() : "";
         LOG.log(Level.INFO, "clusterfs: {0} -> {1}: {2}", moved.from(), moved.to(), moved.why());
         if (moved.to() != Mode.SYNCED) {
             return;
@@ -642,7 +694,7 @@ final class ReplicaHost {
     private void memberTimeout(Session of) {
         try (var _ = guard.enter()) {
             if (of == membership.session() && replica.mode() == Mode.SYNCED && !gate.hasPassed()) {
-                follow(of, gate.timedOut(complete.test(processes), replica.lacksTrees()));
+                follow(of, gate.timedOut(replica.lacksTrees()));
             }
         }
     }
@@ -655,16 +707,13 @@ final class ReplicaHost {
                 background.later(WriteGate.MEMBER_TIMEOUT_SECONDS, () -> memberTimeout(of));
             }
             case HOLD -> LOG.log(Level.INFO, "clusterfs: changes are {0}", text);
-            case SEND -> open(of, false);
-            case ACKNOWLEDGE_AND_SEND -> open(of, true);
+            case SEND -> open(of);
         }
     }
 
-    private void open(Session of, boolean acknowledge) {
+    private void open(Session of) {
         outbox.open(of.group());
-        if (acknowledge) {
-            outbox.decide(false);
-        }
+        outbox.decide(false);
         if (!swept) {
             swept = true;
             background.execute(this::sweep);

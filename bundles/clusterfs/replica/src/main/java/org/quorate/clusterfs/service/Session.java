@@ -48,7 +48,6 @@ final class Session implements GroupListener {
     public void delivered(GroupMember sender, ByteBuffer message) {
         group();
         host.on(this, new ReplicaEvent.Delivered(member(sender), message));
-        host.awaitRoom();
     }
 
     @Override

@@ -14,12 +14,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
-import org.quorate.clusterfs.commit.Acknowledgements.Pending;
 import org.quorate.clusterfs.commit.Batch;
 import org.quorate.clusterfs.commit.CommitQueue;
 import org.quorate.clusterfs.commit.SyncPolicy;
+import org.quorate.clusterfs.replica.Checkpoint;
 import org.quorate.clusterfs.tree.Entry;
-import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.spi.store.Durability;
 import org.quorate.spi.store.StoreChange;
@@ -29,7 +28,7 @@ import org.quorate.threads.Supervised;
 
 /**
  * The store thread. It commits the batches of a {@link CommitQueue}, syncs them as {@link SyncPolicy} decides, and reports the
- * requests that waited for them. The next batch collects during a commit.
+ * checkpoints that are on disk. The next batch collects during a commit.
  *
  * <p>A batch that fails is kept and retried, together with later changes, until the store accepts it. Damage is not a failure:
  * the tree in memory is intact, so wrong rows are written again ({@link Scrub}), and a store that cannot be read is replaced.
@@ -44,32 +43,34 @@ final class StoreWriter {
 
     private final TreeStore store;
     private final LongConsumer synced;
-    private final Consumer<Pending<Request>> onDisk;
+    private final Consumer<Checkpoint> onDisk;
     private final Consumer<String> failed;
     private final Runnable recovered;
     private final ReplicaMetrics metrics;
     private final Thread thread;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition work = lock.newCondition();
-    private final Condition room = lock.newCondition();
 
-    private final CommitQueue<Pending<Request>, Barrier> queue = new CommitQueue<>();
+    private final CommitQueue<Barrier> queue = new CommitQueue<>();
 
     /** The thread checks the queue soon, so a change that is not urgent need not wake it. */
     private boolean polling;
 
     private boolean closing;
-    private boolean broken;
     private @Nullable StoreException damage;
 
     /** When the running commit began; null between commits. */
     private volatile @Nullable Long busySince;
+
+    /** The duration of the last commit that was synced. */
+    private volatile long lastSyncNanos;
 
     // ---- confined to the store thread
 
     private final Scrub scrub;
     private Tree stored;
     private final SyncPolicy syncs = new SyncPolicy();
+    private boolean broken;
     private long retryNanos;
 
     /** Damage that is still to be repaired. */
@@ -84,7 +85,7 @@ final class StoreWriter {
      * Creates the writer of a store that contains {@code stored}.
      *
      * @param synced receives each version that a loss of power cannot roll back
-     * @param onDisk receives each request whose changes are synced
+     * @param onDisk receives each checkpoint that is synced
      * @param failed receives the cause when the store begins to fail
      * @param recovered runs when a failed store has all changes on disk again
      */
@@ -92,7 +93,7 @@ final class StoreWriter {
             TreeStore store,
             Tree stored,
             LongConsumer synced,
-            Consumer<Pending<Request>> onDisk,
+            Consumer<Checkpoint> onDisk,
             Consumer<String> failed,
             Runnable recovered,
             ReplicaMetrics metrics) {
@@ -116,11 +117,38 @@ final class StoreWriter {
     void write(Tree tree, List<Entry> put, List<Entry> removed) {
         lock.lock();
         try {
-            if (queue.add(tree, put, removed) && !polling || queue.isLarge()) {
-                work.signal();
-            }
+            queue.add(tree, put, removed);
+            wake();
         } finally {
             lock.unlock();
+        }
+    }
+
+    /** Reports a checkpoint when all earlier changes and barriers are on disk, unless the store fails first. */
+    void mark(Checkpoint checkpoint) {
+        lock.lock();
+        try {
+            queue.mark(checkpoint);
+            wake();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Commits and syncs all earlier changes without delay. */
+    void hurry() {
+        lock.lock();
+        try {
+            queue.hurry();
+            wake();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void wake() {
+        if (!polling || queue.isUrgent()) {
+            work.signal();
         }
     }
 
@@ -130,7 +158,6 @@ final class StoreWriter {
         try {
             queue.barrier(barrier);
             work.signal();
-            room.signalAll();
         } finally {
             lock.unlock();
         }
@@ -158,47 +185,26 @@ final class StoreWriter {
         }
     }
 
-    /** Reports a request when all earlier changes are on disk. Fails it if the writer is closed. */
-    void awaitCommit(Pending<Request> pending) {
-        lock.lock();
-        try {
-            if (!closing) {
-                queue.await(pending);
-                work.signal();
-                return;
-            }
-        } finally {
-            lock.unlock();
-        }
-        pending.request().refuse(Errno.EBUSY, "the service is stopping");
-    }
-
     /** Returns how long the running commit has taken so far; zero between commits. */
     Duration busyFor() {
         var since = busySince;
         return since == null ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - since);
     }
 
-    /** Whether {@link #awaitRoom} would not wait. */
-    boolean hasRoom() {
-        lock.lock();
-        try {
-            return queue.hasRoom();
-        } finally {
-            lock.unlock();
+    /**
+     * Returns whether the last synced commit took less than this, and none is running. Otherwise repeats the measurement, by storing the
+     * version of the given tree again.
+     */
+    boolean probe(Tree current, Duration limit) {
+        if (busySince != null) {
+            return false;
         }
-    }
-
-    /** Blocks while the queue is full. */
-    void awaitRoom() {
-        lock.lock();
-        try {
-            while (!queue.hasRoom() && !broken && !closing) {
-                room.awaitUninterruptibly();
-            }
-        } finally {
-            lock.unlock();
+        boolean fast = lastSyncNanos < limit.toNanos();
+        if (!fast) {
+            write(current, List.of(), List.of());
+            hurry();
         }
+        return fast;
     }
 
     /** Commits the queued changes and stops the thread. */
@@ -207,7 +213,6 @@ final class StoreWriter {
         try {
             closing = true;
             work.signal();
-            room.signalAll();
         } finally {
             lock.unlock();
         }
@@ -237,13 +242,11 @@ final class StoreWriter {
     }
 
     /** Commits a failed batch and all later changes. Returns false if the writer was closed first. */
-    private boolean retry(Batch<Pending<Request>, Barrier> failing) {
+    private boolean retry(Batch<Barrier> failing) {
         retryNanos = MIN_RETRY_NANOS;
         while (true) {
             pause();
-            boolean last = closing();
-            refuseWaiting();
-            if (last) {
+            if (closing()) {
                 return false;
             }
             try {
@@ -253,19 +256,18 @@ final class StoreWriter {
                 retryNanos = Math.min(2 * retryNanos, MAX_RETRY_NANOS);
                 continue;
             }
-            setBroken(false);
+            broken = false;
             recovered.run();
             return true;
         }
     }
 
     /** Later changes join the failed batch, but never across a barrier. */
-    private void catchUp(Batch<Pending<Request>, Barrier> failing) throws StoreException, IOException {
+    private void catchUp(Batch<Barrier> failing) throws StoreException, IOException {
         boolean more;
         do {
             if (failing.barrier() == null) {
                 var later = take();
-                refuse(later.waiters());
                 failing.absorb(later);
                 stored = Objects.requireNonNullElse(later.tree(), stored);
             }
@@ -276,27 +278,12 @@ final class StoreWriter {
         } while (more);
     }
 
-    private static void pass(Batch<Pending<Request>, Barrier> batch) throws IOException {
+    private static void pass(Batch<Barrier> batch) throws IOException {
         var barrier = batch.barrier();
         if (barrier != null) {
             barrier.run();
             batch.barrierPassed();
         }
-    }
-
-    private void refuseWaiting() {
-        List<Pending<Request>> waiters;
-        lock.lock();
-        try {
-            waiters = queue.waiters();
-        } finally {
-            lock.unlock();
-        }
-        refuse(waiters);
-    }
-
-    private static void refuse(List<Pending<Request>> waiters) {
-        waiters.forEach(pending -> pending.request().refuse(Errno.EIO));
     }
 
     private void pause() {
@@ -312,12 +299,10 @@ final class StoreWriter {
         }
     }
 
-    private Batch<Pending<Request>, Barrier> take() {
+    private Batch<Barrier> take() {
         lock.lock();
         try {
-            var batch = queue.take();
-            room.signalAll();
-            return batch;
+            return queue.take();
         } finally {
             lock.unlock();
         }
@@ -333,7 +318,7 @@ final class StoreWriter {
     }
 
     /** Returns the next batch. It is empty when an fsync or a scrub is due, and after closing. */
-    private Batch<Pending<Request>, Barrier> next() {
+    private Batch<Barrier> next() {
         lock.lock();
         try {
             awaitRequest(); // changes come in bursts
@@ -371,10 +356,11 @@ final class StoreWriter {
         polling = false;
     }
 
-    private void commit(Batch<Pending<Request>, Barrier> batch) {
+    private void commit(Batch<Barrier> batch) {
         boolean sync = syncs.mustSync(batch, System.nanoTime());
         stored = Objects.requireNonNullElse(batch.tree(), stored);
-        busySince = System.nanoTime();
+        long began = System.nanoTime();
+        busySince = began;
         try {
             store(batch, batch.tree() != null, sync);
             pass(batch);
@@ -383,14 +369,16 @@ final class StoreWriter {
         } finally {
             busySince = null;
         }
-        if (broken) {
-            refuse(batch.waiters());
-        } else {
-            batch.waiters().forEach(onDisk);
+        if (sync && batch.tree() != null) {
+            lastSyncNanos = System.nanoTime() - began;
+        }
+        var durable = broken ? null : syncs.completed(batch);
+        if (durable != null) {
+            onDisk.accept(durable);
         }
     }
 
-    private void store(Batch<Pending<Request>, Barrier> batch, boolean changed, boolean sync) throws StoreException {
+    private void store(Batch<Barrier> batch, boolean changed, boolean sync) throws StoreException {
         var found = unrepaired != null ? unrepaired : takeDamage();
         if (found == null && !changed && !(syncs.isPending() && sync)) {
             return;
@@ -471,21 +459,11 @@ final class StoreWriter {
 
     private void fail(String message) {
         syncs.clear();
-        setBroken(true);
+        broken = true;
         failed.accept(message);
     }
 
-    private void setBroken(boolean value) {
-        lock.lock();
-        try {
-            broken = value;
-            room.signalAll();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private List<StoreChange> changes(Batch<Pending<Request>, Barrier> batch) {
+    private List<StoreChange> changes(Batch<Barrier> batch) {
         var version = new StoreChange.Put(Rows.version(stored));
         var rows = new ArrayList<Map.Entry<Long, Optional<Entry>>>(batch.rows().entrySet());
         rows.add(Map.entry(0L, Optional.empty())); // inode 0 is the row of the version

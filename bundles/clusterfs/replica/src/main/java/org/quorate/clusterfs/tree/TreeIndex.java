@@ -115,14 +115,6 @@ public final class TreeIndex {
         return known;
     }
 
-    /** Returns the SHA-256 of all entries but the root, in hexadecimal digits. Raising the version does not change it. */
-    public String entriesDigest() {
-        var sha256 = Entry.sha256();
-        int first = HEADER_BYTES + ITEM_BYTES;
-        sha256.update(bytes, first, bytes.length - first);
-        return HexFormat.of().formatHex(sha256.digest());
-    }
-
     /** Whether the entry at a position is this one. */
     public boolean matches(int at, @Nullable Entry entry) {
         int digest = HEADER_BYTES + at * ITEM_BYTES + Long.BYTES;

@@ -1,83 +1,93 @@
 package org.quorate.clusterfs.wire;
 
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HexFormat;
-import java.util.Set;
-import org.quorate.clusterfs.tree.Entry;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.quorate.clusterfs.merge.Provenance;
 import org.quorate.clusterfs.tree.MalformedException;
+import org.quorate.clusterfs.tree.Names;
 
 /**
- * An {@link Ancestry} on the wire, little endian.
+ * An {@link Ancestry} on the wire, little endian. A list or name starts with its length as u32. Further bytes are ignored.
  * <pre>
- * | digest, 32 bytes | base digest, 32 bytes | base version u64 | flags u32                          |
- * | count u32, node ids u32: met             | count u32, node ids u32: companions                   |
+ * | origin u32 | fork u64 | ring ends: list of u64 | node name | list of (node name, version u64) | majority: list of u32 |
  * </pre>
- * Flags: 1 newcomer, 2 clustered, 4 foreign.
  */
 final class AncestryCodec {
-    private static final int FIXED_BYTES = 2 * Entry.DIGEST_BYTES + Long.BYTES + Integer.BYTES;
-    private static final int NEWCOMER = 1;
-    private static final int CLUSTERED = 2;
-    private static final int FOREIGN = 4;
+    private static final int FIXED_BYTES = 4 * Integer.BYTES + Long.BYTES;
 
     private AncestryCodec() {}
 
     static ByteBuffer encode(Ancestry ancestry) {
-        int numbers = 2 + ancestry.met().size() + ancestry.companions().size();
-        var out = ByteBuffer.allocate(FIXED_BYTES + numbers * Integer.BYTES)
+        var provenance = ancestry.provenance();
+        int names = Stream.concat(Stream.of(ancestry.node()), ancestry.fenceRecords().keySet().stream())
+                .mapToInt(name -> Integer.BYTES + Names.encode(name).length)
+                .sum();
+        int longs = provenance.ringEnds().size() + ancestry.fenceRecords().size();
+        var out = ByteBuffer.allocate(FIXED_BYTES
+                        + names
+                        + longs * Long.BYTES
+                        + ancestry.majority().size() * Integer.BYTES)
                 .order(ByteOrder.LITTLE_ENDIAN)
-                .put(HexFormat.of().parseHex(ancestry.digest()))
-                .put(HexFormat.of().parseHex(ancestry.baseDigest()))
-                .putLong(ancestry.baseVersion())
-                .putInt((ancestry.newcomer() ? NEWCOMER : 0)
-                        | (ancestry.clustered() ? CLUSTERED : 0)
-                        | (ancestry.foreign() ? FOREIGN : 0));
-        put(out, ancestry.met());
-        put(out, ancestry.companions());
+                .putInt(provenance.origin().ordinal())
+                .putLong(provenance.fork())
+                .putInt(provenance.ringEnds().size());
+        provenance.ringEnds().forEach(out::putLong);
+        putName(out, ancestry.node()).putInt(ancestry.fenceRecords().size());
+        new TreeMap<>(ancestry.fenceRecords())
+                .forEach((node, version) -> putName(out, node).putLong(version));
+        out.putInt(ancestry.majority().size());
+        ancestry.majority().stream().sorted().forEach(out::putInt);
         return out.flip();
     }
 
-    private static void put(ByteBuffer out, Set<Integer> nodes) {
-        out.putInt(nodes.size());
-        nodes.stream().sorted().forEach(out::putInt);
+    private static ByteBuffer putName(ByteBuffer out, String name) {
+        var bytes = Names.encode(name);
+        return out.putInt(bytes.length).put(bytes);
     }
 
     static Ancestry decode(ByteBuffer in) throws MalformedException {
-        if (in.remaining() < FIXED_BYTES) {
-            throw new MalformedException("ancestry of " + in.remaining() + " bytes");
+        try {
+            int origin = in.getInt();
+            if (origin < 0 || origin >= Provenance.Origin.values().length) {
+                throw new MalformedException("ancestry with origin " + origin);
+            }
+            long fork = in.getLong();
+            var ends = new ArrayList<Long>();
+            for (int left = length(in); left > 0; left--) {
+                ends.add(in.getLong());
+            }
+            var node = name(in);
+            var fenced = new HashMap<String, Long>();
+            for (int left = length(in); left > 0; left--) {
+                fenced.put(name(in), in.getLong());
+            }
+            var majority = new HashSet<Integer>();
+            for (int left = length(in); left > 0; left--) {
+                majority.add(in.getInt());
+            }
+            return new Ancestry(new Provenance(Provenance.Origin.values()[origin], fork, ends), node, fenced, majority);
+        } catch (BufferUnderflowException _) {
+            throw new MalformedException("message ends within its ancestry");
         }
-        var digest = digest(in);
-        var baseDigest = digest(in);
-        long baseVersion = in.getLong();
-        int flags = in.getInt();
-        return new Ancestry(
-                digest,
-                baseDigest,
-                baseVersion,
-                (flags & NEWCOMER) != 0,
-                (flags & CLUSTERED) != 0,
-                (flags & FOREIGN) != 0,
-                nodes(in),
-                nodes(in));
     }
 
-    private static String digest(ByteBuffer in) {
-        var digest = new byte[Entry.DIGEST_BYTES];
-        in.get(digest);
-        return HexFormat.of().formatHex(digest);
+    private static String name(ByteBuffer in) throws MalformedException {
+        var bytes = new byte[length(in)];
+        in.get(bytes);
+        return Names.decode(bytes);
     }
 
-    private static Set<Integer> nodes(ByteBuffer in) throws MalformedException {
-        int count = in.remaining() < Integer.BYTES ? -1 : in.getInt();
-        if (count < 0 || count > in.remaining() / Integer.BYTES) {
-            throw new MalformedException("ancestry with " + count + " nodes in " + in.remaining() + " bytes");
+    private static int length(ByteBuffer in) throws MalformedException {
+        int length = in.getInt();
+        if (length < 0 || length > in.remaining()) {
+            throw new MalformedException("ancestry with " + length + " items in " + in.remaining() + " bytes");
         }
-        var nodes = new HashSet<Integer>();
-        for (int i = 0; i < count; i++) {
-            nodes.add(in.getInt());
-        }
-        return nodes;
+        return length;
     }
 }

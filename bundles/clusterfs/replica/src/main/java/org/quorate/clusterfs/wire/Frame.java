@@ -47,8 +47,16 @@ public sealed interface Frame {
     /** What a member has, in short. It reads {@link Inodes} and {@link Bundle}s. Originals neither send nor heed it. */
     record Summary(int timeSeconds, Epoch epoch, TreeSummary tree) implements Sync {}
 
-    /** Precedes a member's {@link Summary}. pmxcfs and release 0.1.0 neither send nor read it. */
+    /** Precedes a member's {@link Summary}. pmxcfs and releases before 0.3.0 neither send nor read it. */
     record Origin(int timeSeconds, Epoch epoch, Ancestry ancestry) implements Sync {}
+
+    /**
+     * The sender has this version on disk. Sent only if all members have sent an {@link Origin}.
+     *
+     * @param epoch the round after which the sender had this version
+     * @param merging whether the sender has yet to replay changes of a copy that it had before
+     */
+    record Stored(int timeSeconds, Epoch epoch, long version, boolean merging) implements Sync {}
 
     /** What a member has: an encoded index. */
     record State(int timeSeconds, Epoch epoch, byte[] index) implements Sync {}

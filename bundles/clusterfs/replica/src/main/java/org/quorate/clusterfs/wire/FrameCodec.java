@@ -24,8 +24,10 @@ import org.quorate.clusterfs.tree.TreeSummary;
  * 3: {@link Frame.Summary}: epoch of the round, version u64, mtime of the root u32, digest of 32 bytes
  * 4: {@link Frame.Inodes}: epoch of the round, inodes as {@link InodesCodec} packs them
  * 5: {@link Frame.StateHead}: epoch of the round, bytes
- * 6: {@link Frame.Origin}: epoch of the round, ancestry as {@link AncestryCodec} packs it
+ * 6: the ancestry of release 0.2.0; ignored
  * 7 to 12: {@link Frame.Transfer}: epoch, fields as {@link SnapshotCodec} packs them
+ * 13: {@link Frame.Origin}: epoch of the round, ancestry as {@link AncestryCodec} packs it
+ * 14: {@link Frame.Stored}: epoch of the round, version u64, flags u64 (1: merging)
  * </pre>
  */
 public final class FrameCodec {
@@ -47,7 +49,8 @@ public final class FrameCodec {
     private static final Epoch SUMMARY = new Epoch(0, 0, 0, 3);
     private static final Epoch INODES = new Epoch(0, 0, 0, 4);
     private static final Epoch STATE_HEAD = new Epoch(0, 0, 0, 5);
-    private static final Epoch ORIGIN = new Epoch(0, 0, 0, 6);
+    private static final Epoch ORIGIN = new Epoch(0, 0, 0, 13);
+    private static final Epoch STORED = new Epoch(0, 0, 0, 14);
     private static final int SUMMARY_BYTES = Long.BYTES + Integer.BYTES + Entry.DIGEST_BYTES;
 
     private FrameCodec() {}
@@ -63,6 +66,8 @@ public final class FrameCodec {
                 parts(syncHeader(STATE, time, SUMMARY), epoch(epoch), summary(tree));
             case Frame.Origin(int time, var epoch, var ancestry) ->
                 parts(syncHeader(STATE, time, ORIGIN), epoch(epoch), AncestryCodec.encode(ancestry));
+            case Frame.Stored(int time, var epoch, long version, boolean merging) ->
+                parts(syncHeader(STATE, time, STORED), epoch(epoch), number(version), number(merging ? 1 : 0));
             case Frame.Inodes(int time, var epoch, var inodes) ->
                 parts(syncHeader(STATE, time, INODES), epoch(epoch), InodesCodec.encode(inodes));
             case Frame.Bundle(int time, var epoch, var entries) ->
@@ -225,6 +230,10 @@ public final class FrameCodec {
         }
         if (kind.equals(ORIGIN)) {
             return new Frame.Origin(time, readEpoch(in), AncestryCodec.decode(in));
+        }
+        if (kind.equals(STORED)) {
+            need(in, EPOCH_BYTES + 2 * Long.BYTES, "stored version");
+            return new Frame.Stored(time, readEpoch(in), in.getLong(), (in.getLong() & 1) != 0);
         }
         if (kind.equals(INODES)) {
             return new Frame.Inodes(time, readEpoch(in), InodesCodec.decode(in));

@@ -6,37 +6,42 @@ import org.junit.jupiter.api.Test;
 
 class AcknowledgementsTest {
     private final Acknowledgements<String> acknowledgements = new Acknowledgements<>();
-    private final Acknowledgements.Pending<String> write = acknowledgements.applied("write");
+    private final Acknowledgements.Pending<String> write = acknowledgements.applied("write", 7);
 
     @Test
-    void aStoredChangeWaitsForTheMembers() {
-        assertThat(acknowledgements.stored(write)).isFalse();
-        assertThat(acknowledgements.decide(true).acknowledged()).isEmpty();
+    void aDurableChangeWaitsForTheMembers() {
+        assertThat(acknowledgements.decide(true, 7).acknowledged()).isEmpty();
         acknowledgements.received(write);
-        assertThat(acknowledgements.decide(true).acknowledged()).containsExactly("write");
-        assertThat(acknowledgements.decide(true).acknowledged()).isEmpty();
+        assertThat(acknowledgements.decide(true, 7).acknowledged()).containsExactly("write");
+        assertThat(acknowledgements.decide(true, 7).acknowledged()).isEmpty();
     }
 
     @Test
-    void aReplicatedChangeWaitsForTheDisk() {
+    void aReceivedChangeWaitsForTheDisks() {
         acknowledgements.received(write);
-        assertThat(acknowledgements.decide(true).acknowledged()).isEmpty();
-        assertThat(acknowledgements.oldestUnreplicated()).isEmpty();
-        assertThat(acknowledgements.stored(write)).isTrue();
+        assertThat(acknowledgements.decide(true, 6).acknowledged()).isEmpty();
+        assertThat(acknowledgements.oldest()).contains("write");
+        assertThat(acknowledgements.decide(true, 8).acknowledged()).containsExactly("write");
     }
 
     @Test
     void aChangeFailsWithoutQuorum() {
         acknowledgements.received(write);
-        assertThat(acknowledgements.decide(false).inquorate()).containsExactly("write");
-        assertThat(acknowledgements.stored(write)).isFalse();
+        assertThat(acknowledgements.decide(false, 0).inquorate()).containsExactly("write");
+        assertThat(acknowledgements.decide(true, 7).acknowledged()).isEmpty();
     }
 
     @Test
     void anAbandonedChangeIsNeverAcknowledged() {
         assertThat(acknowledgements.abandon()).containsExactly("write");
         acknowledgements.received(write);
-        assertThat(acknowledgements.decide(true).acknowledged()).isEmpty();
-        assertThat(acknowledgements.stored(write)).isFalse();
+        assertThat(acknowledgements.decide(true, 7).acknowledged()).isEmpty();
+    }
+
+    @Test
+    void aChangeThatTimedOutIsForgotten() {
+        acknowledgements.applied("later", 8);
+        acknowledgements.forget("write"::equals);
+        assertThat(acknowledgements.oldest()).contains("later");
     }
 }

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.quorate.clusterfs.replica.Checkpoint;
 import org.quorate.clusterfs.tree.Tree;
 
 class CommitQueueTest {
-    private final CommitQueue<String, String> queue = new CommitQueue<>();
+    private static final Checkpoint LATER = new Checkpoint(1, 1, false);
+
+    private final CommitQueue<String> queue = new CommitQueue<>();
     private final SyncPolicy syncs = new SyncPolicy();
 
     private void change() {
@@ -29,21 +32,32 @@ class CommitQueueTest {
     @Test
     void anAwaitedChangeIsSyncedAtOnce() {
         change();
-        queue.await("request");
+        queue.hurry();
         assertThat(queue.isUrgent()).isTrue();
         assertThat(syncs.mustSync(queue.take(), 0)).isTrue();
+    }
+
+    @Test
+    void aCheckpointIsReportedOnceAfterTheSync() {
+        change();
+        queue.mark(LATER);
+        syncs.committed(0);
+        assertThat(syncs.completed(queue.take())).isNull();
+        syncs.clear();
+        assertThat(syncs.completed(queue.take())).isEqualTo(LATER);
+        assertThat(syncs.completed(queue.take())).isNull();
     }
 
     @Test
     void aBarrierSeparatesBatches() {
         change();
         queue.barrier("lineage");
-        queue.await("later");
+        queue.mark(LATER);
         var first = queue.take();
         assertThat(first.barrier()).isEqualTo("lineage");
-        assertThat(first.waiters()).isEmpty();
+        assertThat(first.checkpoint()).isNull();
         assertThat(syncs.mustSync(first, 0)).isTrue();
-        assertThat(queue.take().waiters()).containsExactly("later");
+        assertThat(queue.take().checkpoint()).isEqualTo(LATER);
         assertThat(queue.isEmpty()).isTrue();
     }
 }

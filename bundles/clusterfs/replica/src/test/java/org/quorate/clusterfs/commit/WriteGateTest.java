@@ -11,7 +11,7 @@ class WriteGateTest {
     @Test
     void aNodeWaitsForOtherMembersOnceAfterEachJoin() {
         assertThat(gate.synced(false, false)).isEqualTo(Step.WAIT_FOR_MEMBERS);
-        assertThat(gate.timedOut(false, false)).isEqualTo(Step.SEND);
+        assertThat(gate.timedOut(false)).isEqualTo(Step.SEND);
         assertThat(gate.synced(false, false)).isEqualTo(Step.SEND);
         gate.left();
         assertThat(gate.synced(false, false)).isEqualTo(Step.WAIT_FOR_MEMBERS);
@@ -20,6 +20,6 @@ class WriteGateTest {
     @Test
     void changesAreHeldUntilTheGroupHasTheCopiesOfAMajority() {
         assertThat(gate.synced(true, true)).isEqualTo(Step.HOLD);
-        assertThat(gate.synced(false, false)).isEqualTo(Step.ACKNOWLEDGE_AND_SEND);
+        assertThat(gate.synced(false, false)).isEqualTo(Step.SEND);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -20,23 +21,31 @@ import org.quorate.clusterfs.tree.Trees;
 class LineageCodecTest {
     private static final String NOT_UTF8 = Names.decode(new byte[] {'n', (byte) 0xE4});
 
+    private static final Provenance PROVENANCE = new Provenance(Provenance.Origin.CLUSTER, 3, List.of(2L));
+
     private final Tree base = Trees.after(new Mkdir("dir"), new Create(NOT_UTF8));
     private final Tree own = Trees.after(base, new Write(NOT_UTF8, 0, new byte[] {1}), new Create("both"));
     private final Tree winner = Trees.after(base.inRing(8), new Mkdir("both"));
     private final Branch branch = Branch.from(base).joinedBy(List.of(2), base.version(), 1000);
-    private final Merge merge = ThreeWay.of(branch, own, winner, 1, Set.of(3));
+    private final Merge merge = new Defeat(
+                    1, own, PROVENANCE.confirmed(), branch, false, winner, PROVENANCE.confirmed(), Set.of(3))
+            .merge();
     private final Lineage lineage = new Lineage(
             Standing.MIXED,
             Set.of(2),
             Branch.from(winner),
             List.of(merge),
-            new Lineage.Takeover(own.index().summary().digest(), branch, merge.id()));
+            new Lineage.Takeover(own.index().summary().digest(), branch, merge.id(), Provenance.UNKNOWN, null),
+            PROVENANCE,
+            new Lineage.Affiliation(new Cluster("test", Map.of("n1", 1)), "test"));
 
     @Test
     void everyPartIsReadBack() throws MalformedException {
         var bytes = LineageCodec.encode(lineage);
         var read = LineageCodec.decode(bytes);
         assertThat(LineageCodec.encode(read)).isEqualTo(bytes);
+        assertThat(read.provenance()).isEqualTo(PROVENANCE);
+        assertThat(read.affiliation()).isEqualTo(lineage.affiliation());
         assertThat(read.merges().getFirst().edits())
                 .extracting(Merge.Edit::path)
                 .containsExactly(NOT_UTF8);

@@ -208,7 +208,7 @@ class MergeTest {
         var group = splitWith("corosync.conf", ON_2);
         apply(group, 1, new Delete("corosync.conf"), new Delete(ON_2));
         assertThat(files(heal(group))).containsOnlyKeys("corosync.conf", ON_2, "theirs");
-        assertThat(group.node(1).reports).anyMatch(report -> report.contains("not merged"));
+        assertThat(group.node(1).reports).anyMatch(report -> report.contains("without a merge"));
     }
 
     @Test

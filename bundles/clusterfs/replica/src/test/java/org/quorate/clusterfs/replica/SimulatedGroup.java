@@ -32,6 +32,7 @@ final class SimulatedGroup {
     SnapshotPolicy policy = SnapshotPolicy.DEFAULT;
     private long nanos = 1_000_000_000_000L;
     private long ring;
+    private boolean twoNode;
     private final Set<Integer> forced = new HashSet<>();
     private Map<Integer, Integer> configured = Map.of();
 
@@ -49,6 +50,13 @@ final class SimulatedGroup {
     /** The nodes know their configuration, so that they confirm their rings. */
     SimulatedGroup configured() {
         configured = nodes.keySet().stream().collect(Collectors.toMap(id -> id, _ -> 1));
+        return this;
+    }
+
+    /** One vote is a quorum, as with {@code two_node}. */
+    SimulatedGroup twoNode() {
+        twoNode = true;
+        reconfigure();
         return this;
     }
 
@@ -98,10 +106,11 @@ final class SimulatedGroup {
                     .filter(other -> other.alive && other.part == node.part)
                     .toList();
             boolean quorate = together.stream().filter(other -> other.inGroup).count() > nodes.size() / 2;
-            quorate |= together.stream().anyMatch(other -> forced.contains(other.id));
-            var cast = new HashMap<>(configured);
+            quorate |= twoNode || together.stream().anyMatch(other -> forced.contains(other.id));
+            var cast = new HashMap<Integer, Integer>();
+            nodes.keySet().forEach(id -> cast.put(id, 1));
             cast.keySet().removeIf(id -> !together.contains(node(id)) || !node(id).inGroup);
-            int spare = Math.max(0, cast.size() - nodes.size() / 2 - 1);
+            int spare = Math.max(0, cast.size() - (twoNode ? 0 : nodes.size() / 2) - 1);
             node.votes(new RingVotes(quorate, ring, configured, cast, spare));
             if (node.inGroup) {
                 node.membership(together.stream()

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.merge.Cluster;
 import org.quorate.clusterfs.merge.Lineage;
 import org.quorate.clusterfs.merge.LineageCodec;
 import org.quorate.clusterfs.tree.Change;
@@ -30,6 +31,8 @@ final class SimulatedNode {
     /** A file that marks a tree as that of another cluster. */
     static final String FOREIGN = "foreign";
 
+    static final Cluster OTHER_CLUSTER = new Cluster("other", Map.of("x1", 1));
+
     final int id;
     final ArrayDeque<ReplicaEvent> inbox = new ArrayDeque<>();
     final ArrayDeque<ByteBuffer> outbox = new ArrayDeque<>();
@@ -39,10 +42,18 @@ final class SimulatedNode {
     boolean inGroup;
     boolean deaf;
 
+    /** Whether its store commits nothing. */
+    boolean stalled;
+
+    /** Whether it runs without a cluster, from its next start. */
+    boolean standalone;
+
+    Cluster cluster = new Cluster("test", Map.of());
+
     /** Whether it behaves as pmxcfs. */
     boolean original;
 
-    /** Whether it behaves as release 0.1.0 in rounds: it neither sends nor reads an ancestry. */
+    /** Whether it behaves as an older release: it sends no ancestry, and no member reads one. */
     boolean withoutAncestry;
 
     /** The tree before a change of this node that the other members have not received. */
@@ -61,6 +72,9 @@ final class SimulatedNode {
     int updates;
 
     int bundles;
+
+    /** How often a copy with a history of its own was replaced. */
+    int snapshots;
 
     /** All frames of rounds and transfers that it sent. */
     final List<Frame> sent = new ArrayList<>();
@@ -82,6 +96,11 @@ final class SimulatedNode {
 
     private byte @Nullable [] lineage;
     private long reached;
+
+    /** Writes of the lineage that wait for a stalled store. */
+    private final List<Runnable> disk = new ArrayList<>();
+
+    private @Nullable Checkpoint checkpoint;
     private final List<Asked> batch = new ArrayList<>();
     private long batchNumber;
     private RingVotes votes = RingVotes.NONE;
@@ -98,6 +117,10 @@ final class SimulatedNode {
         Errno error;
 
         boolean done;
+        long version;
+
+        @Nullable
+        Tree before;
 
         Asked(Change change) {
             this.change = change;
@@ -126,8 +149,7 @@ final class SimulatedNode {
             var resumed = Lineage.resume(lineage == null ? null : LineageCodec.decode(lineage), reached, tree);
             return new Replica(
                     tree,
-                    new Replica.Origin(
-                            resumed, original, () -> beforeUnacknowledged, copy -> copy.find(FOREIGN) != null),
+                    new Replica.Setup(resumed, original || standalone, this::beforeUnacknowledged, new Configuration()),
                     group.policy,
                     group.now());
         } catch (MalformedException e) {
@@ -140,6 +162,12 @@ final class SimulatedNode {
         lineage = null;
         reached = 0;
         store(tree);
+    }
+
+    void takeDiskOf(SimulatedNode other) {
+        lineage = other.lineage;
+        reached = other.reached;
+        store(other.stored);
     }
 
     Tree tree() {
@@ -176,6 +204,8 @@ final class SimulatedNode {
         inbox.clear();
         outbox.clear();
         timers.clear();
+        disk.clear();
+        checkpoint = null;
         endAll(Errno.EIO);
         group.reconfigure();
     }
@@ -230,7 +260,7 @@ final class SimulatedNode {
     }
 
     boolean canAct() {
-        return alive && (!inbox.isEmpty() && !deaf || !outbox.isEmpty() || !uncommitted.isEmpty());
+        return alive && (!inbox.isEmpty() && !deaf || !outbox.isEmpty() || checkpoint != null && !stalled);
     }
 
     void act(Random random) {
@@ -246,6 +276,7 @@ final class SimulatedNode {
         if (event != null && !(original && isUnknownToOriginals(event))) {
             replica.on(event, group.now()).forEach(this::perform);
         }
+        acknowledge();
         reportBatch();
     }
 
@@ -270,7 +301,7 @@ final class SimulatedNode {
     }
 
     void tick() {
-        if (alive && !inGroup && --rejoinIn <= 0) {
+        if (alive && !inGroup && !stalled && --rejoinIn <= 0) {
             join();
         }
         for (var timer : ReplicaTimer.values()) {
@@ -279,6 +310,7 @@ final class SimulatedNode {
                 timers.remove(timer);
                 replica.on(new ReplicaEvent.TimerExpired(timer, armed.token), group.now())
                         .forEach(this::perform);
+                acknowledge();
             }
         }
     }
@@ -286,10 +318,11 @@ final class SimulatedNode {
     private void perform(ReplicaEffect effect) {
         switch (effect) {
             case ReplicaEffect.Send(Frame.Confirm _) when original -> {} // it does not know how
+            case ReplicaEffect.Send(Frame.Origin(int time, var epoch, var _))
+            when original -> send(new Frame.State(time, epoch, tree().index().bytes()));
             case ReplicaEffect.Send(Frame.Origin _), ReplicaEffect.Send(Frame.Transfer _)
             when original || withoutAncestry -> {}
-            case ReplicaEffect.Send(Frame.Summary(int time, var epoch, var _))
-            when original -> send(new Frame.State(time, epoch, tree().index().bytes()));
+            case ReplicaEffect.Send(Frame.Summary _) when original -> {}
             case ReplicaEffect.Send(Frame.State _) when original -> {} // it has sent it at once
             case ReplicaEffect.Send(Frame.Bundle(int time, var epoch, var entries))
             when original -> entries.forEach(entry -> send(new Frame.Update(time, epoch, entry)));
@@ -303,6 +336,8 @@ final class SimulatedNode {
                 var request = own ? pending.remove(made) : null;
                 if (request != null) {
                     request.error = applied.error();
+                    request.version = written.version();
+                    request.before = applied.before();
                     uncommitted.add(request);
                 }
             }
@@ -312,12 +347,27 @@ final class SimulatedNode {
                     request.end(error);
                 }
             }
-            case ReplicaEffect.Replaced replaced -> written = replaced.after();
+            case ReplicaEffect.Replaced replaced -> {
+                written = replaced.after();
+                snapshots += replaced.diverged() ? 1 : 0;
+                uncommitted.forEach(request -> request.end(Errno.EBUSY));
+                uncommitted.clear();
+            }
+            case ReplicaEffect.Flush flush -> checkpoint = flush.checkpoint();
+            case ReplicaEffect.Stalled() -> {}
             case ReplicaEffect.Raised raised -> written = raised.after();
             case ReplicaEffect.Save(var next) -> {
-                stored = written;
-                reached = stored.version() > 1 ? stored.version() : 0;
-                lineage = LineageCodec.encode(next);
+                var tree = written;
+                Runnable save = () -> {
+                    stored = tree;
+                    reached = stored.version() > 1 ? stored.version() : 0;
+                    lineage = LineageCodec.encode(next);
+                };
+                if (stalled || !disk.isEmpty()) {
+                    disk.add(save);
+                } else {
+                    save.run();
+                }
             }
             case ReplicaEffect.Resubmit(long number, var steps) -> {
                 batchNumber = number;
@@ -365,15 +415,57 @@ final class SimulatedNode {
         rejoinIn = forGood ? Integer.MAX_VALUE : 5;
         pending.values().forEach(request -> request.end(Errno.EBUSY));
         pending.clear();
+        uncommitted.forEach(request -> request.end(Errno.EBUSY));
+        uncommitted.clear();
         group.reconfigure();
     }
 
+    /** Stores everything, unless the store is stalled. */
     void commit() {
+        if (stalled) {
+            return;
+        }
+        disk.forEach(Runnable::run);
+        disk.clear();
         stored = replica.tree();
         reached = stored.version();
-        uncommitted.forEach(request -> request.end(request.error));
-        uncommitted.clear();
-        reportBatch();
+        if (checkpoint != null) {
+            inbox.add(new ReplicaEvent.Flushed(checkpoint));
+            checkpoint = null;
+        }
+    }
+
+    private void acknowledge() {
+        for (var requests = uncommitted.iterator(); requests.hasNext(); ) {
+            var request = requests.next();
+            if (request.version <= replica.durableVersion()) {
+                request.end(request.error);
+                requests.remove();
+            }
+        }
+    }
+
+    private @Nullable Tree beforeUnacknowledged() {
+        return beforeUnacknowledged != null || uncommitted.isEmpty()
+                ? beforeUnacknowledged
+                : uncommitted.getFirst().before;
+    }
+
+    private final class Configuration implements Identity {
+        @Override
+        public String nodeName() {
+            return "n" + id;
+        }
+
+        @Override
+        public Cluster activeCluster() {
+            return cluster;
+        }
+
+        @Override
+        public @Nullable Cluster declaredIn(Tree tree) {
+            return tree.find(FOREIGN) == null ? null : OTHER_CLUSTER;
+        }
     }
 
     private void endAll(Errno error) {

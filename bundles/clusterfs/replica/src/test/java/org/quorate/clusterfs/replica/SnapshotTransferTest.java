@@ -116,7 +116,7 @@ class SnapshotTransferTest {
         var group = filled(1, 3);
         var joiner = joinHalfway(group, 3);
         group.node(1).deaf = true;
-        group.pass(StateRound.PATIENCE_SECONDS + 1);
+        group.pass(StateRound.TIMEOUT_SECONDS + 1);
         group.node(1).deaf = false;
         assertThat(group.settle().agreed().entries()).isEqualTo(FILES + 1);
         assertThat(joiner.reports).singleElement().asString().startsWith("timeout while fetching a snapshot");

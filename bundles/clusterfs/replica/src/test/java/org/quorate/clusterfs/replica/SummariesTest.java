@@ -22,9 +22,10 @@ import org.quorate.clusterfs.wire.FrameCodec;
 
 /** Whose index is sent in a round, and what becomes of a round in which one is missing. */
 class SummariesTest {
-    private static final Tree OLDER = Trees.after(new Create("kept"), new Create("gone"), new Create("changed"));
+    private static final Tree OLDER =
+            Trees.after(new Create("corosync.conf"), new Create("gone"), new Create("changed"));
     private static final Tree NEWER = Trees.after(
-            new Create("kept"),
+            new Create("corosync.conf"),
             new Create("gone"),
             new Create("changed"),
             new Delete("gone"),
@@ -51,7 +52,9 @@ class SummariesTest {
         var bundle = (Frame.Bundle) frame(next(group, 1, Frame.Bundle.class::isInstance));
         assertThat(bundle.entries()).map(Entry::name).containsExactly("", "changed", "new");
         group.settle();
-        assertThat(group.node(2).tree().children(0)).map(Entry::name).containsExactly("changed", "kept", "new");
+        assertThat(group.node(2).tree().children(0))
+                .map(Entry::name)
+                .containsExactly("changed", "corosync.conf", "new");
     }
 
     @Test

@@ -51,8 +51,9 @@ class ClusterLockTest {
     /** The first node still sees its own directory when it sends the release. */
     @Test
     void aReleaseThatIsOrderedAfterTheNextAcquisitionIsRefused() throws Exception {
-        var first = nodes.start(1);
-        var second = nodes.start(2);
+        var first = nodes.start(1).configured(3);
+        var second = nodes.start(2).configured(3);
+        nodes.start(3).configured(3).until(TestNode::isOfMajority);
         var late = first.tree.lock("l", Duration.ZERO);
         done(second.tree.sync());
         var deliver = new CountDownLatch(1);

@@ -2,12 +2,12 @@ package org.quorate.clusterfs.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.clusterfs.merge.Cluster;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.Trees;
-import org.quorate.config.ClusterConfig;
-import org.quorate.config.ConfigurationException;
 
 class ForeignCopyTest {
     /** Nodes are given as NAME=ID. */
@@ -28,15 +28,17 @@ class ForeignCopyTest {
         "mine, n3=3, false",
         "mine, n1=1 n2=2, false",
         "typo, n1=1 n2=2 n3=3, false",
-        "other, x1=1, false",
+        "other, x1=1, true",
+        "other, n1=1 n3=2, true",
         "mine, n3=invalid, false"
     })
-    void onlyACopyThatHadThisNodeInAnotherClusterIsForeign(String cluster, String nodes, boolean foreign)
-            throws ConfigurationException {
-        var active = ClusterConfig.parse(configuration("mine", "n1=1 n2=2 n3=3"), "corosync.conf");
+    void anEarlierStateOfThisClusterIsNotForeign(String cluster, String nodes, boolean foreign) {
+        var active = new Cluster("mine", Map.of("n1", 1, "n2", 2, "n3", 3));
         var tree = Trees.after(
                 new Change.Create("corosync.conf"),
                 new Change.Write("corosync.conf", 0, TestNode.bytes(configuration(cluster, nodes))));
-        assertThat(ForeignCopy.is(tree, active, "n3")).isEqualTo(foreign);
+        assertThat(new ConfiguredIdentity(() -> null).declaredIn(tree) instanceof Cluster declared
+                        && declared.isForeignTo(active, "n3"))
+                .isEqualTo(foreign);
     }
 }

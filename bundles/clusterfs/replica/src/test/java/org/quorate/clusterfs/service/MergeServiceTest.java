@@ -83,8 +83,9 @@ class MergeServiceTest {
     @Test
     void noChangeIsAcknowledgedUntilTheLineageCanBeWritten() throws Exception {
         var store = new FakeStore();
-        var obstacle = Files.createDirectories(store.state.resolve("tree-lineage.new/obstacle"));
-        var node = nodes.load(1, store).configured(2).ring(1).needs(1).join();
+        var node = nodes.load(1, store);
+        var obstacle = Files.createDirectories(store.state.resolve("tree-lineage"));
+        node.configured(2).ring(1).needs(1).join();
         node.until(failed -> failed.tree.status().phase().contains("tree-lineage cannot be written"));
         assertThat(node.tree.mkdir("refused")).isCompletedExceptionally();
 

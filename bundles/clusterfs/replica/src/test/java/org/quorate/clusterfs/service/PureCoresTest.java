@@ -46,7 +46,9 @@ class PureCoresTest {
                         "java.security",
                         "java.io",
                         "org.jspecify.annotations",
-                        "org.osgi.annotation..")
+                        "org.osgi.annotation..",
+                        "org.quorate.access", // the format of user.cfg
+                        "org.quorate.tree") // the list of runtime paths
                 .check(bundle);
     }
 

@@ -78,6 +78,7 @@ class RecordersTest {
     void aTreeThatTheOthersNeverHadIsToldFromOneThatIsOnlyOld() throws Exception {
         var old = new FakeStore();
         try (var first = TestNode.start(1, medium)) {
+            done(first.tree.create("corosync.conf"));
             done(first.tree.put("f", "old".getBytes(UTF_8)));
             old.rows.putAll(first.store.rows);
         }

@@ -64,7 +64,8 @@ class SenderChecksTest {
         done(behind.tree.sync());
         var deliver = new CountDownLatch(1);
         medium.hold(1, deliver);
-        done(other.tree.write("f", 0, bytes("abcdef")));
+        var _ = other.tree.write("f", 0, bytes("abcdef"));
+        other.until(node -> node.tree.status().bytes() == 6);
         var truncated = behind.tree.truncate("f", 3);
         deliver.countDown();
         done(truncated);

@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.quorate.node.NodeIdentity;
@@ -111,6 +112,53 @@ class StoreFailureTest {
         recover(node);
         assertThat(node.store.replaced).isEqualTo(1);
         assertThat(node.store.has("before")).isTrue();
+    }
+
+    @Test
+    void aChangeIsNotAcknowledgedBeforeTheMajorityHasStoredIt() throws Exception {
+        var cluster = cluster(1, 2);
+        var first = cluster.getFirst();
+        cluster.getLast().store.hold();
+        var change = first.tree.mkdir("d");
+        first.until(node -> node.store.has("d"));
+        medium.awaitIdle();
+        assertThat(change).isNotDone();
+        cluster.getLast().store.release();
+        done(change);
+        assertThat(cluster.getLast().store.has("d")).isTrue();
+        assertThat(first.tree.acknowledgementRule()).isEqualTo("stored by a majority");
+    }
+
+    /** More than 64 MiB are written. */
+    @Test
+    void aStalledStoreNeverStopsTheMajority() throws Exception {
+        var cluster = cluster(1, 2, 3);
+        var third = cluster.getLast();
+        third.store.hold();
+        for (int i = 0; i < 70; i++) {
+            done(cluster.getFirst().tree.put("large", new byte[1 << 20]));
+        }
+        done(cluster.getFirst().tree.mkdir("last"));
+        third.until(node -> node.has("last"));
+        third.store.release();
+        third.until(node -> node.store.has("last"));
+    }
+
+    @Test
+    @Tag("slow")
+    void withTwoNodesAStalledOneLeavesAndReturnsWhenItsStoreIsFast() throws Exception {
+        var cluster = cluster(1, 2);
+        var second = cluster.getLast();
+        cluster.forEach(node -> node.needs(1));
+        second.store.hold();
+        done(cluster.getFirst().tree.mkdir("alone"));
+        second.tree.pollHealth();
+        assertThat(cluster.getFirst().tree.problems())
+                .extracting(TreeProblem::node, TreeProblem::kind)
+                .containsExactly(tuple("n2", TreeProblem.STORE_STALLED));
+        second.store.release();
+        done(second.tree.mkdir("together"));
+        assertThat(cluster.getFirst().store.has("together")).isTrue();
     }
 
     /** As a node of release 0.1.0 whose store has failed. */

@@ -79,7 +79,7 @@ class VotesAndTreesTest {
         var two = twoOfThree();
         done(two.other.tree.mkdir("forced"));
         two.other.store.failToForce();
-        var _ = two.writer.tree.mkdir("stored"); // answered, unless the other has left before
+        var _ = two.writer.tree.create("stored"); // answered, unless the other has left before
         two.other.until(node -> node.tree.status().phase().startsWith("stopped"));
 
         var again = startOtherWithThirdNode(two);

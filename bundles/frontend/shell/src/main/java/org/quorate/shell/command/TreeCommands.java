@@ -58,7 +58,8 @@ public final class TreeCommands {
     @Descriptor("Shows the state of this node's replica of the cluster file system")
     public TreeReport status() throws CommandFailedException {
         var self = identity;
-        return TreeReport.of(tree().status(), tree().problems(), self == null ? 0 : self.nodeId());
+        return TreeReport.of(
+                tree().status(), tree().problems(), tree().acknowledgementRule(), self == null ? 0 : self.nodeId());
     }
 
     /** The root. */

@@ -172,6 +172,9 @@ final class ResultText {
         line(text, "Writable:", writable(status));
         line(text, "Members:", ids(status.members(), " "));
         line(text, "Checksum:", status.checksum());
+        if (!status.acknowledgement().isEmpty()) {
+            line(text, "Acknowledged:", "when " + status.acknowledgement());
+        }
         status.problems().forEach(problem -> line(text, "Problem:", problem.node() + ": " + problem.message()));
         return text.toString();
     }

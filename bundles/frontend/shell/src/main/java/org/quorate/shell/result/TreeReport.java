@@ -9,6 +9,7 @@ import org.quorate.tree.TreeStatus;
  *
  * @param writable whether a change on this node would be sent now
  * @param problems of this node and of the other ring members
+ * @param acknowledgement where a change is when this node acknowledges it; empty while the replica is not synchronized
  */
 public record TreeReport(
         long version,
@@ -21,11 +22,13 @@ public record TreeReport(
         List<Integer> members,
         String checksum,
         boolean writable,
-        List<TreeProblem> problems) {
+        List<TreeProblem> problems,
+        String acknowledgement) {
     private static final String SYNCED = "synced";
 
     /** Combines the state of the replica on the node with the given id with the problems of all nodes. */
-    public static TreeReport of(TreeStatus status, List<TreeProblem> problems, int localNodeId) {
+    public static TreeReport of(
+            TreeStatus status, List<TreeProblem> problems, String acknowledgement, int localNodeId) {
         boolean blocked =
                 problems.stream().anyMatch(problem -> problem.blocksWrites() && problem.nodeId() == localNodeId);
         return new TreeReport(
@@ -39,6 +42,7 @@ public record TreeReport(
                 status.members(),
                 status.checksum(),
                 status.quorate() && status.phase().equals(SYNCED) && !blocked,
-                problems);
+                problems,
+                acknowledgement);
     }
 }

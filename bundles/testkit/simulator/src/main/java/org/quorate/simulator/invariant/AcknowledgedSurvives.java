@@ -2,9 +2,9 @@ package org.quorate.simulator.invariant;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Tree;
@@ -15,140 +15,123 @@ import org.quorate.simulator.node.SimulatedNode;
 import org.quorate.simulator.world.World;
 
 /**
- * I4. A write is acknowledged when all members of the ring have received it, and it is on the disk of its node. From then on it
- * must survive, unless so many processes that had it only in memory die that the rest is no majority.
+ * I4. A write is acknowledged only when a majority, or every member, has it on disk. A write of a majority then survives all crashes and
+ * power failures. Only the destruction of databases can lose it: of all that stored it, or of a majority at the same time.
  */
 final class AcknowledgedSurvives {
     private final Judge judge;
     private final World world;
-    private final StoredRings rings;
     private final List<Write> writes = new ArrayList<>();
 
-    /** The last tree that each minority has written, by its node and ring. */
-    private final Map<List<Object>, Tree> minorities = new HashMap<>();
+    /** The nodes that have an empty or outdated database, and have not caught up. */
+    private final Set<SimulatedNode> outdated = new HashSet<>();
 
-    /** Who has an empty or an older store, and has not caught up, as bits. */
-    private long old;
-
-    /** Whether that was a majority, once. */
-    private boolean forgotten;
+    private boolean majorityWasOutdated;
 
     private static final class Write {
-        final Copies copies;
-        boolean acknowledged;
-        long version;
+        /** The nodes that have stored it, and those of them whose database has not been replaced since. */
+        final Set<SimulatedNode> stored = new HashSet<>();
 
-        Write(StoredRings rings) {
-            copies = new Copies(rings);
-        }
+        final Set<SimulatedNode> intact = new HashSet<>();
+        boolean acknowledged;
     }
 
     AcknowledgedSurvives(Judge judge, World world) {
         this.judge = judge;
         this.world = world;
-        this.rings = new StoredRings(world);
     }
 
     private Write write(int number) {
         while (writes.size() <= number) {
-            writes.add(new Write(rings));
+            writes.add(new Write());
         }
         return writes.get(number);
     }
 
-    void forced(SimulatedNode node, Collection<Entry> put, Collection<Entry> removed) {
-        for (var entry : removed) {
-            int number = Client.number(entry.name());
-            if (number >= 0) {
-                write(number).copies.onDisk(node, false);
-            }
-        }
-        boolean raised = rings.forced(node, put);
+    private boolean isMajority(Collection<SimulatedNode> nodes) {
+        return 2 * votes(nodes) > votes(world.nodes());
+    }
+
+    private int votes(Collection<SimulatedNode> nodes) {
+        return nodes.stream()
+                .mapToInt(node -> world.setting().votes(node.id()).localVotes())
+                .sum();
+    }
+
+    void forced(SimulatedNode node, Collection<Entry> put) {
         for (var entry : put) {
             int number = Client.number(entry.name());
             if (number >= 0) {
-                var copies = write(number).copies;
-                copies.onDisk(node, true);
-                copies.stored(node);
+                write(number).stored.add(node);
+                write(number).intact.add(node);
             }
-        }
-        if (raised) {
-            writes.forEach(write -> write.copies.stored(node));
         }
     }
 
     void acknowledged(SimulatedNode node, Request request) {
-        if (request.number() >= 0 && request.hasConfirmedMajority()) {
-            var write = write(request.number());
-            write.acknowledged = true;
-            write.version = request.version();
-            write.copies.acknowledged(node, world);
-            judge.checked(Invariant.I4);
+        var replica = node.tree().replica();
+        if (request.number() < 0 || replica == null) {
+            return;
         }
+        var write = write(request.number());
+        var holders = write.stored.stream().map(SimulatedNode::id).sorted().toList();
+        boolean byAll = replica.members().stream().allMatch(member -> holders.contains(member.nodeId()));
+        if (!write.stored.contains(node) || !(byAll || isMajority(write.stored))) {
+            throw judge.violated(
+                    Invariant.I4,
+                    node + " acknowledged write " + request.number() + ", which only nodes " + holders
+                            + " have on disk");
+        }
+        write.acknowledged = request.hasConfirmedMajority();
+        judge.checked(Invariant.I4);
     }
 
-    void minorityWrote(SimulatedNode node, Tree tree) {
-        minorities.put(List.of(node, node.ring()), tree);
-    }
-
-    /** Returns whether a minority that lacked the write counted past it before its majority raised the version again. */
-    private boolean wasOvertaken(int number) {
-        return minorities.values().stream()
-                .anyMatch(tree -> tree.version() >= write(number).version && tree.find(Client.path(number)) == null);
-    }
-
-    /** Whether a write was acknowledged, and none of the known gaps may have taken it. */
+    /** Returns whether a majority has acknowledged a write, and it must still exist. */
     boolean isPromised(int number) {
-        var write = write(number);
-        return write.acknowledged && !forgotten && write.copies.isKept();
+        return write(number).acknowledged
+                && !majorityWasOutdated
+                && !write(number).intact.isEmpty();
     }
 
-    /** What was not on its disk yet is gone. */
-    void died(SimulatedNode node) {
-        writes.forEach(write -> write.copies.died(node));
+    /** Returns whether a majority has had empty or outdated databases at the same time. */
+    boolean majorityWasOutdated() {
+        return majorityWasOutdated;
     }
 
-    /** What a node took over counts when the ring in which it did is confirmed. */
-    void replaced(SimulatedNode node) {
-        rings.forget(node);
-    }
-
-    /** What only a majority with this node had is not kept any more. */
     void diskChanged(SimulatedNode node) {
-        rings.forget(node);
-        var there = node.disk().rows().stream()
+        var present = node.disk().rows().stream()
                 .map(row -> Client.number(row.name()))
                 .collect(Collectors.toSet());
         for (int number = 0; number < writes.size(); number++) {
-            writes.get(number).copies.diskChanged(node, there.contains(number));
+            if (!present.contains(number)) {
+                writes.get(number).intact.remove(node);
+            }
         }
     }
 
-    /** A node starts with what is on its disk. */
+    /** Notes that a node starts with what is on its disk. */
     void loaded(SimulatedNode node) {
         if (node.disk().isOld()) {
-            old |= 1L << node.index();
-            forgotten |= rings.isMajority(old);
+            outdated.add(node);
+            majorityWasOutdated |= isMajority(outdated);
         }
     }
 
-    /** It has the tree of others that know. */
+    /** Notes that a node has caught up. */
     void votes(SimulatedNode node) {
-        old &= ~(1L << node.index());
+        outdated.remove(node);
     }
 
-    /** All members of a majority know that they are one: without that, what they write may give way to more changes. */
-    private void confirmed(List<SimulatedNode> core) {
-        long nodes = 0;
-        for (var node : core) {
-            nodes |= node.tree().isSynced() ? 1L << node.index() : 0;
-        }
+    /** A majority at rest must have confirmed its ring. Otherwise its writes could lose to a copy with more changes. */
+    private void checkConfirmed(List<SimulatedNode> core) {
+        var synced = core.stream().filter(node -> node.tree().isSynced()).toList();
+        boolean mayConfirm = core.size() == world.nodes().size()
+                || core.stream().anyMatch(one -> one.tree().isEstablished());
         for (var node : core) {
             var replica = node.tree().replica();
             if (replica != null
-                    && (core.size() == world.nodes().size()
-                            || core.stream().anyMatch(one -> one.tree().isEstablished()))
-                    && rings.isMajority(nodes)
+                    && mayConfirm
+                    && isMajority(synced)
                     && Tree.ring(replica.tree().version()) < node.ring().sequence()) {
                 throw judge.violated(
                         Invariant.I4,
@@ -159,41 +142,26 @@ final class AcknowledgedSurvives {
     }
 
     void atRest(List<SimulatedNode> core) {
-        confirmed(core);
+        checkConfirmed(core);
         for (int number = 0; number < writes.size(); number++) {
-            var write = writes.get(number);
-            if (!write.acknowledged) {
-                continue;
+            if (writes.get(number).acknowledged) {
+                checkPresent(number, core);
             }
-            for (var node : core) {
-                var replica = node.tree().replica();
-                if (replica == null || replica.tree().find(Client.path(number)) != null) {
-                    continue;
-                }
-                if (forgotten) {
-                    judge.gap(
-                            Invariant.I4,
-                            "write " + number
-                                    + " was lost: a majority had outdated or empty databases at the same time");
-                } else if (wasOvertaken(number)) {
-                    judge.gap(
-                            Invariant.I4,
-                            "write " + number
-                                    + " was lost: a ring member without the write was forced to be writable on its own");
-                } else if (write.copies.isKept()) {
-                    throw judge.violated(
-                            Invariant.I4,
-                            node + " is missing write " + number
-                                    + ", which was acknowledged and still held by a majority of its ring");
-                } else {
-                    judge.gap(
-                            Invariant.I4,
-                            "write " + number
-                                    + " was lost: too many nodes that received it crashed or lost their disks before storing it");
-                }
-                break;
-            }
-            judge.checked(Invariant.I4);
         }
+    }
+
+    private void checkPresent(int number, List<SimulatedNode> core) {
+        for (var node : core) {
+            var replica = node.tree().replica();
+            if (replica != null && replica.tree().find(Client.path(number)) == null) {
+                if (isPromised(number)) {
+                    throw judge.violated(
+                            Invariant.I4, node + " is missing write " + number + ", which was acknowledged");
+                }
+                judge.gap(Invariant.I4, "write " + number + " was lost with the databases that had stored it");
+                return;
+            }
+        }
+        judge.checked(Invariant.I4);
     }
 }

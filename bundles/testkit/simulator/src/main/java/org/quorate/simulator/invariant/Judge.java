@@ -62,7 +62,7 @@ public final class Judge {
         this.time = new RealTimeOrder(this, writes);
         this.replicas = new EqualReplicas(this);
         this.guests = new UniqueGuests(this);
-        this.lock = new OneHolder(this, world);
+        this.lock = new OneHolder(this, world, writes);
         this.versions = new VersionsGrow(this, world);
         this.strangers = new StrangersChangeNothing(this);
         this.storage = new DamageIsRefused(this, world);
@@ -133,15 +133,6 @@ public final class Judge {
     /** A node is gone. */
     public void died(SimulatedNode node) {
         world.client().died(node);
-        storeFailed(node);
-    }
-
-    /** What a node has, and has not stored, is not there for others any more. */
-    public void storeFailed(SimulatedNode node) {
-        if (!liars) {
-            writes.died(node);
-            lock.died(node);
-        }
     }
 
     /** A frame was taken out of the network that nobody sent now. */
@@ -225,9 +216,6 @@ public final class Judge {
                 replicas.made(node, made.applied());
                 guests.made(node, made.applied());
                 versions.made(node, made.applied());
-                if (overridden && !node.tree().hasConfirmedMajority()) {
-                    writes.minorityWrote(node, made.applied().after());
-                }
             }
         }
     }
@@ -240,8 +228,6 @@ public final class Judge {
             }
             guests.has(node, replaced.after());
             versions.replaced(node, replaced);
-            writes.replaced(node);
-            lock.replaced(node);
         }
     }
 
@@ -274,20 +260,12 @@ public final class Judge {
     }
 
     /** Rows are on disk, the one with the version among them, and survive a loss of power. */
-    public void forced(SimulatedNode node, Collection<Entry> put, Collection<Entry> removed) {
+    public void forced(SimulatedNode node, Collection<Entry> put) {
         if (!liars) {
-            writes.forced(node, put, removed);
+            writes.forced(node, put);
             lock.forced(node, put);
             versions.forced(node, put);
             copies.forced(node, put);
-        }
-    }
-
-    /** Checks that a change which the node counts as stored would survive a loss of power. */
-    public void stored(SimulatedNode node, Request request) {
-        if (!node.disk().isForced()) {
-            throw violated(
-                    Invariant.I4, node + " reported version " + request.version() + " as durable before an fsync");
         }
     }
 
@@ -310,9 +288,8 @@ public final class Judge {
     }
 
     /** A checked write was acknowledged in local mode. */
-    public void writtenLocally(SimulatedNode node, int number, Tree tree) {
+    public void writtenLocally(SimulatedNode node, int number) {
         merges.acknowledged(node, number, true);
-        writes.minorityWrote(node, tree);
     }
 
     /** A node has neither unconfirmed changes nor a pending merge any more. */

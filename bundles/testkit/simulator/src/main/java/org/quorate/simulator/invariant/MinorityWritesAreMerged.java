@@ -20,6 +20,8 @@ final class MinorityWritesAreMerged {
     /** For each node, the numbers of its writes, and whether it was alone in its group when it made each. */
     private final Map<SimulatedNode, SortedMap<Integer, Boolean>> writes = new HashMap<>();
 
+    private boolean databaseReplaced;
+
     MinorityWritesAreMerged(Judge judge) {
         this.judge = judge;
     }
@@ -37,20 +39,20 @@ final class MinorityWritesAreMerged {
         own.forEach((number, alone) -> {
             if (tree.find(Client.path(number)) != null) {
                 judge.checked(Invariant.I23);
-            } else if (alone) {
+            } else if (alone || !databaseReplaced) {
                 throw judge.violated(
                         Invariant.I23, node + " acknowledged write " + number + " without a majority and then lost it");
             } else {
                 judge.gap(
                         Invariant.I4,
-                        "write " + number
-                                + " was not merged: a node of the winning partition received it and then lost it");
+                        "write " + number + " was not merged: a node of the winning partition lost its database");
             }
         });
     }
 
     void diskChanged(SimulatedNode node) {
         writes.remove(node);
+        databaseReplaced = true;
     }
 
     void atRest(List<SimulatedNode> core) {

@@ -2,7 +2,9 @@ package org.quorate.simulator.invariant;
 
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.simulator.Invariant;
 import org.quorate.simulator.node.Client;
@@ -10,90 +12,69 @@ import org.quorate.simulator.node.SimulatedNode;
 import org.quorate.simulator.world.World;
 
 /**
- * I9. The version at which a lock was made is its token. A holder gives up 100 s after it asked, others may take the
- * lock when it was not refreshed for 120 s; so no two believe at once that they hold it.
+ * I9. A lock has one holder, and the version that created it is its token. A holder gives the lock up 100 s after its request, and others
+ * may take it after 120 s without a refresh.
  */
 final class OneHolder {
     private final Judge judge;
     private final World world;
-    private final Map<Made, Copies> copies = new HashMap<>();
-    private final Map<SimulatedNode, Made> held = new HashMap<>();
-    private final StoredRings rings;
-    private Made latest = Made.NONE;
+    private final AcknowledgedSurvives writes;
 
-    /** A lock: trees that have gone apart have the same versions, made by others. */
-    private record Made(long version, int writer) {
-        static final Made NONE = new Made(0, 0);
+    /** The nodes that have stored each lock, and whose database has not been replaced since. */
+    private final Map<Lock, Set<SimulatedNode>> stored = new HashMap<>();
+
+    private final Map<SimulatedNode, Lock> held = new HashMap<>();
+    private Lock latest = Lock.NONE;
+
+    /** Copies that have diverged can have the same version from different writers. */
+    private record Lock(long version, int writer) {
+        static final Lock NONE = new Lock(0, 0);
     }
 
-    OneHolder(Judge judge, World world) {
+    OneHolder(Judge judge, World world, AcknowledgedSurvives writes) {
         this.judge = judge;
         this.world = world;
-        this.rings = new StoredRings(world);
+        this.writes = writes;
     }
 
     void forced(SimulatedNode node, Collection<Entry> put) {
-        boolean raised = rings.forced(node, put);
         for (var entry : put) {
             if (entry.path().equals(Client.LOCK)) {
-                var one = copies(new Made(entry.inode(), entry.writer()));
-                one.onDisk(node, true);
-                one.stored(node);
+                stored.computeIfAbsent(new Lock(entry.inode(), entry.writer()), _ -> new HashSet<>())
+                        .add(node);
             }
         }
-        if (raised) {
-            copies.values().forEach(one -> one.stored(node));
-        }
     }
 
-    private Copies copies(Made lock) {
-        return copies.computeIfAbsent(lock, _ -> new Copies(rings));
-    }
-
-    /** What was not on its disk yet is gone. */
-    void died(SimulatedNode node) {
-        copies.values().forEach(one -> one.died(node));
-    }
-
-    /** A lock that was only there is not promised any more. */
     void diskChanged(SimulatedNode node) {
-        rings.forget(node);
-        copies.values().forEach(one -> one.diskChanged(node, false));
-        latest = isKept(latest) ? latest : Made.NONE;
+        stored.values().forEach(nodes -> nodes.remove(node));
     }
 
-    /** What a node took over counts when the ring in which it did is confirmed. */
-    void replaced(SimulatedNode node) {
-        rings.forget(node);
-    }
-
-    private boolean isKept(Made lock) {
-        var some = copies.get(lock);
-        return some != null && some.isKept();
+    private boolean isDestroyed(Lock lock) {
+        return writes.majorityWasOutdated()
+                || (stored.containsKey(lock) && stored.get(lock).isEmpty());
     }
 
     void acquired(SimulatedNode node, long version) {
         for (var other : world.nodes()) {
-            if (other == node || !world.client().believesToHold(other)) {
+            var theirs = held.get(other);
+            if (other == node || theirs == null || !world.client().believesToHold(other)) {
                 continue;
             }
-            var theirs = held.getOrDefault(other, Made.NONE);
             var text = node + " acquired the lock with version " + version + " while " + other
                     + " holds it with version " + theirs.version();
-            if (isKept(theirs)) {
+            if (!isDestroyed(theirs)) {
                 throw judge.violated(Invariant.I9, text);
             }
-            judge.gap(Invariant.I9, text + "; too many nodes crashed before storing the earlier lock");
+            judge.gap(Invariant.I9, text + "; the earlier lock was lost with the databases that had stored it");
         }
-        if (version <= latest.version() && isKept(latest)) {
+        if (version <= latest.version() && !isDestroyed(latest)) {
             throw judge.violated(
                     Invariant.I9,
                     node + " acquired the lock with version " + version + " after version " + latest.version());
         }
-        var made = new Made(version, node.id());
-        copies(made).acknowledged(node, world);
-        latest = version > latest.version() ? made : latest;
-        held.put(node, made);
+        latest = new Lock(version, node.id());
+        held.put(node, latest);
         judge.checked(Invariant.I9);
     }
 }

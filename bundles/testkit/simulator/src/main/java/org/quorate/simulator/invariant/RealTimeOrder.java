@@ -8,8 +8,8 @@ import org.quorate.simulator.node.SimulatedNode;
 
 /**
  * I5. Changes have one order (I6); they are linearizable if it is also that of the callers' time (Herlihy and Wing, TOPLAS 12:3, 1990).
- * A reader's tree only goes forward with them, so that it could go back only where another one is taken over. Writes that a known gap
- * of I4 may have taken are told there.
+ * A reader's tree only goes forward with them, so that it could go back only where another one is taken over. I4 reports the writes
+ * that were lost with their databases.
  */
 final class RealTimeOrder {
     private final Judge judge;

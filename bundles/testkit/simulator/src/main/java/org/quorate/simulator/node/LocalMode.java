@@ -32,7 +32,7 @@ public final class LocalMode {
     private LocalMode(SimulatedNode node, Tree tree) {
         this.node = node;
         var lineage = Lineage.resume(node.disk().lineage(), node.disk().reached(), tree);
-        this.replica = new Replica(tree, new Replica.Origin(lineage, false, () -> null, _ -> false), now());
+        this.replica = new Replica(tree, new Replica.Setup(lineage, false, () -> null, node::toString), now());
     }
 
     /** Makes checked writes on a stopped node. Returns false, without writing, if its store is damaged or cannot be written. */
@@ -57,7 +57,7 @@ public final class LocalMode {
             int number = node.world().client().nextWrite();
             var mkdir = new Operation.Make(new Change.Mkdir(Client.path(number)));
             on(new ReplicaEvent.Delivered(SELF, joined(OperationCodec.encode(mkdir, node.seconds(), count))));
-            node.world().judge().writtenLocally(node, number, replica.tree());
+            node.world().judge().writtenLocally(node, number);
         }
     }
 
@@ -89,7 +89,7 @@ public final class LocalMode {
 
     private void force() {
         var forced = node.disk().force();
-        node.world().judge().forced(node, forced.put(), forced.removed());
+        node.world().judge().forced(node, forced.put());
         if (!forced.put().isEmpty()) {
             node.disk().reach();
         }

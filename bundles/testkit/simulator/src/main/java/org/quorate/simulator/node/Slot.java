@@ -28,7 +28,10 @@ final class Slot {
     /** The disk has stored the reserved ring sequence number. */
     static final int RESERVE = 19;
 
-    static final int COUNT = 20;
+    /** The replica checks the progress of its store. */
+    static final int REPLICA_STORE = 20;
+
+    static final int COUNT = 21;
 
     static {
         assert RingTimer.values().length == VOTE_WINDOW : "the timer slots do not match RingTimer";

@@ -17,6 +17,7 @@ import org.quorate.clusterfs.commit.SyncPolicy;
 import org.quorate.clusterfs.commit.WriteGate;
 import org.quorate.clusterfs.merge.Lineage;
 import org.quorate.clusterfs.merge.Replay;
+import org.quorate.clusterfs.replica.Checkpoint;
 import org.quorate.clusterfs.replica.Completeness;
 import org.quorate.clusterfs.replica.Member;
 import org.quorate.clusterfs.replica.Mode;
@@ -61,19 +62,20 @@ public final class TreeProcess implements CpgListener {
     private final Map<Long, Request> pending = new HashMap<>();
     private final Acknowledgements<Request> acknowledgements = new Acknowledgements<>();
     private final long[] tokens = new long[ReplicaTimer.values().length];
-    private final CommitQueue<Pending<Request>, Lineage> queue = new CommitQueue<>();
+    private final CommitQueue<Lineage> queue = new CommitQueue<>();
     private final SyncPolicy syncs = new SyncPolicy();
     private final WriteGate gate = new WriteGate();
 
     private boolean tracksChanges;
     private boolean established;
-    private @Nullable Batch<Pending<Request>, Lineage> writing;
+    private @Nullable Batch<Lineage> writing;
     private @Nullable Replica replica;
     private Completeness completeness = new Completeness(0, 0);
     private boolean inGroup;
     private boolean open;
     private RingVotes votes = RingVotes.NONE;
     private boolean broken;
+    private boolean stalled;
     private int failures;
     private long count;
 
@@ -94,7 +96,7 @@ public final class TreeProcess implements CpgListener {
             var lineage = Lineage.resume(node.disk().lineage(), node.disk().reached(), tree);
             replica = new Replica(
                     tree,
-                    new Replica.Origin(lineage, false, this::beforeUnacknowledged, _ -> false),
+                    new Replica.Setup(lineage, false, this::beforeUnacknowledged, node::toString),
                     snapshotPolicy(),
                     now());
             node.world().judge().loaded(node, tree);
@@ -113,7 +115,7 @@ public final class TreeProcess implements CpgListener {
     }
 
     private @Nullable Tree beforeUnacknowledged() {
-        return acknowledgements.oldestUnreplicated().map(Request::before).orElse(null);
+        return acknowledgements.oldest().map(Request::before).orElse(null);
     }
 
     /** Returns whether the node has been in a confirmed majority, so that it confirms one without absent nodes. */
@@ -178,6 +180,11 @@ public final class TreeProcess implements CpgListener {
         if (core == null || broken) {
             return;
         }
+        stalled &= writing != null || node.disk().isSlow(); // stands for the host's probe of the store
+        if (stalled) {
+            node.armIn(Slot.REJOIN, World.SECOND);
+            return;
+        }
         inGroup = true;
         events.clear();
         node.cpg().join(GROUP, node.pid(), this);
@@ -228,11 +235,12 @@ public final class TreeProcess implements CpgListener {
             case Slot.APPLY -> apply();
             case Slot.COMMIT -> written();
             case Slot.WRITE -> beginToWrite();
-            case Slot.FORCE -> force();
+            case Slot.FORCE -> syncDue();
             case Slot.REJOIN -> join();
             case Slot.COMPANY -> memberTimeout();
             case Slot.REPLICA_SYNC -> timer(ReplicaTimer.SYNC);
             case Slot.REPLICA_VERIFY -> timer(ReplicaTimer.VERIFY);
+            case Slot.REPLICA_STORE -> timer(ReplicaTimer.STORE);
             default -> throw new AssertionError("no such timer: " + slot);
         }
     }
@@ -289,6 +297,7 @@ public final class TreeProcess implements CpgListener {
         for (var effect : effects) {
             perform(effect);
         }
+        decide();
     }
 
     private void perform(ReplicaEffect effect) {
@@ -307,7 +316,7 @@ public final class TreeProcess implements CpgListener {
                 }
             }
             case ReplicaEffect.Replaced replaced -> {
-                failUnreplicated();
+                failUnacknowledged();
                 node.world().judge().replaced(node, replaced);
                 queue.add(replaced.after(), replaced.put(), replaced.removed());
                 write();
@@ -319,9 +328,23 @@ public final class TreeProcess implements CpgListener {
             }
             case ReplicaEffect.Arm(var which, long token, long delayNanos) -> {
                 tokens[which.ordinal()] = token;
-                node.armIn(which == ReplicaTimer.SYNC ? Slot.REPLICA_SYNC : Slot.REPLICA_VERIFY, delayNanos);
+                node.armIn(
+                        switch (which) {
+                            case SYNC -> Slot.REPLICA_SYNC;
+                            case VERIFY -> Slot.REPLICA_VERIFY;
+                            case STORE -> Slot.REPLICA_STORE;
+                        },
+                        delayNanos);
             }
             case ReplicaEffect.Save(var lineage) -> save(lineage);
+            case ReplicaEffect.Flush(var checkpoint, boolean urgent) -> {
+                queue.mark(checkpoint);
+                if (urgent) {
+                    queue.hurry();
+                }
+                write();
+            }
+            case ReplicaEffect.Stalled() -> stalled = true;
             case ReplicaEffect.Resubmit(long batch, var steps) -> resubmit(batch, steps);
             case ReplicaEffect.Merged merged -> node.world().note(() -> node + " completes a merge: " + merged);
             case ReplicaEffect.Moved moved -> moved(moved);
@@ -380,9 +403,9 @@ public final class TreeProcess implements CpgListener {
                     hasConfirmedMajority(),
                     replica != null && replica.members().size() == 1);
             if (request.isForced()) {
-                var durable = acknowledgements.applied(request);
+                var durable = acknowledgements.applied(request, applied.after().version());
                 node.awaitHolders(place, () -> later(() -> received(durable)));
-                queue.await(durable);
+                queue.hurry();
             } else {
                 acknowledge(request);
             }
@@ -392,18 +415,20 @@ public final class TreeProcess implements CpgListener {
 
     private void received(Pending<Request> durable) {
         acknowledgements.received(durable);
-        if (open) {
-            decide();
-        }
+        decide();
     }
 
     private void decide() {
-        var decision = acknowledgements.decide(node.count().quorate());
+        var core = replica;
+        if (!open || core == null) {
+            return;
+        }
+        var decision = acknowledgements.decide(node.count().quorate(), core.durableVersion());
         decision.acknowledged().forEach(this::acknowledge);
         decision.inquorate().forEach(request -> request.answer(Errno.EBUSY, node.now()));
     }
 
-    private void failUnreplicated() {
+    private void failUnacknowledged() {
         acknowledgements.abandon().forEach(request -> request.answer(Errno.EBUSY, node.now()));
     }
 
@@ -441,7 +466,7 @@ public final class TreeProcess implements CpgListener {
 
     private void memberTimeout() {
         if (isSynced() && !gate.hasPassed()) {
-            follow(gate.timedOut(isComplete(), lacksCopies()));
+            follow(gate.timedOut(lacksCopies()));
         }
     }
 
@@ -449,16 +474,13 @@ public final class TreeProcess implements CpgListener {
         switch (step) {
             case WAIT_FOR_MEMBERS -> node.armIn(Slot.COMPANY, WriteGate.MEMBER_TIMEOUT_SECONDS * World.SECOND);
             case HOLD -> {}
-            case SEND -> open(false);
-            case ACKNOWLEDGE_AND_SEND -> open(true);
+            case SEND -> open();
         }
     }
 
-    private void open(boolean acknowledge) {
+    private void open() {
         open = true;
-        if (acknowledge) {
-            decide();
-        }
+        decide();
         while (open && !held.isEmpty()) {
             var request = held.remove();
             if (!node.count().quorate()) {
@@ -477,7 +499,8 @@ public final class TreeProcess implements CpgListener {
         open = false;
         node.disarm(Slot.REPLICA_SYNC);
         node.disarm(Slot.REPLICA_VERIFY);
-        failUnreplicated();
+        node.disarm(Slot.REPLICA_STORE);
+        failUnacknowledged();
         pending.values().forEach(request -> request.answer(Errno.EBUSY, node.now()));
         pending.clear();
         node.cpg().leave(GROUP, node.pid());
@@ -601,12 +624,19 @@ public final class TreeProcess implements CpgListener {
         if (lineage != null) {
             node.disk().save(lineage);
         }
-        for (var durable : batch.waiters()) {
-            node.world().judge().stored(node, durable.request());
-            if (acknowledgements.stored(durable)) {
-                acknowledge(durable.request());
-            }
+        report(syncs.completed(batch));
+        write();
+    }
+
+    private void report(@Nullable Checkpoint durable) {
+        if (durable != null && !broken) {
+            later(() -> on(new ReplicaEvent.Flushed(durable)));
         }
+    }
+
+    /** An empty batch syncs the earlier commits. */
+    private void syncDue() {
+        queue.hurry();
         write();
     }
 
@@ -617,7 +647,7 @@ public final class TreeProcess implements CpgListener {
             storeFailed();
         } else if (!node.disk().isForced()) {
             var forced = node.disk().force();
-            node.world().judge().forced(node, forced.put(), forced.removed());
+            node.world().judge().forced(node, forced.put());
             if (completeness.isComplete()) {
                 node.disk().reach();
             }
@@ -627,7 +657,6 @@ public final class TreeProcess implements CpgListener {
     /** It makes no more changes until it is started again. */
     private void storeFailed() {
         broken = true;
-        node.world().judge().storeFailed(node);
         held.clear();
         node.world().note(() -> node + " cannot write to its disk");
         on(new ReplicaEvent.Expelled("the database failed"));

@@ -12,7 +12,7 @@ enum Mutant {
     MESSAGES_OF_OTHER_RINGS_ARE_TAKEN(Edit.answer("totem.Ring", "multicast", "isOf", 1)),
     STALE_JOINS_ARE_ACCEPTED(Edit.answer("totem.Ring", "join", "isStale", 0)),
     LEAVES_OF_PROCESSES_ARE_LOST(Edit.answer("totem.cpg.Cpg", "remove", "removeAll", 0)),
-    LOCKS_EXPIRE_AT_ONCE(Edit.answer("clusterfs.replica.Replica", "unlockRequested", "isExpired", 1)),
+    LOCKS_EXPIRE_AT_ONCE(Edit.answer("clusterfs.replica.Changes", "unlockRequested", "isExpired", 1)),
     TOKENS_OF_STRANGERS_ARE_TAKEN(Edit.call(
             "totem.Ring", "token", "predecessor", (code, _) -> code.pop().dup())),
     SYNCHRONISATION_NEVER_ENDS(
@@ -24,18 +24,23 @@ enum Mutant {
             "poll",
             (code, call) -> code.invokeinterface(call.owner().asSymbol(), "peek", call.typeSymbol()))),
     REPEATED_TOKENS_ARE_NEW(Edit.answer("totem.Ring", "token", "isNew", 1)),
-    THE_OLDER_TREE_WINS(Edit.answer("clusterfs.replica.Verdict", "leader", "isAhead", 0)),
-    CHANGES_NEED_NO_QUORUM(Edit.answer("clusterfs.replica.Replica", "make", "quorate", 1)),
+    THE_OLDER_TREE_WINS(Edit.answer("clusterfs.replica.Election", "outranks", "isAhead", 0)),
+    CHANGES_NEED_NO_QUORUM(Edit.answer("clusterfs.replica.Changes", "apply", "quorate", 1)),
     NOBODY_NEEDS_TO_AGREE(
             Edit.body("totem.Candidates", "agreed", code -> code.iconst_1().ireturn())),
     A_MAJORITY_IS_NEVER_CONFIRMED(Edit.answer("clusterfs.replica.Confirmation", "add", "allMatch", 0)),
-    WHO_IS_SYNCED_DOES_NOT_WAIT_FOR_THE_OTHERS(Edit.answer("clusterfs.replica.Replica", "decide", "containsAll", 1)),
+    WHO_IS_SYNCED_DOES_NOT_WAIT_FOR_THE_OTHERS(
+            Edit.answer("clusterfs.replica.Synchronization", "decide", "containsAll", 1)),
     WRITES_ARE_ANSWERED_BEFORE_ALL_HAVE_THEM(Edit.body(
             "totem.TokenPath",
             "heldByAll",
             code -> code.loadConstant(Integer.MAX_VALUE).ireturn())),
     ACKNOWLEDGED_WRITES_ARE_NOT_SYNCED(Edit.body(
             "clusterfs.commit.SyncPolicy", "mustSync", code -> code.iconst_0().ireturn())),
+    WRITES_ARE_ACKNOWLEDGED_BEFORE_A_QUORUM_STORES_THEM(Edit.body(
+            "clusterfs.replica.Durability",
+            "storedSafely",
+            code -> code.loadConstant(Long.MAX_VALUE).lreturn())),
     MINORITIES_DO_NOT_TRACK_THEIR_CHANGES(Edit.body("clusterfs.replica.Divergence", "follow", code -> code.return_())),
     CHANGES_ARE_NOT_REPLAYED(Edit.body("clusterfs.merge.ThreeWay", "written", code -> code.return_())),
     OLD_COPIES_VOTE(Edit.body(

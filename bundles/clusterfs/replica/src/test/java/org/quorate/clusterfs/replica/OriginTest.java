@@ -17,8 +17,8 @@ import org.quorate.clusterfs.tree.Change.Delete;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.Trees;
 
-/** A copy that is empty, or an ancestor of another member's, never replaces it. */
-class AncestorTest {
+/** The cluster's data survives nodes that are new, standalone or from another cluster. */
+class OriginTest {
     /** Writes on node 1 with forced quorum, then boots nodes 2 and 3 without it. */
     private static SimulatedGroup rescued() {
         var group = SimulatedGroup.of(1, 2, 3).configured().start();
@@ -39,30 +39,89 @@ class AncestorTest {
         return group.settle();
     }
 
-    @Test
-    void aMajorityThatChangedNothingTakesOverTheRescuedCopy() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theRescuedChangesAreReplayedIntoAMajorityThatChangedNothing(boolean withOlderRelease) {
         var group = rescued();
-        long inode = Trees.find(group.node(1).tree(), "new").inode();
-        long raised = group.node(2).tree().version();
-        assertThat(raised).isGreaterThan(group.node(1).tree().version());
-
+        group.node(2).withoutAncestry = withOlderRelease;
         group.node(1).start();
+        assertThat(files(group.settle().agreed())).isEqualTo(Map.of("old", "rescued", "new", "new"));
+    }
+
+    /** Node 3 makes 200 changes as a standalone node, and is then given the cluster's configuration. */
+    private static void addNewcomer(SimulatedGroup group, String firstFile) {
+        var alone = SimulatedGroup.of(3);
+        var newcomer = alone.node(3);
+        newcomer.standalone = true;
+        put(alone.start(), 3, firstFile, "of the newcomer");
+        for (int i = 0; i < 200; i++) {
+            apply(alone, 3, new Create("stray" + i));
+        }
+        group.node(3).takeDiskOf(newcomer);
+        group.node(3).start();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"none, ca.pem", "none, corosync.conf", "pmxcfs, ca.pem", "release, ca.pem"})
+    void aStandaloneNodeWithMoreChangesNeverWinsAndIsNotMerged(String olderMember, String firstFile) {
+        var group = SimulatedGroup.of(1, 2, 3).configured();
+        group.node(2).original = olderMember.equals("pmxcfs");
+        group.node(2).withoutAncestry = olderMember.equals("release");
+        group.node(1).start();
+        group.node(2).start();
+        put(group.settle(), 1, "ca.pem", "of the cluster");
+        put(group, 1, "nodes/n1/qemu-server/100.conf", "guest");
+        var before = files(group.agreed());
+
+        addNewcomer(group, firstFile);
         var tree = group.settle().agreed();
 
-        assertThat(files(tree)).isEqualTo(Map.of("old", "rescued", "new", "new"));
-        assertThat(Trees.find(tree, "new").inode())
-                .as("taken over, not replayed")
-                .isEqualTo(inode);
-        assertThat(tree.version()).isGreaterThan(raised);
-        assertThat(group.node(1).merged).isEmpty();
+        assertThat(files(tree)).isEqualTo(before);
+        assertThat(group.node(3).snapshots).isEqualTo(1);
+        assertThat(conflicts(tree)).singleElement().asString().contains("not from this cluster");
     }
 
     @Test
-    void withAnOlderNodeInTheRoundTheRescuedChangesAreReplayed() {
-        var group = rescued();
-        group.node(2).withoutAncestry = true;
+    void aNewcomerThatFirstMeetsAnEmptyNodeStillLoses() {
+        var group = SimulatedGroup.of(1, 2, 3).configured().start();
+        put(group, 1, "ca.pem", "of the cluster");
+        group.nodes.values().forEach(SimulatedNode::crash);
+        group.node(2).reinstall(Tree.empty());
+        group.node(2).start();
+        addNewcomer(group, "ca.pem");
+        put(group.settle(), 2, "meanwhile", "acknowledged");
         group.node(1).start();
-        assertThat(files(group.settle().agreed())).isEqualTo(Map.of("old", "rescued", "new", "new"));
+
+        assertThat(files(group.settle().agreed()))
+                .isEqualTo(Map.of("ca.pem", "of the cluster", "meanwhile", "acknowledged"));
+    }
+
+    @Test
+    void aMemberOfAnotherClusterLosesEvenIfItsCopyHasNoConfiguration() {
+        var other = SimulatedGroup.of(3).configured();
+        other.node(3).cluster = SimulatedNode.OTHER_CLUSTER;
+        for (int i = 0; i < 50; i++) {
+            other.reconfigure();
+        }
+        put(other.start(), 3, "stray", "of the other cluster");
+        var group = SimulatedGroup.of(1, 2, 3).configured().start();
+        group.node(3).crash();
+        put(group.settle(), 1, "guest", "of this cluster");
+        group.node(3).takeDiskOf(other.node(3));
+        group.node(3).start();
+
+        assertThat(files(group.settle().agreed())).containsOnlyKeys("guest");
+    }
+
+    @Test
+    void theFilesOfTheFirstNodeFoundTheCluster() {
+        var group = SimulatedGroup.of(1, 2, 3).configured();
+        addNewcomer(group, "ca.pem");
+        group.node(1).start();
+        group.settle().node(2).start();
+        var tree = group.settle().agreed();
+        assertThat(files(tree)).hasSize(201);
+        assertThat(conflicts(tree)).isEmpty();
     }
 
     @ParameterizedTest
@@ -137,8 +196,7 @@ class AncestorTest {
         group.node(3).start();
         var tree = group.settle().agreed();
         assertThat(files(tree)).containsOnlyKeys("guest");
-        assertThat(tree.version()).isGreaterThan(foreign.version());
-        assertThat(group.node(3).reports).anyMatch(report -> report.contains("another cluster"));
+        assertThat(group.node(3).reports).anyMatch(report -> report.contains("does not belong to this cluster"));
     }
 
     @Test

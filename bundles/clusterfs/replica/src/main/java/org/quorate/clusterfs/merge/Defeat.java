@@ -1,0 +1,113 @@
+package org.quorate.clusterfs.merge;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.merge.Conflict.Reason;
+import org.quorate.clusterfs.merge.Provenance.Origin;
+import org.quorate.clusterfs.tree.Entry;
+import org.quorate.clusterfs.tree.Tree;
+import org.quorate.tree.RuntimeState;
+
+/**
+ * Decides what becomes of the changes of a copy that another one replaces. Those that may have been acknowledged are merged. Any others
+ * are discarded, with a snapshot and a record that the operator must acknowledge.
+ *
+ * @param own the replaced copy
+ * @param branch its unconfirmed changes, or null
+ * @param fenced whether the winning side has fenced this one
+ * @param winner the winning copy
+ * @param winners ids of the nodes that have the winning copy
+ */
+public record Defeat(
+        int self,
+        Tree own,
+        Provenance ownProvenance,
+        @Nullable Branch branch,
+        boolean fenced,
+        Tree winner,
+        Provenance winnerProvenance,
+        Set<Integer> winners) {
+    private static final int ID_DIGITS = 8;
+
+    /** Returns the merge that follows. It has neither edits nor conflicts if the winner lacks nothing. */
+    public Merge merge() {
+        if (ownProvenance.origin() == Origin.OUTSIDE) {
+            return own.entries() > 1 ? notice(Reason.FOREIGN_COPY) : nothing();
+        }
+        if (hasConfirmedChangesAfterFork()) {
+            return ThreeWay.of(this, Branch.since(winnerProvenance.fork(), own, winner));
+        }
+        if (branch != null) {
+            return ThreeWay.of(this, branch);
+        }
+        return differs(false) ? notice(Reason.UNACKNOWLEDGED) : nothing();
+    }
+
+    /** Returns whether the replaced copy had a state that the winner never had, so that the history must keep a snapshot. */
+    public boolean hasDiverged() {
+        return ownProvenance.origin() == Origin.OUTSIDE ? own.entries() > 1 : differs(true);
+    }
+
+    /** Names the replaced copy; all nodes that had it use the same id. */
+    String id() {
+        return own.version() + "-" + own.index().summary().digest().substring(0, ID_DIGITS);
+    }
+
+    /** A majority may have acknowledged changes that the winner's nodes had not stored when they continued without it. */
+    private boolean hasConfirmedChangesAfterFork() {
+        long confirmed = ownProvenance.fork() == 0 ? own.version() : ownProvenance.fork();
+        confirmed =
+                branch == null ? confirmed : Math.min(confirmed, branch.base().version());
+        return ownProvenance.origin() == Origin.CLUSTER
+                && winnerProvenance.fork() != 0
+                && confirmed > winnerProvenance.fork();
+    }
+
+    /** Compares the copies at the last version that both can have had. Later changes of the winner are no difference. */
+    private boolean differs(boolean withRuntimeState) {
+        long ring = Tree.ring(own.version());
+        long end = Tree.ring(winner.version()) > ring
+                ? winnerProvenance.endOf(ring).orElse(own.version())
+                : winner.version();
+        long shared = Math.min(own.version(), end);
+        for (var entry : own.inodes()) {
+            if (entry.version() > shared && isMissing(entry, winner, withRuntimeState)) {
+                return true;
+            }
+        }
+        for (var entry : winner.inodes()) {
+            if (entry.version() <= shared && isMissing(entry, own, withRuntimeState) && hadVersion(entry.version())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns false if the replaced copy had left the ring of this version before it. */
+    private boolean hadVersion(long version) {
+        long ring = Tree.ring(version);
+        return ring == Tree.ring(own.version())
+                || version <= ownProvenance.endOf(ring).orElse(version);
+    }
+
+    private static boolean isMissing(Entry entry, Tree tree, boolean withRuntimeState) {
+        var same = tree.entry(entry.inode());
+        if (same != null && (same == entry || Arrays.equals(same.digest(), entry.digest()))) {
+            return false;
+        }
+        return withRuntimeState
+                || (!RuntimeState.contains(entry.path())
+                        && !Fingerprint.of(entry).equals(Fingerprint.of(tree.find(entry.path()))));
+    }
+
+    private Merge notice(Reason reason) {
+        return new Merge(id(), List.of(), List.of(new Conflict("", reason, Content.ABSENT)), Map.of());
+    }
+
+    private Merge nothing() {
+        return new Merge(id(), List.of(), List.of(), Map.of());
+    }
+}

@@ -1,0 +1,225 @@
+package org.quorate.clusterfs.replica;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.merge.Lineage;
+import org.quorate.clusterfs.tree.Change;
+import org.quorate.clusterfs.wire.Frame;
+
+/**
+ * Tracks what each member has on disk, and derives the version up to which changes may be acknowledged.
+ *
+ * <p>A change must be stored by this node and by a quorum: members with a majority of the votes, or all members. It must also be safe from
+ * a copy that lacks it. That holds if the quorum has stored the raised version of its ring, if no node is absent, or if this node has
+ * stored a branch. With a member that runs pmxcfs or a release before 0.3.0, only this node's disk counts.
+ */
+final class Durability {
+    /** After this time without progress of its store, a member that blocks the others leaves the group. */
+    static final long STALL_SECONDS = 4;
+
+    private static final long POLL_NANOS = 1_000_000_000L;
+
+    private final ReplicaState state;
+    private final Divergence divergence;
+
+    /** The members that took part in the last round and report what they store, with their last report. */
+    private final Map<Member, Report> reports = new HashMap<>();
+
+    /** The members that took part in the last round and do not report. */
+    private final Set<Member> older = new TreeSet<>();
+
+    /** The last checkpoint that was passed to the host, and the version of the last urgent one. */
+    private Checkpoint requested = new Checkpoint(0, 0, false);
+
+    private long urgentVersion;
+    private @Nullable Lineage requestedLineage;
+
+    /** Earlier checkpoints belong to another copy or another lineage. */
+    private long firstValidSerial;
+
+    private long flushedSerial;
+    private long progressNanos;
+
+    /** The version at which all members confirmed their ring; 0 if they have not. */
+    private long confirmedVersion;
+
+    private long durableVersion;
+
+    private record Report(long version, boolean merging) {
+        static final Report NONE = new Report(0, false);
+    }
+
+    Durability(ReplicaState state, Divergence divergence) {
+        this.state = state;
+        this.divergence = divergence;
+    }
+
+    /** Starts again with the members of a round, or with none. */
+    void restart(Collection<Member> reporting, Collection<Member> notReporting) {
+        reports.clear();
+        reporting.forEach(member -> reports.put(member, Report.NONE));
+        older.clear();
+        older.addAll(notReporting);
+        membersLeft();
+    }
+
+    /** Continues with the remaining members. They must confirm their ring again, because the others may have applied other changes. */
+    void membersLeft() {
+        reports.keySet().retainAll(state.members);
+        older.retainAll(state.members);
+        confirmedVersion = 0;
+        durableVersion = 0;
+        requestedLineage = null;
+        firstValidSerial = requested.serial() + 1;
+    }
+
+    /** Notes that all members have confirmed their ring, at the current version. */
+    void confirmed() {
+        confirmedVersion = state.tree.version();
+        requestedLineage = null;
+    }
+
+    /** Returns the members whose disks are not known, because they run pmxcfs or an older release. */
+    List<Member> olderMembers() {
+        return List.copyOf(older);
+    }
+
+    /** Returns whether members with a majority of the votes are present, so that not all of them need to store a change. */
+    boolean hasMajority() {
+        return state.votes.isMajority(reports.keySet());
+    }
+
+    /** Returns the version up to which changes may be acknowledged; 0 if none may. */
+    long durableVersion() {
+        return state.isSynced() ? durableVersion : 0;
+    }
+
+    /** Requests the flush of a change. The host hurries the flush for its own requests. */
+    void applied(Change change, boolean own, Effects effects) {
+        long version = state.tree.version();
+        boolean urgent = !own && older.isEmpty() && isAwaited(change);
+        if (version != (urgent ? urgentVersion : requested.version())) {
+            flush(urgent, effects);
+        }
+    }
+
+    /** A sender does not wait for an empty file, or for a temporary one that it renames next. */
+    private static boolean isAwaited(Change change) {
+        return !(change instanceof Change.Create)
+                && !(change instanceof Change.Write write
+                        && write.path().startsWith(".put-", write.path().lastIndexOf('/') + 1));
+    }
+
+    private void flush(boolean urgent, Effects effects) {
+        if (flushedSerial == requested.serial()) {
+            progressNanos = effects.now().nanos();
+        }
+        requested = new Checkpoint(
+                requested.serial() + 1,
+                state.tree.version(),
+                !divergence.lineage().merges().isEmpty());
+        urgentVersion = urgent ? requested.version() : urgentVersion;
+        effects.add(new ReplicaEffect.Flush(requested, urgent));
+        if (state.members.size() > 1 && !state.isArmed(ReplicaTimer.STORE)) {
+            state.arm(ReplicaTimer.STORE, POLL_NANOS, effects);
+        }
+    }
+
+    void flushed(Checkpoint checkpoint, Effects effects) {
+        flushedSerial = checkpoint.serial();
+        progressNanos = effects.now().nanos();
+        if (!state.isSynced() || checkpoint.serial() < firstValidSerial) {
+            return;
+        }
+        reports.put(state.self, new Report(checkpoint.version(), checkpoint.merging()));
+        if (older.isEmpty() && state.members.size() > 1) {
+            effects.add(new ReplicaEffect.Send(new Frame.Stored(
+                    effects.now().seconds(), state.epoch, checkpoint.version(), checkpoint.merging())));
+        }
+    }
+
+    void reported(Member sender, Frame.Stored report) {
+        if (!sender.equals(state.self) && report.epoch().equals(state.epoch)) {
+            reports.replace(sender, new Report(report.version(), report.merging()));
+        }
+    }
+
+    /** Derives the durable version. Call it after each event that is more than a change. */
+    void update(Effects effects) {
+        if (!state.isSynced()) {
+            return;
+        }
+        // A member that is merging may hold acknowledged changes that only the fork would lead other nodes to replay.
+        if (confirmedVersion > 0
+                && (!older.isEmpty() || storedByMajority(report -> !report.merging()) >= confirmedVersion)) {
+            divergence.majorityStored(effects);
+        }
+        if (divergence.lineage() != requestedLineage) {
+            requestedLineage = divergence.lineage();
+            firstValidSerial = requested.serial() + 1;
+            reports.put(state.self, Report.NONE);
+            flush(true, effects);
+        }
+        long own = reports.getOrDefault(state.self, Report.NONE).version();
+        durableVersion = older.isEmpty() ? Math.min(own, storedSafely()) : own;
+    }
+
+    private long storedSafely() {
+        long majority = storedByMajority(_ -> true);
+        long all = reports.values().stream().mapToLong(Report::version).min().orElse(0);
+        if (divergence.isTracking() || (confirmedVersion > 0 && majority >= confirmedVersion)) {
+            return Math.max(majority, all);
+        }
+        return state.votes.hasAll(reports.keySet()) ? all : 0;
+    }
+
+    /** Returns the highest version that members with a majority of the votes have stored, or 0. */
+    private long storedByMajority(Predicate<Report> counts) {
+        var sorted = new ArrayList<>(reports.entrySet());
+        sorted.sort(Map.Entry.comparingByValue(
+                Comparator.comparingLong(Report::version).reversed()));
+        var holders = new ArrayList<Member>();
+        for (var report : sorted) {
+            if (counts.test(report.getValue())) {
+                holders.add(report.getKey());
+                if (state.votes.isMajority(holders)) {
+                    return report.getValue().version();
+                }
+            }
+        }
+        return 0;
+    }
+
+    /** Leaves the group if the store has stalled, the others must wait for it, and they can write without this node. */
+    void pollStore(Effects effects) {
+        if (flushedSerial == requested.serial() || state.members.size() < 2) {
+            return;
+        }
+        boolean stalled = effects.now().nanos() - progressNanos >= STALL_SECONDS * 1_000_000_000L;
+        boolean blocks = state.isWritable() && older.isEmpty() && !state.votes.isMajority(state.others());
+        if (stalled && blocks && state.isDispensable()) {
+            effects.add(new ReplicaEffect.Stalled());
+            state.leave(
+                    "the database has stored nothing for " + STALL_SECONDS
+                            + " s, and the other members need not wait for it",
+                    effects);
+        } else {
+            state.arm(ReplicaTimer.STORE, POLL_NANOS, effects);
+        }
+    }
+
+    /** Forgets the checkpoints of an earlier stay in the group, which the host may never report. */
+    void joining() {
+        flushedSerial = requested.serial();
+        state.disarm(ReplicaTimer.STORE);
+        restart(List.of(), List.of());
+    }
+}

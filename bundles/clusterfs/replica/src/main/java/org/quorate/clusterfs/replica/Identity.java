@@ -1,0 +1,21 @@
+package org.quorate.clusterfs.replica;
+
+import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.merge.Cluster;
+import org.quorate.clusterfs.tree.Tree;
+
+/** What a replica must know about its node and cluster to rank its copy. The methods do not block. */
+public interface Identity {
+    /** Returns the name of this node, as fencing records have it. */
+    String nodeName();
+
+    /** Returns the cluster that the node is configured for, or null if that is not known. */
+    default @Nullable Cluster activeCluster() {
+        return null;
+    }
+
+    /** Returns the cluster that a copy's own {@code corosync.conf} describes, or null if it has no valid one. */
+    default @Nullable Cluster declaredIn(Tree tree) {
+        return null;
+    }
+}

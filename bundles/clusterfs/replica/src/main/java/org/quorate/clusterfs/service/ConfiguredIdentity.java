@@ -1,0 +1,49 @@
+package org.quorate.clusterfs.service;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.merge.Cluster;
+import org.quorate.clusterfs.replica.Identity;
+import org.quorate.clusterfs.tree.Paths;
+import org.quorate.clusterfs.tree.Tree;
+import org.quorate.config.ActiveConfiguration;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.ConfigurationException;
+import org.quorate.config.NodeEntry;
+
+/** Reads the identity of the node and its cluster from {@code corosync.conf}. */
+record ConfiguredIdentity(Supplier<@Nullable ActiveConfiguration> configuration) implements Identity {
+    @Override
+    public String nodeName() {
+        var active = configuration.get();
+        return active == null ? "" : active.members().local().name();
+    }
+
+    @Override
+    public @Nullable Cluster activeCluster() {
+        var active = configuration.get();
+        return active == null ? null : cluster(active.cluster());
+    }
+
+    @Override
+    public @Nullable Cluster declaredIn(Tree tree) {
+        var file = tree.find(Paths.CONFIGURATION);
+        try {
+            return file == null
+                    ? null
+                    : cluster(ClusterConfig.parse(new String(file.content(), UTF_8), Paths.CONFIGURATION));
+        } catch (ConfigurationException _) {
+            return null; // an invalid file identifies no cluster; its own component reports it
+        }
+    }
+
+    private static Cluster cluster(ClusterConfig config) {
+        return new Cluster(
+                config.clusterName(),
+                config.nodes().stream()
+                        .collect(Collectors.toMap(NodeEntry::name, NodeEntry::nodeId, (first, _) -> first)));
+    }
+}
