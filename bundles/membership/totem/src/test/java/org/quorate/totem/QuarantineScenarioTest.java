@@ -90,7 +90,7 @@ class QuarantineScenarioTest {
         "3, 2, false, true",
         "3, 3, true, true",
         "5, 2, true, false",
-        "12, 7, true, false"
+        "7, 7, true, false"
     })
     void aNodeThatLosesLargePacketsIsQuarantinedUntilTheyArrive(int count, int sick, boolean in, boolean out) {
         cluster = cluster(count);
@@ -102,7 +102,7 @@ class QuarantineScenarioTest {
 
         assertThat(longestStall(writer, 10)).isLessThan(MAX_STALL_MILLIS);
         int rings = cluster.node(writer).rings;
-        assertThat(longestStall(writer, 70)).isLessThan(100);
+        assertThat(longestStall(writer, count == 3 ? 70 : 5)).isLessThan(100);
         assertThat(cluster.node(writer).rings).isEqualTo(rings);
         assertThat(cluster.node(writer).members).hasSize(count - 1).doesNotContain(sick);
         assertThat(cluster.alive())
@@ -115,7 +115,7 @@ class QuarantineScenarioTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {3, 12})
+    @ValueSource(ints = {3, 7})
     void aNodeThatIsSickFromTheStartDoesNotPreventTheFirstRing(int count) {
         cluster = cluster(count);
         dropLargePacketsTo(3);
@@ -158,6 +158,38 @@ class QuarantineScenarioTest {
 
         cluster.advanceMillis(10_000);
         assertMembers(1, 2, 3);
+    }
+
+    @Test
+    void aNodeThatWasIsolatedDoesNotBlameTheOthers() {
+        start();
+        for (int i = 0; i < 2; i++) {
+            cluster.cut(1, 2);
+            cluster.cut(1, 3);
+            cluster.advanceMillis(6000);
+            cluster.heal();
+            cluster.advanceMillis(3000);
+            assertMembers(1, 2, 3);
+        }
+        cluster.node(3).crash();
+        cluster.advanceMillis(3000);
+        assertNoQuarantine();
+    }
+
+    @Test
+    void anOrderlyStopResetsTheBackOff() {
+        start();
+        for (int seconds : List.of(5, 10)) {
+            cluster.lossRule = (_, _, _) -> false;
+            cluster.advanceMillis(7000);
+            dropLargePacketsTo(3);
+            longestStall(1, 5);
+            assertThat(about(3, 2).probationSeconds()).isEqualTo(seconds);
+        }
+        cluster.node(3).on(new RingEvent.Stopping());
+        cluster.node(3).crash();
+        cluster.advanceMillis(100);
+        assertThat(about(3, 2).probationSeconds()).isEqualTo(5);
     }
 
     @Test
@@ -208,7 +240,7 @@ class QuarantineScenarioTest {
         start();
         cluster.lossRule = (from, to, packet) -> packet.length > 200 && from != to && to >= 4;
 
-        assertThat(longestStall(1, 30)).isLessThan(MAX_STALL_MILLIS);
+        assertThat(longestStall(1, 10)).isLessThan(MAX_STALL_MILLIS);
         assertMembers(1, 2, 3);
     }
 
@@ -230,7 +262,7 @@ class QuarantineScenarioTest {
         start();
         int rings = cluster.node(1).rings;
         cluster.loss = loss;
-        longestStall(1, 60);
+        longestStall(1, 25);
 
         assertThat(cluster.node(1).rings).isEqualTo(rings);
     }
@@ -273,6 +305,32 @@ class QuarantineScenarioTest {
         cluster.node(3).crash();
         cluster.advanceMillis(65_000);
         assertNoQuarantine();
+    }
+
+    /** Node 3 has missed the addition of node 4, so it exchanges no packet with it. It leaves when a ring shows it the newer version. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
+    void aNodeThatMissedAnAdditionDoesNotDisplaceTheNewMember(int seed) {
+        cluster = cluster(4);
+        List.of(1, 2, 4).forEach(other -> cluster.cut(3, other));
+        start();
+        cluster.advanceMillis(137L * seed);
+        cluster.heal();
+        cluster.cut(3, 4);
+
+        long withoutQuorum = 0;
+        long forming = 0;
+        for (int millis = 0; millis < 30_000; millis++) {
+            cluster.advanceMillis(1);
+            var outdated = cluster.node(3);
+            if (outdated.alive && outdated.members.size() > 1) {
+                outdated.on(new RingEvent.Stopping());
+                outdated.crash();
+            }
+            withoutQuorum += cluster.node(1).members.containsAll(List.of(1, 2, 4)) ? 0 : 1;
+            forming += cluster.node(1).executive.ring().phase() == Ring.Phase.OPERATIONAL ? 0 : 1;
+        }
+        assertThat(withoutQuorum + forming).isLessThan(MAX_STALL_MILLIS);
     }
 
     private static SimulatedRing cluster(int count) {

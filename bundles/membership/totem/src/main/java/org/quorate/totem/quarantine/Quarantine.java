@@ -3,7 +3,9 @@ package org.quorate.totem.quarantine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.quorate.totem.Ring;
@@ -47,7 +49,7 @@ public final class Quarantine {
 
     private List<Integer> installed = List.of();
     private List<Integer> remainingAtEviction = List.of();
-    private final List<Integer> departed = new ArrayList<>();
+    private final Set<Integer> departed = new TreeSet<>();
     private @Nullable Diagnosis diagnosis;
     private long diagnosedNanos = Long.MIN_VALUE;
     private long restrainedUntilNanos = Long.MIN_VALUE;
@@ -189,14 +191,9 @@ public final class Quarantine {
 
     /** Records a new ring. */
     public void installed(List<Integer> members, long now) {
-        for (int node : installed) {
-            if (!members.contains(node)) {
-                register.record(node).left(now);
-                departed.add(node);
-            }
-        }
+        departed.addAll(installed);
         members.forEach(node -> register.record(node).joined());
-        departed.removeAll(members);
+        members.forEach(departed::remove);
         installed = members;
         // Only the reports about this node and about withdrawn nodes can be outdated by a ring.
         register.release(
@@ -209,9 +206,11 @@ public final class Quarantine {
 
     /** Records that the services have synchronized, so that the members' votes and features are known. */
     public void synchronised(long now) {
-        for (int node : departed) {
-            if (register.record(node).isUnstable(now) && isSupported(node) && mayEvict(installed, now)) {
-                impose(node, Cause.UNSTABLE, now);
+        if (!departed.isEmpty() && mayEvict(installed, now)) { // a minority may itself be at fault
+            for (int node : departed) {
+                if (register.record(node).leftAndIsUnstable(now) && isSupported(node)) {
+                    impose(node, Cause.UNSTABLE, now);
+                }
             }
         }
         departed.clear();
@@ -236,8 +235,8 @@ public final class Quarantine {
         var members = surroundings.members();
         var others = members.stream().filter(node -> node != self).toList();
         boolean anyIsDispensable = others.stream()
-                .anyMatch(other ->
-                        mayEvict(members.stream().filter(node -> node != other).toList(), now));
+                .anyMatch(other -> mayEvict(
+                        members.stream().filter(node -> !node.equals(other)).toList(), now));
         if (anyIsDispensable && others.stream().allMatch(this::isSupported)) {
             diagnosis = new Diagnosis(others, prober);
             keepTicking(now);

@@ -26,22 +26,18 @@ final class TrackRecord {
         leaving = true;
     }
 
-    /** Records that the node is no longer a member. */
-    void left(long now) {
-        if (!leaving) {
-            failures.addLast(now);
-            if (failures.size() > UNSTABLE_FAILURES) {
-                failures.removeFirst();
-            }
+    /** Records that the node is no longer a member, and returns whether it has failed too often. */
+    boolean leftAndIsUnstable(long now) {
+        if (leaving) {
+            return false;
         }
+        failures.addLast(now);
+        failures.removeIf(failure -> now - failure > UNSTABLE_NANOS);
+        return failures.size() >= UNSTABLE_FAILURES;
     }
 
     void joined() {
         leaving = false;
-    }
-
-    boolean isUnstable(long now) {
-        return failures.size() == UNSTABLE_FAILURES && now - failures.getFirst() <= UNSTABLE_NANOS;
     }
 
     int nextProbationSeconds(long now) {

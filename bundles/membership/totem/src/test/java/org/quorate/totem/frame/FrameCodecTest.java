@@ -9,6 +9,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.zip.Deflater;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,6 +30,20 @@ class FrameCodecTest {
             assertThat(withoutGarbage(encode(frame))).isEqualTo(withoutGarbage(datagram));
         }
         assertThat(kinds).containsKeys("Token", "Multicast");
+    }
+
+    @Test
+    void aProbeKeepsItsLengthWhenItIsRelayedOrCompressed() throws MalformedFrameException {
+        var probe = new Relayed(
+                1, 1, 3, QuarantineFrame.probe(1, 1350, 7L << 32 | 5).toFrame());
+        var bytes = encode(probe);
+        assertThat(FrameCodec.decode(ByteBuffer.wrap(bytes))).isEqualTo(probe);
+
+        var deflater = new Deflater();
+        deflater.setInput(bytes);
+        deflater.finish();
+        assertThat(deflater.deflate(new byte[2000])).isGreaterThan(1300);
+        deflater.end();
     }
 
     @Test
