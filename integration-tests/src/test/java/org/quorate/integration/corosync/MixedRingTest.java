@@ -80,7 +80,7 @@ abstract class MixedRingTest {
         Await.until("alone in a ring", () -> cluster.ours().sees(1));
         assertThat(cluster.ours().status("ring"))
                 .isEqualTo(Integer.toHexString(position) + "." + Long.toHexString(stored + 5));
-        assertThat(sequenceInFile()).isEqualTo(stored + 5);
+        assertThat(sequenceInFile()).as("the reservation").isGreaterThan(stored + 5);
         Await.until("synchronised", () -> cluster.ours().log().contains("services synchronised"));
     }
 

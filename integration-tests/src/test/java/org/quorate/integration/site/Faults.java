@@ -54,6 +54,11 @@ public final class Faults {
         fault("cpu", percent);
     }
 
+    /** Reverts {@link #limitCpu}, and leaves other faults in place. */
+    public void removeCpuLimit() {
+        fault("cpu", "off");
+    }
+
     /** Removes all faults. */
     public void heal() {
         fault("heal");

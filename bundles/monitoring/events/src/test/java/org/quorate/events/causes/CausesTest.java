@@ -52,6 +52,13 @@ class CausesTest {
     }
 
     @Test
+    void aQuarantineCausesTheLossUnlessItFollowsFromIt() {
+        assertChain(n1.add("member.quarantined", "peer", "n3", "symptom", "slow"), lose(n1));
+        n2.add("member.quarantined", "peer", "n3", "symptom", "unstable");
+        assertChain(lose(n2));
+    }
+
+    @Test
     void aLinkIsNoCauseWhileAnotherOneWorks() {
         linkDown(1);
         assertChain(lose(n1));

@@ -2,6 +2,7 @@ package org.quorate.events.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.events.fixture.Log;
 import org.quorate.quorum.QuorumStatus;
 import org.quorate.ring.LinkStatus;
+import org.quorate.ring.QuarantinedNode;
 import org.quorate.ring.RingId;
 import org.quorate.ring.RingPhase;
 import org.quorate.ring.RingStatus;
@@ -42,6 +44,17 @@ class TrackersTest {
                         new TreeMap<>()),
                 _ -> false,
                 0);
+    }
+
+    @Test
+    void aQuarantineIsRecordedOncePerCause() {
+        var quarantines = new QuarantineTracker(log::record);
+        for (var cause : List.of("unstable", "unstable", "slow")) {
+            quarantines.observe(List.of(new QuarantinedNode(3, "n3", cause, Duration.ofSeconds(5), "sick", "fix")), 0);
+        }
+        quarantines.observe(List.of(), 0);
+        quarantines.observe(List.of(), 0);
+        assertThat(log.types()).containsExactly("member.quarantined", "member.quarantined", "member.released");
     }
 
     @Test
