@@ -23,6 +23,7 @@ import org.quorate.history.service.StepWriter.Lost;
 import org.quorate.node.NodeHome;
 import org.quorate.spi.history.TreeRecorder;
 import org.quorate.spi.history.TreeStep;
+import org.quorate.support.SteadyClock;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.Prompt;
 
@@ -64,7 +65,8 @@ public final class HistoryRecorder implements TreeRecorder {
                 name = "Maximum age",
                 min = "1",
                 max = "36500",
-                description = "Retention time in days. Older versions are deleted when the next change is recorded.")
+                description =
+                        "Retention time in days. Older versions are deleted when a change is recorded, once the clock has run steadily for a day.")
         int max_days() default 90;
     }
 
@@ -108,16 +110,16 @@ public final class HistoryRecorder implements TreeRecorder {
     /** Opens the file, or makes it. */
     @Activate
     public HistoryRecorder(Config config, @Reference NodeHome home, BundleContext context) {
-        this(config, home, context.getDataFile(""));
+        this(config, home, context.getDataFile(""), new SteadyClock());
     }
 
     /**
      * With a folder for the driver's native library, if it is not loaded yet: a node that is killed leaves its copy behind,
      * and the framework clears that folder up with the next start.
      */
-    HistoryRecorder(Config config, NodeHome home, File unpacked) {
+    HistoryRecorder(Config config, NodeHome home, File unpacked, SteadyClock clock) {
         System.getProperties().putIfAbsent("org.sqlite.tmpdir", unpacked.getPath());
-        budget = new Budget(config.max_bytes(), config.max_days());
+        budget = new Budget(config.max_bytes(), config.max_days(), clock);
         file = new HistoryFile(home.db().resolve(FILE_NAME));
         try {
             open = openOrReplace();

@@ -40,8 +40,8 @@ final class Pruner {
         releaseContent = new Prepared(connection, "UPDATE content SET uses = uses - 1 WHERE hash = ?");
     }
 
-    void keepWithin(Budget budget, long nowSeconds) throws SQLException {
-        long oldestSeconds = budget.oldestSeconds(nowSeconds);
+    void keepWithin(Budget budget) throws SQLException {
+        long oldestSeconds = budget.oldestSeconds();
         while (isOldestSpanBeyond(budget, oldestSeconds)) {
             Sql.atomically(connection, () -> {
                 for (int i = 0; i < MAX_SPANS && isOldestSpanBeyond(budget, oldestSeconds); i++) {

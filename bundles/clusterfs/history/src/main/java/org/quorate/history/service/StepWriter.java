@@ -198,7 +198,7 @@ final class StepWriter implements AutoCloseable {
     }
 
     void forget(Budget budget) throws SQLException {
-        pruner.keepWithin(budget, Instant.now().getEpochSecond());
+        pruner.keepWithin(budget);
     }
 
     @Override

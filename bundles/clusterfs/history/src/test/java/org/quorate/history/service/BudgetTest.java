@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.support.SteadyClock;
 
 class BudgetTest {
     private static final int MAX_BYTES = 1 << 20;
@@ -61,9 +64,33 @@ class BudgetTest {
         }
     }
 
+    private volatile Duration uptime = Duration.ZERO;
+    private volatile Duration clockError = Duration.ZERO;
+
+    /** Returns a clock that has run steadily for two days. */
+    private SteadyClock clock(Instant start) {
+        var clock = new SteadyClock(() -> start.plus(uptime).plus(clockError), () -> uptime.toNanos());
+        uptime = Duration.ofDays(2);
+        return clock;
+    }
+
+    @Test
+    void aClockThatIsBrieflyFarAheadDeletesNothing() throws Exception {
+        try (var kept = TestHistory.ofDays(folder, tree, 90, clock(Instant.EPOCH))) {
+            tree.put("a", "1").put("a", "2").put("b", "1");
+            kept.recorder.reader();
+            clockError = Duration.ofDays(36_500);
+            tree.put("a", "3");
+            kept.recorder.reader();
+            clockError = Duration.ZERO;
+            assertThat(kept.history.diff("a", "2", "now")).isNotEmpty();
+        }
+    }
+
     @Test
     void anOldVersionIsRefusedWithTheOldestThatIsKept() throws Exception {
-        try (var kept = TestHistory.ofDays(folder, tree, 1)) { // the times of the tree are years ago
+        try (var kept =
+                TestHistory.ofDays(folder, tree, 1, clock(Instant.now()))) { // the times of the tree are years ago
             tree.put("a", "1").put("a", "2").put("b", "1");
             kept.recorder.reader();
             tree.put("a", "3");

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.quorate.node.NodeHome;
 import org.quorate.spi.history.PastEntry;
+import org.quorate.support.SteadyClock;
 
 /** The history of one node in a folder, with the tree that it records. */
 final class TestHistory implements AutoCloseable {
@@ -20,11 +21,11 @@ final class TestHistory implements AutoCloseable {
     final FakeTree tree;
     final Path file;
 
-    private TestHistory(Path folder, FakeTree tree, long maxBytes, int maxDays) {
+    private TestHistory(Path folder, FakeTree tree, long maxBytes, int maxDays, SteadyClock clock) {
         var home = new NodeHome(folder, folder.resolve("corosync.conf"), Optional.empty(), Optional.empty());
         this.tree = tree;
         file = home.db().resolve(HistoryRecorder.FILE_NAME);
-        recorder = new HistoryRecorder(new Settings(maxBytes, maxDays), home, folder.toFile());
+        recorder = new HistoryRecorder(new Settings(maxBytes, maxDays), home, folder.toFile(), clock);
         history = new TreeHistoryService(recorder, tree);
         folders = new PastFolders(recorder);
         tree.record(recorder);
@@ -35,11 +36,11 @@ final class TestHistory implements AutoCloseable {
     }
 
     static TestHistory of(Path folder, FakeTree tree, long maxBytes) {
-        return new TestHistory(folder, tree, maxBytes, 36_500);
+        return new TestHistory(folder, tree, maxBytes, 36_500, new SteadyClock());
     }
 
-    static TestHistory ofDays(Path folder, FakeTree tree, int maxDays) {
-        return new TestHistory(folder, tree, MAX_BYTES, maxDays);
+    static TestHistory ofDays(Path folder, FakeTree tree, int maxDays, SteadyClock clock) {
+        return new TestHistory(folder, tree, MAX_BYTES, maxDays, clock);
     }
 
     /** All files of a tree of the past as a reader of the mount finds them; directories have a slash at their end. */

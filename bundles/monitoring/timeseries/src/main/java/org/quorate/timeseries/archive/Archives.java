@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.quorate.support.DurableFiles;
+import org.quorate.support.SteadyClock;
 import org.quorate.timeseries.TimeSeries.Consolidation;
 import org.quorate.timeseries.TimeSeries.Row;
 import org.quorate.timeseries.TimeSeries.Timeframe;
@@ -30,6 +31,8 @@ final class Archives {
     private static final System.Logger LOG = System.getLogger(Archives.class.getName());
     private static final int HALF_HOUR = 30 * STEP_SECONDS;
     private static final int SIX_HOURS = 360 * STEP_SECONDS;
+    private static final int LEAP_SECONDS = 60 * STEP_SECONDS;
+    private static final String BEFORE_LEAP = ".before-leap";
     private static final int ROWS = 1440;
     private static final int HEARTBEAT_SECONDS = 2 * STEP_SECONDS;
     private static final double MAX_UNKNOWN_SHARE = 0.5;
@@ -37,19 +40,33 @@ final class Archives {
 
     private final RrdBackendFactory backend = new RrdRandomAccessFileBackendFactory();
     private final Path directory;
+    private final SteadyClock clock;
 
-    Archives(Path directory) {
+    Archives(Path directory, SteadyClock clock) {
         this.directory = directory;
+        this.clock = clock;
     }
 
-    /** Records the minute that ends at {@code time}. A file that cannot be read, or that is more than a day ahead, is replaced. */
+    /**
+     * Records the minute that ends at {@code time}. A file that cannot be read is replaced. So is one that is more than a day ahead of a
+     * steady clock.
+     */
     synchronized void write(Measurement measurement, long time) throws IOException {
         var file = file(measurement.kind(), measurement.name());
         if (Files.notExists(file)) {
             create(file, measurement.kind(), time - STEP_SECONDS);
         }
+        boolean steady = clock.now().isPresent();
         try {
-            update(file, measurement, time);
+            long last = guardAgainstLeap(file, time);
+            if (steady && last > time + Duration.ofDays(1).toSeconds()) {
+                throw new IOException("its last entry is in the future, at " + Instant.ofEpochSecond(last));
+            }
+            if (last < time) {
+                update(file, measurement, time);
+            }
+        } catch (CopyException e) {
+            throw e;
         } catch (IOException | RuntimeException e) {
             var kept = file.resolveSibling(file.getFileName() + ".old");
             DurableFiles.move(file, kept);
@@ -57,19 +74,48 @@ final class Archives {
         }
     }
 
+    /** The file is intact, but the disk has no room for its copy. */
+    private static final class CopyException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        CopyException(Path copy, IOException cause) {
+            super(copy + " cannot be written: " + cause, cause);
+        }
+    }
+
+    /**
+     * An entry far ahead erases the rows before it, and the clock may be wrong. The file is therefore copied before such a leap, and restored
+     * if the clock returns. Returns the time of its last entry.
+     */
+    private long guardAgainstLeap(Path file, long time) throws IOException {
+        var copy = file.resolveSibling(file.getFileName() + BEFORE_LEAP);
+        long last = lastEntry(file);
+        if (time > last + LEAP_SECONDS && Files.notExists(copy)) {
+            try {
+                DurableFiles.write(copy, out -> Files.copy(file, out));
+            } catch (IOException e) {
+                throw new CopyException(copy, e);
+            }
+        } else if (last > time + LEAP_SECONDS && Files.exists(copy) && lastEntry(copy) <= time) {
+            DurableFiles.move(copy, file);
+            return guardAgainstLeap(file, time);
+        }
+        return last;
+    }
+
+    private long lastEntry(Path file) throws IOException {
+        try (var archive = open(file).readOnly().build()) {
+            return archive.getLastUpdateTime();
+        }
+    }
+
     private void update(Path file, Measurement measurement, long time) throws IOException {
         try (var archive = open(file).build()) {
-            long last = archive.getLastUpdateTime();
-            if (last > time + Duration.ofDays(1).toSeconds()) {
-                throw new IOException("its last entry is in the future, at " + Instant.ofEpochSecond(last));
+            var sample = archive.createSample(time);
+            for (var column : measurement.kind().archived()) {
+                sample.setValue(column, measurement.values().getOrDefault(column, Double.NaN));
             }
-            if (last < time) {
-                var sample = archive.createSample(time);
-                for (var column : measurement.kind().archived()) {
-                    sample.setValue(column, measurement.values().getOrDefault(column, Double.NaN));
-                }
-                sample.update();
-            }
+            sample.update();
         }
     }
 
@@ -140,16 +186,18 @@ final class Archives {
         return rows;
     }
 
-    /** Deletes the files whose last entry is older than the longest time frame. */
-    synchronized void prune(Instant now) throws IOException {
-        if (Files.notExists(directory)) {
+    /** Deletes the files whose last entry is older than the longest time frame, and the copies. Does nothing while the clock is in doubt. */
+    synchronized void prune() throws IOException {
+        var now = clock.now().orElse(null);
+        if (now == null || Files.notExists(directory)) {
             return;
         }
         try (var files = Files.find(
                 directory,
                 3,
-                (_, file) -> file.isRegularFile()
-                        && file.lastModifiedTime().toInstant().isBefore(now.minus(RETENTION)))) {
+                (path, file) -> file.isRegularFile()
+                        && (path.toString().endsWith(BEFORE_LEAP)
+                                || file.lastModifiedTime().toInstant().isBefore(now.minus(RETENTION))))) {
             for (var file : files.toList()) {
                 Files.delete(file);
             }

@@ -18,6 +18,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.node.NodeHome;
 import org.quorate.ring.ClusterRing;
 import org.quorate.status.ClusterStatus;
+import org.quorate.support.SteadyClock;
 import org.quorate.threads.Supervised;
 import org.quorate.timeseries.TimeSeries;
 import org.quorate.timeseries.measurement.Kind;
@@ -50,7 +51,7 @@ public final class Recorder implements TimeSeries {
     @Activate
     public Recorder(@Reference ClusterStatus status, @Reference NodeHome home) {
         this.status = status;
-        this.archives = new Archives(home.state().resolve("rrd"));
+        this.archives = new Archives(home.state().resolve("rrd"), new SteadyClock());
         timer.scheduleWithFixedDelay(this::sample, SAMPLE_SECONDS, SAMPLE_SECONDS, TimeUnit.SECONDS);
     }
 
@@ -88,7 +89,7 @@ public final class Recorder implements TimeSeries {
                 archives.write(measurement, minute);
             }
             if (minute % PRUNE_SECONDS == 0) {
-                archives.prune(Instant.now());
+                archives.prune();
             }
             failing = false;
         } catch (IOException e) {

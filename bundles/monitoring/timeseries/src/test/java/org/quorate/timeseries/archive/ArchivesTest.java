@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.support.SteadyClock;
 import org.quorate.timeseries.TimeSeries.Timeframe;
 import org.quorate.timeseries.measurement.Kind;
 import org.quorate.timeseries.measurement.Measurement;
@@ -26,17 +28,22 @@ class ArchivesTest {
     @TempDir
     Path directory;
 
+    private Duration uptime = Duration.ZERO;
+    private Duration clockError = Duration.ZERO;
+    private final SteadyClock clock =
+            new SteadyClock(() -> Instant.now().plus(uptime).plus(clockError), () -> uptime.toNanos());
+
     private static List<Measurement> guest(long time, double cpu, long received) {
         return Measurement.all(
                 Map.of("pve2.3-vm/100", "5:web:running:0:%d:2:%s:U::1:1:%d".formatted(time, cpu, received)));
     }
 
     private void write(int minute, double cpu, long received) throws IOException {
-        new Archives(directory).write(guest(0, cpu, received).getFirst(), START + 60L * minute);
+        new Archives(directory, clock).write(guest(0, cpu, received).getFirst(), START + 60L * minute);
     }
 
     private Map<String, Double> lastMinute(int minute) throws IOException {
-        return new Archives(directory)
+        return new Archives(directory, clock)
                 .read(Kind.GUEST, "100", Timeframe.HOUR, MAX, START + 60L * minute + 5)
                 .getLast()
                 .values();
@@ -53,7 +60,7 @@ class ArchivesTest {
                 .containsEntry("cpu", 0.75)
                 .containsEntry("netin", 100.0)
                 .doesNotContainKeys("mem", "maxmem");
-        var archives = new Archives(directory);
+        var archives = new Archives(directory, clock);
         assertThat(archives.read(Kind.GUEST, "100", Timeframe.WEEK, AVERAGE, START + 1800)
                         .getLast()
                         .values())
@@ -69,7 +76,7 @@ class ArchivesTest {
     @ParameterizedTest
     @CsvSource({"HOUR,60,60", "DAY,60,1440", "WEEK,1800,336", "MONTH,1800,1440", "YEAR,21600,1440"})
     void anUnknownObjectHasEmptyRows(Timeframe timeframe, int step, int count) throws IOException {
-        var rows = new Archives(directory).read(Kind.NODE, "../n1", timeframe, AVERAGE, START + 7);
+        var rows = new Archives(directory, clock).read(Kind.NODE, "../n1", timeframe, AVERAGE, START + 7);
         assertThat(rows).hasSize(count).allMatch(row -> row.values().isEmpty());
         assertThat(rows.getLast().time()).isEqualTo(START);
         assertThat(rows.getFirst().time()).isEqualTo(START - (count - 1L) * step);
@@ -87,6 +94,7 @@ class ArchivesTest {
     @Test
     void recoversFromACorruptFileAndAWrongClock() throws IOException {
         write(10_000, 0.1, 0);
+        uptime = Duration.ofDays(1);
         write(1, 0.2, 0);
         write(2, 0.5, 0);
         assertThat(lastMinute(2)).containsEntry("cpu", 0.5);
@@ -97,12 +105,30 @@ class ArchivesTest {
         assertThat(directory.resolve("guest/100.rrd.old")).hasContent("garbage");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {400, -400})
+    void aClockThatIsBrieflyWrongErasesNothing(int days) throws IOException {
+        uptime = Duration.ofDays(2);
+        write(0, 0.5, 0);
+        write(1, 0.5, 0);
+        clockError = Duration.ofDays(days);
+        write(days * 1440, 0.1, 0);
+        write(days * 1440 + 1, 0.1, 0);
+        new Archives(directory, clock).prune();
+        clockError = Duration.ZERO;
+        write(2, 0.25, 0);
+        assertThat(lastMinute(1)).containsEntry("cpu", 0.5);
+        assertThat(lastMinute(2)).containsEntry("cpu", 0.25);
+    }
+
     @Test
     void deletesAFileAfterAYearWithoutMeasurements() throws IOException {
         write(0, 0, 0);
-        new Archives(directory).prune(Instant.now().plus(Duration.ofDays(300)));
+        uptime = Duration.ofDays(300);
+        new Archives(directory, clock).prune();
         assertThat(directory.resolve("guest/100.rrd")).exists();
-        new Archives(directory).prune(Instant.now().plus(Duration.ofDays(400)));
+        uptime = Duration.ofDays(400);
+        new Archives(directory, clock).prune();
         assertThat(directory.resolve("guest")).isEmptyDirectory();
     }
 

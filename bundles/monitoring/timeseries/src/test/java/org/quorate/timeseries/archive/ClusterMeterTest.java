@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.ring.LinkQuality;
 import org.quorate.ring.LinkStatus;
+import org.quorate.support.SteadyClock;
 import org.quorate.timeseries.TimeSeries.Timeframe;
 import org.quorate.timeseries.measurement.Kind;
 import org.quorate.timeseries.measurement.Measurement;
@@ -58,7 +59,7 @@ class ClusterMeterTest {
     @Test
     void theNodesAreCombinedAndArchived(@TempDir Path directory) throws IOException {
         long time = 1_800_014_400;
-        var archives = new Archives(directory);
+        var archives = new Archives(directory, new SteadyClock());
         archives.write(meter.drain(List.of(node("n1", 1), node("n2", 3))), time);
         assertThat(archives.read(Kind.CLUSTER, ClusterMeter.NAME, Timeframe.HOUR, AVERAGE, time)
                         .getLast()
