@@ -55,7 +55,7 @@ record ActiveVolumes(Path directory) {
 
     void remove(GuestId guest) throws GuestException {
         try {
-            DurableFiles.delete(file(guest));
+            Files.deleteIfExists(file(guest)); // without fsync: a stop must not wait for a stalled disk
         } catch (IOException e) {
             throw failure(e);
         }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,7 +39,10 @@ record InstanceFiles(Path directory) {
         }
         Files.createDirectories(attributes());
         for (var tool : TOOLS) {
-            DurableFiles.write(tools().resolve(tool), "rwxr-xr-x", script);
+            var file = tools().resolve(tool);
+            if (!Files.isExecutable(file) || !Arrays.equals(Files.readAllBytes(file), script)) {
+                DurableFiles.write(file, "rwxr-xr-x", script);
+            }
         }
     }
 
@@ -62,7 +66,7 @@ record InstanceFiles(Path directory) {
     }
 
     void stopped() throws IOException {
-        DurableFiles.delete(options());
+        Files.deleteIfExists(options()); // without fsync: a stop must not wait for a stalled disk
     }
 
     boolean isStarted() {

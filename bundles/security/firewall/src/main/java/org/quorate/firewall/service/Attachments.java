@@ -36,7 +36,7 @@ final class Attachments {
         absentSince.remove(guest);
         var file = directory.resolve(Long.toString(guest));
         if (ports.isEmpty()) {
-            DurableFiles.delete(file);
+            Files.deleteIfExists(file); // without fsync: a stop must not wait for a stalled disk
             return;
         }
         var lines = ports.stream()
