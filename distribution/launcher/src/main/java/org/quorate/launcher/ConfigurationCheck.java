@@ -78,7 +78,7 @@ public final class ConfigurationCheck {
     }
 
     /** Returns the declarations of the bundles that a node with this home would install. */
-    private static DeclaredTransports transports(HomeDirectories home) {
+    static DeclaredTransports transports(HomeDirectories home) {
         var deployed = DeclaredTransports.NONE.withDirectory(home.deploy());
         String distribution = System.getProperty("quorate.distribution");
         return distribution == null

@@ -111,6 +111,7 @@ public final class NodeProgram {
             throws StartException {
         ProvisioningBridge.recover(request.home());
         NodeOptions options = NodeOptions.of(request); // recovery may have completed a join
+        var fetched = options.hasOwnRing() ? ConfigurationFetch.run(options) : List.<String>of();
         var members = options.isInCluster()
                 ? Optional.of(ConfigurationCheck.members(
                         options.config(), options.name(), options.hasOwnRing(), options.home()))
@@ -138,6 +139,7 @@ public final class NodeProgram {
                                 + " to create or join a cluster",
                         options.config());
             }
+            fetched.forEach(log::warning);
             members.map(LoopbackCheck::warnings).orElse(List.of()).forEach(log::warning);
             settings.warnings().forEach(log::warning);
             if (options.safeMode()) {

@@ -53,6 +53,16 @@ public final class ProvisioningBridge {
         }
     }
 
+    /** Returns a file of the stored cluster file system; no bytes if it does not exist. */
+    static byte[] storedContent(Path home, String path) throws StartException {
+        try {
+            var entry = HomeDatabase.of(home).find(path);
+            return entry == null ? new byte[0] : entry.content();
+        } catch (ProvisioningException e) {
+            throw translate(e);
+        }
+    }
+
     /** Converts the exception, keeping its lines and exit code. */
     public static StartException translate(ProvisioningException e) {
         return new StartException(e.exitCode(), e.lines());

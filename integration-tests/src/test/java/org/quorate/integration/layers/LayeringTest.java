@@ -310,6 +310,7 @@ class LayeringTest {
                 "threads..",
                 "input..",
                 "config",
+                "config.catchup",
                 "provisioning",
                 "provisioning.home",
                 "clusterfs.fuse.kernel",

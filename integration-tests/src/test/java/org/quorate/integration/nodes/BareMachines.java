@@ -162,8 +162,12 @@ final class BareMachines implements AutoCloseable {
     }
 
     Program.Result tryToAdd(int node) {
+        return tryToAdd(node, 1);
+    }
+
+    Program.Result tryToAdd(int node, int member) {
         try {
-            var invitation = done(1, "token").lines().toList().getLast().split(" add ", 2)[1];
+            var invitation = done(member, "token").lines().toList().getLast().split(" add ", 2)[1];
             var words = new ArrayList<>(List.of("add"));
             words.addAll(List.of(invitation.split(" ")));
             words.addAll(List.of("--link0", address(0, node)));

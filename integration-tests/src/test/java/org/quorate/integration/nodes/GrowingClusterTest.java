@@ -33,17 +33,16 @@ class GrowingClusterTest {
                 """.formatted(seconds));
     }
 
-    /** Its configuration is older than that of the cluster. */
-    private static void failToJoin(BareMachines machines, int node) throws IOException, InterruptedException {
+    /** The file that was copied to the node is two versions behind. */
+    private static void joinWithAnOutdatedFile(BareMachines machines, int node)
+            throws IOException, InterruptedException {
         machines.copyFiles(1, node);
         machines.done(1, "addnode", "n9", "--link0", machines.address(0, 9));
         machines.done(1, "delnode", "n9");
         machines.start(node);
-        machines.awaitEnd(node);
-        assertThat(machines.output(node)).contains("config_version of this node is lower");
-        assertThat(machines.pvecm(1, "status").exitCode())
-                .as("it took no quorum along")
-                .isZero();
+        machines.awaitVotes(node, node);
+        machines.awaitVotes(1, node);
+        assertThat(machines.output(node)).contains("was outdated; fetched version");
     }
 
     /** It was asked for over the API, and nobody came. */
@@ -77,9 +76,7 @@ class GrowingClusterTest {
             machines.start(1, "--rest", machines.address(0, 1) + ":0");
             machines.awaitVotes(1, 1);
             machines.done(1, "addnode", "n2", "--link0", machines.address(0, 2));
-            failToJoin(machines, 2);
-            machines.done(1, "delnode", "n2");
-            machines.join(2);
+            joinWithAnOutdatedFile(machines, 2);
             machines.join(3);
 
             assertThat(machines.pvecm(2, "addnode", "n4", "--link0", machines.address(0, 3))

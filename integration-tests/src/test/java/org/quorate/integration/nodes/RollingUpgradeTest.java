@@ -39,7 +39,7 @@ class RollingUpgradeTest {
     }
 
     /** Returns the program of a release. The first use on a machine builds it from the Git history, which takes minutes. */
-    private static Program release(String version) {
+    static Program release(String version) {
         Requires.programs("git", "flock");
         if (Files.notExists(Path.of("../.git"))) {
             Requires.skip("building release " + version + " needs a Git clone");

@@ -63,6 +63,7 @@ class SiteTest {
         n3.powerOff();
         n1.awaitVotes(2);
         n1.await("echo missed >/etc/pve/while-off; echo written", "^written");
+        changeConfiguration("s/^totem {/&\\n  max_messages: 20/");
         n3.boot();
         n3.await("cat /etc/pve/while-off", "^missed");
 
@@ -71,6 +72,42 @@ class SiteTest {
         n1.awaitVotes(2);
         n3.boot();
         n1.awaitVotes(3);
+    }
+
+    /** Edits corosync.conf with a sed script, and waits until n2 uses the result. */
+    private void changeConfiguration(String script) {
+        n1.run("""
+                version=$(sed -n 's/.*config_version: //p' /etc/corosync/corosync.conf)
+                sed -e '%s' -e "s/config_version: .*/config_version: $((version + 1))/" /etc/corosync/corosync.conf >/root/next.conf
+                pvecm config apply /root/next.conf""".formatted(script));
+        n2.await("cmp /etc/pve/corosync.conf /etc/corosync/corosync.conf && echo same", "^same");
+    }
+
+    /** The outdated node knows no address at which a member still listens. */
+    @Test
+    @Tag("extended")
+    void aNodeFollowsAClusterThatHasMovedToOtherNetworksBehindItsFirewall() {
+        n1.run("""
+                mkdir -p /etc/pve/firewall
+                printf '[OPTIONS]\\nenable: 1\\n[IPSET management]\\n192.168.15.0/24\\n' >/etc/pve/firewall/cluster.fw""");
+        for (var node : site.nodes()) {
+            node.run("quorate shell -c 'settings:set org.quorate.firewall enforce true'");
+            node.await("quorate firewall status", "State: +active");
+        }
+        n3.powerOff();
+        n1.awaitVotes(2);
+        changeConfiguration("s/ring0_addr: 10.10.10/ring0_addr: 192.168.15/; /ring1_addr/d; /interface {/,/}/d");
+        n1.await("corosync-cfgtool -s", "addr\\s*= " + n1.address(MANAGEMENT));
+        n3.boot();
+        n3.awaitVotes(3);
+
+        n3.powerOff();
+        n1.awaitVotes(2);
+        changeConfiguration("s/ring0_addr: 192.168.15.\\(.\\)/&\\n    ring1_addr: 10.10.20.\\1/");
+        n3.boot();
+        n3.awaitVotes(3);
+        changeConfiguration("s/ring0_addr: 192.168.15/ring0_addr: 10.10.10/");
+        n1.run("rm /etc/pve/firewall/cluster.fw");
     }
 
     @Test

@@ -56,17 +56,24 @@ public final class AuthKey {
      * @throws ConfigurationException if there is none, or none that is long enough
      */
     public static Optional<AuthKey> read(ClusterConfig config, Path file) throws ConfigurationException {
-        if (!config.totem().encrypted()) {
-            return Optional.empty();
-        }
+        return config.totem().encrypted() ? Optional.of(require(config, file)) : Optional.empty();
+    }
+
+    /**
+     * Reads the key whether or not the configuration enables encryption.
+     *
+     * @param file the {@code corosync.conf}
+     * @throws ConfigurationException if there is none, or none that is long enough
+     */
+    public static AuthKey require(ClusterConfig config, Path file) throws ConfigurationException {
         var keyfile = config.totem().options().get("keyfile");
         var inline = config.totem().options().get("key");
         if (keyfile == null && inline != null) {
             var bytes = inline.getBytes(StandardCharsets.UTF_8);
             check(bytes.length, "totem.key", file);
-            return Optional.of(new AuthKey(bytes, Optional.empty()));
+            return new AuthKey(bytes, Optional.empty());
         }
-        return Optional.of(read(keyfile == null ? file.resolveSibling("authkey") : file.resolveSibling(keyfile), file));
+        return read(file.resolveSibling(keyfile == null ? "authkey" : keyfile), file);
     }
 
     /**

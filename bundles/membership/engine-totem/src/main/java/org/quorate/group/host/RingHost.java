@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.containment.PluginCalls;
@@ -106,6 +107,7 @@ final class RingHost implements Executive.Host {
     private volatile RingPhase phase = RingPhase.GATHER;
     private volatile org.quorate.ring.RingId installed = org.quorate.ring.RingId.NONE;
     private volatile List<Integer> members = List.of();
+    private volatile LongConsumer whenOutdated = _ -> {};
     private boolean started;
     private boolean retryScheduled;
 
@@ -419,12 +421,16 @@ final class RingHost implements Executive.Host {
         }
     }
 
+    /** Sets what follows when this node has left a ring with a higher {@code config_version}, which the action receives. */
+    void whenOutdated(LongConsumer action) {
+        whenOutdated = action;
+    }
+
     /** Leaves at once: a shutdown can take seconds, in which the members would start to count this node's vote. */
     private void outdated() {
         execute(() -> {
             leaveRing();
-            fatal.accept("totem.config_version of this node is lower than that of the cluster; copy"
-                    + " corosync.conf from a running node, then start again");
+            whenOutdated.accept(cmap.highestVersion());
         });
     }
 

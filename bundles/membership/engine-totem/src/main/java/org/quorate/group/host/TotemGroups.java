@@ -90,7 +90,8 @@ public final class TotemGroups
             @Reference ActiveConfiguration configuration,
             @Reference(target = CHOSEN) NodeHome home,
             @Reference FatalErrors errors,
-            @Reference RemovedNodes removed) {
+            @Reference RemovedNodes removed,
+            @Reference CatchUp catchUp) {
         this.home = home;
         var members = configuration.members();
         try {
@@ -114,6 +115,7 @@ public final class TotemGroups
                 removed);
         host.quarantine().use(QuarantineRules.of(configuration.cluster(), members));
         tallies = context.registerService(QuorumListener.class, host.quarantine(), null);
+        host.whenOutdated(catchUp::leftAsOutdated);
         host.start();
         startup = Startup.of(context, (delay, task) -> host.execute(() -> host.schedule(delay, task)));
         startup.afterwards(this::sayWhatIsMissing);

@@ -71,7 +71,7 @@ class RingHostTest {
         startNode(1, 2, OptionalLong.of(4), reason::complete);
         startNode(2, 2, OptionalLong.of(2), reason::complete);
 
-        assertThat(reason).succeedsWithin(DEADLINE).asString().contains("config_version of this node is lower");
+        assertThat(reason).succeedsWithin(DEADLINE).isEqualTo("needs version 4");
         network.awaitSessions(1);
         processes.getFirst().send(DEADLINE, text("alone"));
         recorders.getFirst().awaitMessage("alone");
@@ -495,6 +495,7 @@ class RingHostTest {
         hosts.add(host);
         recorders.add(recorder);
         processes.add(process);
+        host.whenOutdated(needed -> fatal.accept("needs version " + needed));
         host.start();
         host.use(network, "memory");
         host.join(process);

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.quorate.config.ClusterMembers;
 import org.quorate.netcheck.CheckException;
@@ -24,13 +25,15 @@ import org.quorate.threads.Supervised;
 final class Guests implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Guests.class.getName());
     private static final Duration OPEN = Duration.ofSeconds(30);
+    private static final Duration TURN = Duration.ofSeconds(12);
     private static final int MOST = 8;
     private static final int CODE_BYTES = 16;
 
     private final SecureRandom random = new SecureRandom();
     private final Set<Exchange> open = ConcurrentHashMap.newKeySet();
 
-    Reception receive(ClusterMembers members) throws CheckException {
+    synchronized Reception receive(ClusterMembers members) throws CheckException {
+        awaitUsualPort();
         if (open.size() >= MOST) {
             throw new CheckException(
                     MOST + " machines are already running a check with this node; try again in 30 seconds");
@@ -66,7 +69,25 @@ final class Guests implements AutoCloseable {
         } catch (IOException e) {
             LOG.log(Level.DEBUG, "netcheck: cannot run a check with a non-member: {0}", e.getMessage());
         } finally {
-            open.remove(exchange);
+            closed(exchange);
+        }
+    }
+
+    private synchronized void closed(Exchange exchange) {
+        open.remove(exchange);
+        notifyAll();
+    }
+
+    /** Lets an overlapping join finish its check first: firewalls admit only the usual port, which that check occupies. */
+    private synchronized void awaitUsualPort() throws CheckException {
+        long deadline = System.nanoTime() + TURN.toNanos();
+        try {
+            for (long left = TURN.toNanos(); left > 0 && !open.isEmpty(); left = deadline - System.nanoTime()) {
+                TimeUnit.NANOSECONDS.timedWait(this, left);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new CheckException("the node is stopping; try again later");
         }
     }
 

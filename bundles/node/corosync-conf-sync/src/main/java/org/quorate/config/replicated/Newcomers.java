@@ -142,7 +142,8 @@ final class Newcomers {
             file.change(present -> NodelistEdit.admit(present, member.name()));
             LOG.log(Level.INFO, "node {0} has joined, and its votes count: {1}", member.name(), votes);
         } catch (ConfigurationException | QuorumRefusedException e) {
-            LOG.log(Level.WARNING, "node {0} has no vote yet: {1}", member.name(), e.getMessage());
+            LOG.log(Level.WARNING, "node {0} has no vote yet: {1}; retrying", member.name(), e.getMessage());
+            var _ = worker.schedule(this::lookLater, SETTLE_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 

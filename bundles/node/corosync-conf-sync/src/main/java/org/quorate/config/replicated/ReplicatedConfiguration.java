@@ -18,6 +18,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
+import org.quorate.config.catchup.Removal;
 import org.quorate.node.FatalErrors;
 import org.quorate.ring.ClusterReload;
 import org.quorate.status.ClusterLog;

@@ -24,6 +24,7 @@ import org.quorate.support.DurableFiles;
 
 /** Installs the files of a cluster in the home of a joining node. They are staged in a directory until the node is stopped, and then moved in steps that can be resumed after a power failure. */
 public record JoinTransaction(Path home) {
+    private static final String NAME = "name";
     private static final String KEY = "authkey";
     private static final String CONFIGURATION = "corosync.conf";
 
@@ -63,12 +64,13 @@ public record JoinTransaction(Path home) {
         return problems;
     }
 
-    /** Stages the configuration and key atomically. */
-    public void stage(String configuration, String key) throws IOException {
+    /** Stages the configuration and key atomically, for the node with that name. */
+    public void stage(String node, String configuration, String key) throws IOException {
         var etc = DurableFiles.createDirectories(home.resolve("etc"));
         var directory = Files.createTempDirectory(
                 etc, "joining", PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         try {
+            DurableFiles.writeString(directory.resolve(NAME), node);
             var file = directory.resolve(CONFIGURATION);
             DurableFiles.writeString(file, configuration);
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
@@ -84,14 +86,19 @@ public record JoinTransaction(Path home) {
         }
     }
 
-    /** Returns the node name and the deadline of its invitation; empty if it has no deadline. That is the latest deadline in the file, because other pending nodes were invited earlier. Unreadable or empty files are incomplete and count as expired. */
+    /**
+     * Returns the node name and the deadline of its invitation; empty if it has no deadline. Unreadable or empty files are incomplete and
+     * count as expired. Releases up to 0.2.0 staged no name; the node is then the one that was invited last.
+     */
     private Optional<Map.Entry<String, Instant>> deadline() throws IOException {
         var expired = Optional.of(Map.entry("", Instant.EPOCH));
         if (hasEmptyFile(staged())) {
             return expired;
         }
         try {
+            var name = Files.exists(staged().resolve(NAME)) ? Files.readString(staged().resolve(NAME)) : "";
             return NodelistEdit.ends(CorosyncConf.read(staged().resolve(CONFIGURATION))).entrySet().stream()
+                    .filter(pending -> name.isEmpty() || name.equals(pending.getKey()))
                     .max(Map.Entry.comparingByValue());
         } catch (ConfigurationException e) {
             return expired;
@@ -115,7 +122,8 @@ public record JoinTransaction(Path home) {
     }
 
     private static void remove(Path directory) throws IOException {
-        for (var name : List.of(CONFIGURATION, KEY)) { // without its configuration, a staged join counts as expired
+        for (var name :
+                List.of(CONFIGURATION, KEY, NAME)) { // without its configuration, a staged join counts as expired
             DurableFiles.delete(directory.resolve(name));
         }
         DurableFiles.delete(directory);
@@ -147,7 +155,7 @@ public record JoinTransaction(Path home) {
                 DurableFiles.move(file, home.resolve("etc").resolve(name));
             }
         }
-        DurableFiles.delete(committed());
+        remove(committed());
     }
 
     /** Restores the files from before the join if the cluster has never admitted this node.

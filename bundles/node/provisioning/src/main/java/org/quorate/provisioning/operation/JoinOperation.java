@@ -105,7 +105,7 @@ final class JoinOperation {
             local.checkConfiguration(configuration, name);
         }
         try {
-            files.stage(configuration, response.getString("corosync_authkey", ""));
+            files.stage(name, configuration, response.getString("corosync_authkey", ""));
         } catch (IOException e) {
             throw ProvisioningException.environment(COMMAND + ": " + local.home() + ": " + IoErrors.of(e));
         }

@@ -46,7 +46,7 @@ class JoinTransactionTest {
         put("db/config.db", "tree");
         put("db/config.db-wal", "last changes");
         put("state/tree-version", "7");
-        new JoinTransaction(home).stage("# new", "key");
+        new JoinTransaction(home).stage("n2", "# new", "key");
         assertThat(home.resolve("etc/corosync.conf")).as("a node may still run").hasContent("old");
         new JoinTransaction(home).complete(UNLOCKED);
         assertThat(names("etc"))
@@ -61,7 +61,7 @@ class JoinTransactionTest {
     @Test
     void anExpiredInvitationChangesNothing() throws Exception {
         put("db/config.db", "tree");
-        new JoinTransaction(home).stage(invitation("n2", 1_700_000_000), "key");
+        new JoinTransaction(home).stage("n2", invitation("n2", 1_700_000_000), "key");
         new JoinTransaction(home).complete(UNLOCKED);
         assertThat(names("etc")).isEmpty();
         assertThat(names("db")).containsExactly("config.db");
@@ -77,7 +77,7 @@ class JoinTransactionTest {
         put("db/config.db", "tree");
         put("db/config.db-wal", "last changes");
         var soon = Instant.now().plusSeconds(60).getEpochSecond();
-        new JoinTransaction(home).stage(invitation("n2", soon), "key");
+        new JoinTransaction(home).stage("n2", invitation("n2", soon), "key");
         new JoinTransaction(home).complete(UNLOCKED);
         put("db/config.db", "empty");
         put("db/config.db-shm", "of the empty one");
@@ -95,11 +95,21 @@ class JoinTransactionTest {
     void anAdmittedJoinIsNotRolledBack() throws Exception {
         put("db/config.db", "tree");
         var soon = Instant.now().plusSeconds(60).getEpochSecond();
-        new JoinTransaction(home).stage(invitation("n2", soon), "key");
+        new JoinTransaction(home).stage("n2", invitation("n2", soon), "key");
         new JoinTransaction(home).complete(UNLOCKED);
         put("etc/corosync.conf", invitation("n3", soon)); // n2 has its votes
         assertThat(new JoinTransaction(home).rollBackIfNotAdmitted(UNLOCKED)).isFalse();
         assertThat(names("db")).containsExactly("config.db.TIME.bak");
+    }
+
+    /** Another join overlaps, and is still pending after this node has been admitted. */
+    @Test
+    void theInvitationOfAnotherNodeCausesNoRollback() throws Exception {
+        var soon = Instant.now().plusSeconds(60).getEpochSecond();
+        new JoinTransaction(home).stage("n2", invitation("n1", soon) + invitation("n2", soon), "key");
+        new JoinTransaction(home).complete(UNLOCKED);
+        put("etc/corosync.conf", invitation("n1", soon));
+        assertThat(new JoinTransaction(home).rollBackIfNotAdmitted(UNLOCKED)).isFalse();
     }
 
     /** Some files are restored, and some files of the cluster remain. */
@@ -191,7 +201,7 @@ class JoinTransactionTest {
         try (var recording = new Recording()) {
             recording.enable("jdk.FileForce").withoutThreshold();
             recording.start();
-            new JoinTransaction(home).stage("# new", "key");
+            new JoinTransaction(home).stage("n2", "# new", "key");
             new JoinTransaction(home).complete(UNLOCKED);
             recording.dump(scratch.resolve("events"));
         }
@@ -220,7 +230,7 @@ class JoinTransactionTest {
     void aFailedWriteChangesNothing() throws IOException {
         put("etc/corosync.conf", "old");
         put("etc/authkey", "old key");
-        assertThatThrownBy(() -> new JoinTransaction(home).stage("no text: \uD800", "key"))
+        assertThatThrownBy(() -> new JoinTransaction(home).stage("n2", "no text: \uD800", "key"))
                 .isInstanceOf(IOException.class);
         assertThat(home.resolve("etc/corosync.conf")).hasContent("old");
         assertThat(names("etc")).containsExactly("authkey", "corosync.conf");

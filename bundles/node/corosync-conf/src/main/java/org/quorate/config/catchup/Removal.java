@@ -1,18 +1,18 @@
-package org.quorate.config.replicated;
+package org.quorate.config.catchup;
 
 import java.util.Collections;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeEntry;
 
 /** Decides whether a new {@code corosync.conf} removes a running node from its cluster. */
-final class Removal {
+public final class Removal {
     private Removal() {}
 
     /**
      * Returns whether {@code next} is newer, lacks the node, and keeps another node of the cluster. A file that keeps none was
      * written by mistake, and must not stop all nodes.
      */
-    static boolean removes(ClusterConfig inUse, ClusterConfig next, String name) {
+    public static boolean removes(ClusterConfig inUse, ClusterConfig next, String name) {
         var kept = inUse.nodes().stream()
                 .filter(node -> next.nodes().stream().anyMatch(other -> isSameNode(node, other)))
                 .toList();
@@ -22,7 +22,7 @@ final class Removal {
     }
 
     /** An edit may change the name, the id or the addresses of a node, and a new node may reuse one of them. */
-    private static boolean isSameNode(NodeEntry a, NodeEntry b) {
+    static boolean isSameNode(NodeEntry a, NodeEntry b) {
         boolean name = a.name().equals(b.name());
         boolean id = a.nodeId() == b.nodeId();
         boolean address = !Collections.disjoint(

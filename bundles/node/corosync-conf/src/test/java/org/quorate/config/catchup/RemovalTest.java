@@ -1,4 +1,4 @@
-package org.quorate.config.replicated;
+package org.quorate.config.catchup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
