@@ -107,7 +107,7 @@ record GuestFiles(ClusterTree tree, String node) {
         return Stream.concat(Stream.of(node), children("nodes")).distinct().toList();
     }
 
-    private Stream<String> children(String directory) {
+    Stream<String> children(String directory) {
         try {
             return tree.list(tree.entry(directory).inode()).stream().map(TreeEntry::name);
         } catch (TreeException _) {

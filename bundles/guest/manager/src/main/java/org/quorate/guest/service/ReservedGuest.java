@@ -119,7 +119,9 @@ final class ReservedGuest implements GuestHandle {
     boolean start(boolean skipLock, Consumer<String> log) throws GuestException, InterruptedException {
         requireOpen();
         try {
-            var file = host.files().committed(guest);
+            host.files().sync(guest);
+            new GuestConflicts(host.files()).awaitMerge(guest);
+            var file = host.files().local(guest);
             if (host.activity(guest).isPresent()) {
                 return false;
             }
@@ -141,6 +143,7 @@ final class ReservedGuest implements GuestHandle {
         if (!skipLock) {
             file.requireUnlocked();
         }
+        new GuestConflicts(host.files()).requireNone(guest);
         requireSupported(file, file.config().next().asText());
     }
 

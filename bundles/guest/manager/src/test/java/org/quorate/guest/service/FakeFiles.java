@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.FileEdit;
 import org.quorate.tree.TreeEntry;
@@ -20,6 +21,8 @@ final class FakeFiles {
     final Map<String, String> files = new ConcurrentHashMap<>();
     volatile boolean quorate = true;
 
+    volatile Supplier<String> phase = () -> "synced";
+
     /** Stands for the changes of other nodes that a sync makes visible. */
     volatile Runnable onSync = () -> {};
 
@@ -27,7 +30,7 @@ final class FakeFiles {
 
     ClusterTree tree() {
         return TestNode.fake(ClusterTree.class, (method, arguments) -> switch (method) {
-            case "status" -> new TreeStatus(0, 0, 0, 0, 0, quorate, "synced", List.of(), "");
+            case "status" -> new TreeStatus(0, 0, 0, 0, 0, quorate, phase.get(), List.of(), "");
             case "content" ->
                 Optional.ofNullable(files.get((String) arguments[0]))
                         .orElseThrow(() -> new TreeException(TreeError.ENOENT, "no such file"))

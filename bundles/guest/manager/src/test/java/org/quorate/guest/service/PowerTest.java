@@ -62,6 +62,23 @@ class PowerTest {
     }
 
     @Test
+    void aGuestInAMergeConflictDoesNotStartUntilThatIsAcknowledged() throws Exception {
+        var report = "priv/merge-conflicts/7-ab/report";
+        node.tree.phase = () -> {
+            node.tree.phase = () -> {
+                node.tree.files.put(report, "# comment\n/" + THERE + "\tchanged on both sides\n");
+                node.tree.phase = () -> "synced";
+                return "synced";
+            };
+            return "merging the changes of this node";
+        };
+        assertThat(node.power(100, "start")).contains("merge conflict", "tree:acknowledge 7-ab");
+        assertThat(node.runtime.guests).isEmpty();
+        node.tree.files.put(report, "/nodes/n2/qemu-server/1000.conf\tchanged on both sides\n");
+        assertThat(node.power(100, "start")).isEqualTo("OK");
+    }
+
+    @Test
     void refusesAStartByName() throws Exception {
         var cases = Map.of(
                 "memroy: 1", "line 1: unknown key 'memroy'",
