@@ -2,6 +2,7 @@ package org.quorate.quorum.disk.sbd.fence;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.quorate.quorum.disk.sbd.reader.Identity;
 import org.quorate.quorum.disk.sbd.reader.Peers.Peer;
 import org.quorate.quorum.disk.sbd.reader.ReaderStatus;
@@ -22,5 +23,10 @@ public record NodeView(SbdNode node) implements Sender.Host {
     @Override
     public Optional<ReaderStatus> reader() {
         return node.status();
+    }
+
+    @Override
+    public OptionalLong ringExcluding(String name) {
+        return node.ringExcluding(name);
     }
 }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.quorate.quorum.disk.sbd.ReaderRecord;
 import org.quorate.quorum.disk.sbd.SbdDisk;
 import org.quorate.quorum.disk.sbd.SbdMessage;
@@ -21,6 +22,7 @@ public final class Sender {
     /** Allows for the reset itself, and for clocks that run at different rates. */
     private static final Duration MARGIN = Duration.ofSeconds(2);
 
+    private static final Duration STEP = Duration.ofSeconds(1);
     private static final Duration POLL = Duration.ofMillis(500);
     private static final Duration READER_START = Duration.ofSeconds(10);
 
@@ -31,6 +33,9 @@ public final class Sender {
 
         /** Returns what this node knows about another one. */
         Peer peer(String node) throws IOException;
+
+        /** Returns the sequence number of this node's ring, if that ring works and leaves the other node no majority. May block. */
+        OptionalLong ringExcluding(String node);
 
         /** Returns the status of this node's reader; empty if it has none. */
         Optional<ReaderStatus> reader();
@@ -57,14 +62,41 @@ public final class Sender {
         return !slot.message().isPill();
     }
 
-    /** Returns how long {@link #fence} waits. */
+    /** Returns the maximum time for which {@link #fence} waits. */
     Duration waitTime(String node) throws IOException {
         return waitTime(armedReader(disk.require(node)));
     }
 
     private Duration waitTime(ReaderRecord reader) {
-        var msgwait = Duration.ofSeconds(disk.header().msgwaitSeconds());
-        return Collections.max(List.of(msgwait, reader.resetTime().plus(MARGIN)));
+        return atLeastMsgwait(reader.resetTime().plus(reader.outage()).plus(MARGIN));
+    }
+
+    private Duration atLeastMsgwait(Duration time) {
+        return Collections.max(List.of(Duration.ofSeconds(disk.header().msgwaitSeconds()), time));
+    }
+
+    /**
+     * Waits until the machine must have stopped, and returns the time. The node's tolerance for an outage of the disk is not awaited if it
+     * had no majority for its reset time, or has rebooted.
+     */
+    private Duration awaitReset(String node, ReaderRecord reader) throws IOException, InterruptedException {
+        var reset = reader.resetTime().plus(MARGIN);
+        var waited = Duration.ZERO;
+        var excluded = Duration.ZERO;
+        var ring = host.ringExcluding(node);
+        while (waited.compareTo(waitTime(reader)) < 0) {
+            host.sleep(STEP);
+            waited = waited.plus(STEP);
+            var current = host.ringExcluding(node);
+            excluded = current.isPresent() && current.equals(ring) ? excluded.plus(STEP) : Duration.ZERO;
+            ring = current;
+            if (waited.compareTo(atLeastMsgwait(reset)) >= 0
+                    && (excluded.compareTo(reset) >= 0
+                            || !armedReader(disk.require(node)).boot().equals(reader.boot()))) {
+                break;
+            }
+        }
+        return waited;
     }
 
     /** Sends a poison pill, and returns once the machine must have stopped. The pill stays in the mailbox. */
@@ -79,19 +111,20 @@ public final class Sender {
         }
         var wait = waitTime(reliableReader(slot));
         if (wait.compareTo(timeout) >= 0) {
-            throw new IOException("SBD needs %d s, but the action has %d s; shorten msgwait or the watchdog's timeout"
-                    .formatted(wait.toSeconds(), timeout.toSeconds()));
+            throw new IOException(
+                    "SBD needs %d s, but the action has %d s; shorten msgwait, the watchdog's timeout or outage.seconds"
+                            .formatted(wait.toSeconds(), timeout.toSeconds()));
         }
         var pill = new SbdMessage(command, self, new SecureRandom().nextLong() | 1);
         disk.send(slot, pill);
         try {
             // Only a record that is read after the write counts: the reader may have stopped before it.
             var reader = armedReader(holding(node, pill));
-            host.sleep(waitTime(reader));
+            var waited = awaitReset(node, reader);
             var after = armedReader(holding(node, pill));
             if (after.boot().equals(reader.boot()) && host.peer(node).member()) {
-                throw new IOException(node + " is still a cluster member "
-                        + waitTime(reader).toSeconds() + " s after the message; check that its watchdog works");
+                throw new IOException(node + " is still a cluster member " + waited.toSeconds()
+                        + " s after the message; check that its watchdog works");
             }
         } catch (IOException failure) {
             try {

@@ -14,12 +14,13 @@ import org.quorate.quorum.disk.sbd.reader.ReaderStatus.State;
 import org.quorate.spi.watchdog.Watchdog;
 
 /**
- * Obeys the messages in this node's mailbox. Not thread-safe. Senders rely on two rules:
+ * Obeys the messages in this node's mailbox. Not thread-safe, except for {@link #bridge}. Senders rely on three rules:
  *
  * <ul>
  *   <li>The slot says that the reader is armed only while the watchdog runs, or after the machine has stopped.
  *   <li>The watchdog is started or fed at most once for each read of the mailbox, and only if that shows no new poison
  *       pill. This also holds for a watchdog that an earlier process left running.
+ *   <li>The only exception is the outage that the slot announces, and only while the node has a majority ({@link Feeder}).
  * </ul>
  */
 public final class MailboxReader {
@@ -35,6 +36,14 @@ public final class MailboxReader {
         /** Stops the machine at once, as a poison pill orders. If this fails or returns, the watchdog resets it. */
         void obey(SbdMessage pill) throws IOException;
 
+        /** Returns whether a ring with more than half of the votes confirms this node as a member during the call. May block. */
+        boolean hasMajority();
+
+        /** Returns monotonic time. */
+        default long nanos() {
+            return System.nanoTime();
+        }
+
         /** Receives the status after each step. */
         void report(ReaderStatus status);
     }
@@ -45,7 +54,9 @@ public final class MailboxReader {
     private final BlockDevice.Opener opener;
     private final Path path;
     private final Identity self;
+    private final Duration outage;
     private final Host host;
+    private final Feeder feeder;
 
     private @Nullable Guard guard;
 
@@ -54,12 +65,18 @@ public final class MailboxReader {
 
     private boolean ended;
 
-    /** Creates a reader that does nothing before the first {@link #step}. */
-    public MailboxReader(BlockDevice.Opener opener, Path path, Identity self, Host host) {
+    /**
+     * Creates a reader that does nothing before the first {@link #step}.
+     *
+     * @param outage for how long {@link #bridge} replaces the disk
+     */
+    public MailboxReader(BlockDevice.Opener opener, Path path, Identity self, Duration outage, Host host) {
         this.opener = opener;
         this.path = path;
         this.self = self;
+        this.outage = outage;
         this.host = host;
+        this.feeder = new Feeder(host::nanos);
     }
 
     /** Reads the mailbox once and acts on it. Returns the time until the next call. */
@@ -72,6 +89,11 @@ public final class MailboxReader {
             report(guard == null ? State.UNARMED : State.FAILING, String.valueOf(e.getMessage()));
         }
         return INTERVAL;
+    }
+
+    /** Feeds the watchdog during an outage of the disk. Called on a second thread, because {@link #step} may hang in a read. */
+    public void bridge() throws IOException {
+        feeder.bridge(host::hasMajority);
     }
 
     /** Ends the reader. If the disk cannot be told so, the watchdog keeps running and resets the machine. */
@@ -147,7 +169,7 @@ public final class MailboxReader {
             started = watchdog;
             watchdog.start();
             // A driver reports its real timeout only while the device runs.
-            guard = new Guard(disk, slot, unarmed.withWatchdog(timeoutSeconds(watchdog)), watchdog);
+            guard = new Guard(disk, slot, unarmed.withWatchdog(timeoutSeconds(watchdog), outage), watchdog);
         } catch (IOException failure) {
             if (!retracted) disk.publish(slot, unarmed);
             if (started != null) stopQuietly(started, failure);
@@ -172,7 +194,8 @@ public final class MailboxReader {
     }
 
     private void poll(Guard running) throws IOException {
-        var slot = running.disk().slot(running.slot().index());
+        var ticket = feeder.ticket();
+        var slot = read(running);
         var message = slot.message();
         boolean owned = slot.belongsTo(self.node());
         if (owned && running.record().mustObey(message)) {
@@ -181,18 +204,43 @@ public final class MailboxReader {
             release(running); // no sender relies on a record that is gone
             throw new IOException("slot %d of %s was overwritten; check that no other machine uses the name %s"
                     .formatted(slot.index(), path, self.node()));
-        } else if (feed(running)) {
+        } else if (feed(running, ticket)) {
             if (!announced) {
                 announce(running);
             } else {
+                feeder.allowOutage(running.watchdog(), ticket, running.record().outage());
                 answer(running, message);
             }
         }
     }
 
-    private boolean feed(Guard running) throws IOException {
+    private SbdSlot read(Guard running) throws IOException {
         try {
-            running.watchdog().feed();
+            return running.disk().slot(running.slot().index());
+        } catch (IOException failure) {
+            reopen(running);
+            throw failure;
+        }
+    }
+
+    /** A disk can return as a new device under the same path. It is accepted only with this reader's record. */
+    private void reopen(Guard running) throws IOException {
+        var disk = SbdDisk.open(opener, path);
+        var unused = disk;
+        try {
+            var slot = disk.slot(running.slot().index());
+            if (slot.belongsTo(self.node()) && slot.reader().equals(Optional.of(running.record()))) {
+                guard = new Guard(disk, slot, running.record(), running.watchdog());
+                unused = running.disk();
+            }
+        } finally {
+            unused.close();
+        }
+    }
+
+    private boolean feed(Guard running, Feeder.Ticket ticket) throws IOException {
+        try {
+            feeder.feed(running.watchdog(), ticket);
             return true;
         } catch (IOException failure) {
             if (disarm(running)) throw failure;
@@ -227,10 +275,11 @@ public final class MailboxReader {
 
     /** Retracts the record and then stops the watchdog. Returns false if a poison pill has arrived first. */
     private boolean disarm(Guard running) throws IOException {
+        feeder.forbidOutage();
         var disk = running.disk();
         if (disk.slot(running.slot().index()).belongsTo(self.node())) {
             announced = false;
-            disk.publish(running.slot(), running.record().withWatchdog(0));
+            disk.publish(running.slot(), running.record().withWatchdog(0, Duration.ZERO));
             var message = disk.slot(running.slot().index()).message();
             if (running.record().mustObey(message)) {
                 obey(message);
@@ -243,6 +292,7 @@ public final class MailboxReader {
     }
 
     private void release(Guard running) throws IOException {
+        feeder.forbidOutage();
         running.watchdog().stop();
         running.disk().close();
         guard = null;
@@ -257,6 +307,7 @@ public final class MailboxReader {
     }
 
     private void obey(SbdMessage pill) {
+        feeder.forbidOutage();
         ended = true;
         report(State.RESETTING, "received " + pill.describe());
         try {

@@ -10,7 +10,8 @@ import org.quorate.health.Finding;
 /** Describes a reader's status as an event and as health findings. */
 final class Reports {
     private static final String UNARMED = "SBD cannot fence this node";
-    private static final String FAILING = "the SBD mailbox cannot be checked, so the watchdog will reset this machine";
+    private static final String FAILING =
+            "the SBD mailbox cannot be checked, so the watchdog will reset this machine unless the disk returns in time";
     private static final String FENCED = "this node was fenced by SBD";
     private static final String RESETTING = "SBD is resetting this machine";
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +31,7 @@ import org.quorate.config.KnownNodes;
 import org.quorate.events.EventLog;
 import org.quorate.health.Finding;
 import org.quorate.node.NodeIdentity;
+import org.quorate.quorum.Quorum;
 import org.quorate.quorum.disk.io.BlockDevice;
 import org.quorate.quorum.disk.sbd.ReaderRecord;
 import org.quorate.quorum.disk.sbd.SbdMessage;
@@ -39,6 +41,7 @@ import org.quorate.spi.watchdog.Watchdog;
 import org.quorate.spi.watchdog.WatchdogProvider;
 import org.quorate.status.ClusterStatus;
 import org.quorate.threads.Supervised;
+import org.quorate.tree.ClusterTree;
 
 /** Runs a {@link MailboxReader} on its own thread if an SBD device is configured, and reports its state. */
 @Component(
@@ -54,6 +57,7 @@ public final class SbdNode implements HealthCheck {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration STALLED_AFTER = Duration.ofSeconds(5);
     private static final long EVENT_SYNC_MILLIS = 300;
+    private static final long BRIDGE_MILLIS = 500;
 
     @ObjectClassDefinition(name = "SBD")
     @interface Config {
@@ -75,6 +79,14 @@ public final class SbdNode implements HealthCheck {
                 min = "3",
                 max = "290")
         int watchdog_seconds() default 60;
+
+        @AttributeDefinition(
+                name = "Disk outage",
+                description =
+                        "Seconds for which a node that is connected to a majority keeps feeding its watchdog without the disk.",
+                min = "0",
+                max = "570")
+        int outage_seconds() default 60;
 
         @AttributeDefinition(
                 name = "SysRq file",
@@ -105,6 +117,18 @@ public final class SbdNode implements HealthCheck {
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable ClusterStatus cluster;
 
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable Quorum quorum;
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable ClusterTree tree;
+
     /** Creates the component. */
     @Activate
     public SbdNode(
@@ -131,8 +155,28 @@ public final class SbdNode implements HealthCheck {
     void start() throws IOException {
         if (device().isEmpty()) return;
         var self = identity();
-        var reader = new MailboxReader(BlockDevice::open, device().orElseThrow(), self, new Machine(self.boot()));
+        var reader = new MailboxReader(
+                BlockDevice::open,
+                device().orElseThrow(),
+                self,
+                Duration.ofSeconds(config.outage_seconds()),
+                new Machine(self.boot()));
         thread = Thread.ofPlatform().name("quorate-sbd").daemon().start(Supervised.restarting(() -> run(reader)));
+        Thread.ofPlatform().name("quorate-sbd-outage").daemon().start(Supervised.restarting(() -> bridge(reader)));
+    }
+
+    private void bridge(MailboxReader reader) {
+        try {
+            while (!stopping.await(BRIDGE_MILLIS, TimeUnit.MILLISECONDS)) {
+                try {
+                    reader.bridge();
+                } catch (IOException e) {
+                    LOG.log(Level.ERROR, "sbd: the watchdog cannot be fed: {0}", e.getMessage());
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private void run(MailboxReader reader) {
@@ -187,6 +231,17 @@ public final class SbdNode implements HealthCheck {
         return Peers.find(known, node);
     }
 
+    /** Returns the sequence number of this node's ring, if that ring leaves the other node no majority. May block. */
+    public OptionalLong ringExcluding(String node) {
+        return ring().map(check -> check.excluding(node)).orElse(OptionalLong.empty());
+    }
+
+    private Optional<RingCheck> ring() {
+        var votes = quorum;
+        var files = tree;
+        return votes == null || files == null ? Optional.empty() : Optional.of(new RingCheck(nodes, votes, files));
+    }
+
     @Override
     public List<Finding> check() {
         return status().map(Reports::findings).orElse(List.of());
@@ -196,7 +251,7 @@ public final class SbdNode implements HealthCheck {
         return status.state() != State.STARTING && status.state() != State.UNARMED;
     }
 
-    /** Called on the reader's thread. */
+    /** Called on the reader's thread, except for {@link #hasMajority}. */
     private final class Machine implements MailboxReader.Host {
         private final UUID boot;
         private @Nullable ClusterStatus informed;
@@ -208,6 +263,11 @@ public final class SbdNode implements HealthCheck {
         @Override
         public Watchdog watchdog() throws IOException {
             return watchdogs.find(config.watchdog(), watchdogOfHa(), Duration.ofSeconds(config.watchdog_seconds()));
+        }
+
+        @Override
+        public boolean hasMajority() {
+            return ring().filter(RingCheck::hasMajority).isPresent();
         }
 
         private String watchdogOfHa() throws IOException {

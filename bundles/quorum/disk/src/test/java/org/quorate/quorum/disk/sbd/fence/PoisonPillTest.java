@@ -8,15 +8,19 @@ import static org.quorate.spi.fence.AgentAction.STATUS;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.quorum.disk.io.BlockDevice;
 import org.quorate.quorum.disk.sbd.SbdDisk;
 import org.quorate.quorum.disk.sbd.SbdHeader;
@@ -38,6 +42,7 @@ class PoisonPillTest implements Sender.Host {
     private TestMachine n1;
     private TestMachine n2;
     private Peer peer = Peer.UNKNOWN;
+    private OptionalLong ring = OptionalLong.of(8);
     private Runnable meanwhile = () -> n2.run();
     private Duration waited = Duration.ZERO;
 
@@ -84,7 +89,7 @@ class PoisonPillTest implements Sender.Host {
         n2.timeoutSeconds = 60;
         n2.reboot();
         assertThat(n2.status.risk()).contains("120 s", "30 s");
-        assertThat(new SbdAgent(this).waitTime(OFF, parameters("n2"))).hasSeconds(122);
+        assertThat(new SbdAgent(this).waitTime(OFF, parameters("n2"))).hasSeconds(182);
         assertThat(run(OFF, "n2")).isEqualTo(DONE);
         assertThat(waited).hasSeconds(122);
     }
@@ -104,7 +109,10 @@ class PoisonPillTest implements Sender.Host {
     @Test
     void aRestartedProcessObeysBeforeItTouchesTheWatchdog() throws Exception {
         int feeds = n2.feeds;
-        meanwhile = n2::restartProcess;
+        meanwhile = () -> {
+            n2.restartProcess();
+            meanwhile = () -> {};
+        };
         assertThat(run(OFF, "n2")).isEqualTo(DONE);
         assertThat(n2.obeyed).containsExactly(Command.RESET);
         assertThat(n2.feeds).isEqualTo(feeds);
@@ -223,6 +231,70 @@ class PoisonPillTest implements Sender.Host {
         assertThat(n2.run().status.state()).isEqualTo(State.ARMED);
     }
 
+    @Test
+    void aMachineWithAMajoritySurvivesAnOutageAfterWhichTheDiskIsANewDevice() {
+        n2.majority = true;
+        n2.readable = false;
+        n2.pass(20);
+        assertThat(n2.status.state()).isEqualTo(State.FAILING);
+        n2.readable = true;
+        n2.deviceNumber++;
+        n2.pass(300);
+        assertThat(n2.isReset()).isFalse();
+        assertThat(n2.status.state()).isEqualTo(State.ARMED);
+    }
+
+    @Test
+    void anExcludedMachineWithoutTheDiskIsFencedInTheUsualTime() throws Exception {
+        n2.readable = false;
+        meanwhile = () -> n2.pass(1);
+        assertThat(run(OFF, "n2")).isEqualTo(DONE);
+        assertThat(n2.isReset()).isTrue();
+        assertThat(waited).hasSeconds(32);
+    }
+
+    /** The sender may be a forced minority, or the machine may leave its majority late. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 25, 31, 55, 1000})
+    void aMachineThatKeepsItsMajorityIsResetBeforeItCountsAsFenced(int secondsWithMajority) throws Exception {
+        n2.readable = false;
+        ring = OptionalLong.empty();
+        meanwhile = () -> {
+            n2.majority = waited.toSeconds() <= secondsWithMajority;
+            ring = n2.majority ? OptionalLong.empty() : OptionalLong.of(8);
+            n2.pass(1);
+        };
+        assertThat(run(OFF, "n2")).isEqualTo(DONE);
+        assertThat(n2.isReset()).isTrue();
+        assertThat(waited).hasSeconds(Math.min(92, secondsWithMajority + 33));
+    }
+
+    @Test
+    void aReadThatHangsThroughAnOutageDoesNotFeed() {
+        n2.majority = true;
+        n2.duringRead = () -> {
+            n2.seconds += 10;
+            n2.bridge();
+            n2.seconds += 10;
+        };
+        n2.reader.step();
+        assertThat(n2.fedSeconds).isEqualTo(10);
+    }
+
+    @Test
+    void aMajorityDoesNotKeepAMachineAliveThatHasReadAPill() {
+        n2.majority = true;
+        send("n2", Command.RESET);
+        n2.pass(15);
+        assertThat(n2.isReset()).isTrue();
+    }
+
+    @Test
+    void aSenderOfRelease020WaitsForTheOutageToo() throws Exception {
+        int timeout = ByteBuffer.wrap(Files.readAllBytes(path)).getInt(3 * 512 + 136);
+        assertThat(2 * timeout).isEqualTo(2 * 15 + 60);
+    }
+
     private void format() throws IOException {
         try (var device = BlockDevice.open(path)) {
             SbdHeader.create(512).format(device);
@@ -260,6 +332,11 @@ class PoisonPillTest implements Sender.Host {
     @Override
     public Peer peer(String node) {
         return peer;
+    }
+
+    @Override
+    public OptionalLong ringExcluding(String node) {
+        return ring;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.quorate.quorum.disk.sbd.fence;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +28,15 @@ final class TestMachine implements MailboxReader.Host, Watchdog {
     boolean feedable = true;
     boolean readable = true;
     boolean writable = true;
+    boolean majority;
+    long seconds;
+    long fedSeconds;
+
+    /** Runs inside the next read, after its data were fetched. */
+    Runnable duringRead = () -> {};
+
+    /** Connections that were opened under another number fail. */
+    int deviceNumber;
 
     private final Path path;
 
@@ -37,7 +47,8 @@ final class TestMachine implements MailboxReader.Host, Watchdog {
     }
 
     private MailboxReader newReader() {
-        return new MailboxReader(file -> new Connection(BlockDevice.open(file)), path, identity, this);
+        return new MailboxReader(
+                file -> new Connection(BlockDevice.open(file)), path, identity, Duration.ofSeconds(60), this);
     }
 
     /** Takes enough steps to claim a slot, arm, and read the mailbox. */
@@ -75,6 +86,37 @@ final class TestMachine implements MailboxReader.Host, Watchdog {
     }
 
     @Override
+    public boolean hasMajority() {
+        return majority;
+    }
+
+    @Override
+    public long nanos() {
+        return Duration.ofSeconds(seconds).toNanos();
+    }
+
+    /** Lets both threads of the reader run for a time, or until the watchdog expires. */
+    void pass(int duration) {
+        for (int i = 0; i < duration && !isReset(); i++) {
+            seconds++;
+            reader.step();
+            bridge();
+        }
+    }
+
+    void bridge() {
+        try {
+            reader.bridge();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    boolean isReset() {
+        return seconds - fedSeconds >= timeoutSeconds;
+    }
+
+    @Override
     public Duration timeout() {
         return Duration.ofSeconds(timeoutSeconds);
     }
@@ -88,6 +130,7 @@ final class TestMachine implements MailboxReader.Host, Watchdog {
     @Override
     public void feed() throws IOException {
         if (!feedable) throw new IOException("cannot feed");
+        fedSeconds = seconds;
         feeds++;
     }
 
@@ -98,6 +141,7 @@ final class TestMachine implements MailboxReader.Host, Watchdog {
 
     private final class Connection implements BlockDevice {
         private final BlockDevice device;
+        private final int number = deviceNumber;
 
         Connection(BlockDevice device) {
             this.device = device;
@@ -120,8 +164,12 @@ final class TestMachine implements MailboxReader.Host, Watchdog {
 
         @Override
         public byte[] read(long firstSector, int count) throws IOException {
-            if (!readable) throw new IOException("cannot read");
-            return device.read(firstSector, count);
+            if (!readable || number != deviceNumber) throw new IOException("cannot read");
+            var data = device.read(firstSector, count);
+            var action = duringRead;
+            duringRead = () -> {};
+            action.run();
+            return data;
         }
 
         @Override
