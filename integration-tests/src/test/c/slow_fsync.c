@@ -11,7 +11,9 @@
 #include <time.h>
 #include <unistd.h>
 
+#ifndef CONTROL_FILE
 #define CONTROL_FILE "/run/faults/fsync"
+#endif
 #define POLL_MICROS 5000
 
 static long delay_millis(void) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
@@ -74,8 +75,37 @@ class FencingTest {
         assertThat(power(2)).hasContent("on");
     }
 
+    /** The watchdog is a regular file, which grows with each feed. */
     @Test
     @Order(2)
+    void aConnectedNodeFeedsItsWatchdogWhileTheSbdDiskIsAway() throws Exception {
+        var disk = Files.write(folder.resolve("sbd"), new byte[4 << 20]);
+        var watchdog = Files.createFile(folder.resolve("watchdog"));
+        cluster.shell(1, "sbd:create --watchdog 3 " + disk);
+        var settings = List.of(
+                "sysrq " + Files.createFile(folder.resolve("sysrq")),
+                "watchdog " + watchdog,
+                "watchdog.seconds 3",
+                "outage.seconds 500",
+                "device " + disk);
+        cluster.shell(3, "settings:set org.quorate.sbd " + String.join("; settings:set org.quorate.sbd ", settings));
+        awaitSbd("\\barmed");
+
+        var content = Files.readAllBytes(disk);
+        Files.write(disk, new byte[0]);
+        awaitSbd("failing");
+        long feeds = Files.size(watchdog);
+        Await.until("the watchdog is still fed", () -> Files.size(watchdog) > feeds + 2);
+        Files.write(disk, content);
+        awaitSbd("\\barmed");
+    }
+
+    private static void awaitSbd(String pattern) {
+        Await.match(pattern, () -> cluster.shell(3, "sbd:status").output());
+    }
+
+    @Test
+    @Order(3)
     void aDeadNodeIsSwitchedOffAndAllKnow() throws Exception {
         cluster.kill(3);
         cluster.awaitMembers(1, 2);
@@ -87,8 +117,17 @@ class FencingTest {
         assertThat(power(3)).hasContent("on");
     }
 
+    /** The command would time out if it waited for the 500 s of n3. */
     @Test
-    @Order(3)
+    @Order(4)
+    void sbdDoesNotAwaitTheOutageTimeOfANodeWithoutAMajority() throws Exception {
+        configure("device disk fence_sbd_native device=%s\nconnect disk node=n3 plug=n3\n"
+                .formatted(folder.resolve("sbd")));
+        assertThat(cluster.shell(1, "fence:off n3").output()).containsPattern("n3 +off +power +disk");
+    }
+
+    @Test
+    @Order(5)
     void nothingOfABadFileIsUsed() throws Exception {
         configure("device pdu fence_dummy\nconnect pdu node=n3\ndevise ipmi fence_ipmilan\n");
         assertThat(refused("fence:off n3")).contains("ha/fence.cfg: line 3: 'devise' must be 'device' or 'connect'");
@@ -99,7 +138,7 @@ class FencingTest {
     }
 
     @Test
-    @Order(4)
+    @Order(6)
     void whoIsNotQuorateFencesNobody() throws Exception {
         cluster.kill(2);
         cluster.awaitMembers(1, 1);

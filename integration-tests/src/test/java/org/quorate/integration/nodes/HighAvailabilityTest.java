@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,6 +17,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.NodelistEdit;
+import org.quorate.integration.corosync.Command;
 
 @TestMethodOrder(OrderAnnotation.class)
 @Tag("system")
@@ -198,6 +202,86 @@ class HighAvailabilityTest {
 
     @Test
     @Order(8)
+    void neitherRemovalNorRollbackSeparatesAServiceFromItsNode() throws Exception {
+        assertThat(cluster.shell(1, "pvecm:delnode -y n3").toString())
+                .contains("cannot remove n3, which may be running HA services", "ocf:b", "ha:maintenance enable n3");
+        var version = cluster.shell(1, "tree:history -n 1").output().replaceFirst("(?sm).*?^(\\d+) .*", "$1");
+        cluster.shell(1, "ha:relocate ocf:b n2");
+        awaitStatus("ocf:b +started +n2 ");
+        var rollback = cluster.shell(1, "tree:rollback " + version);
+        assertThat(rollback.exitCode()).as(rollback.toString()).isZero();
+        assertThat(cluster.shell(1, "tree:ls ha/claims/ocf:b").output())
+                .contains("n2.")
+                .doesNotContain("n3.");
+        assertThat(status()).containsPattern("ocf:b +started +n2 ");
+    }
+
+    @Test
+    @Order(9)
+    void aMasterWithAFrozenDiskLosesTheRole() throws Exception {
+        Requires.programs("gcc");
+        var library = folder.resolve("slow-fsync.so");
+        Command.of(
+                        "gcc",
+                        "-shared",
+                        "-fPIC",
+                        "-DCONTROL_FILE=\"" + fsyncControl() + "\"",
+                        "-o",
+                        library.toString(),
+                        "src/test/c/slow_fsync.c")
+                .output();
+        cluster.end(1);
+        cluster.restartWith(1, "LD_PRELOAD=" + library);
+        awaitStatus("Master: +n1.*ocf:a +started +n1 ");
+        try {
+            freezeMaster("ocf:b n3");
+            assertThat(runsOn("b")).containsExactly(3);
+            awaitStatus("HA on this node is stalled.*ocf:a +stale ");
+        } finally {
+            Files.delete(fsyncControl());
+        }
+        awaitStatus("Master: +n1.*ocf:a +started +n1 ");
+    }
+
+    @Test
+    @Order(10)
+    @Tag("extended")
+    void aNodeWhoseDiskStaysFrozenIsFenced() throws Exception {
+        long pid = cluster.pid(1);
+        try {
+            freezeMaster("ocf:b n2");
+            Await.within(
+                    Duration.ofMinutes(4),
+                    "the service is recovered",
+                    () -> cluster.shell(2, "ha:status").output().matches("(?s).*ocf:a +started +n[23] .*"));
+            assertThat(cluster.shell(2, "fence:history").output()).containsPattern("n1 +reboot +power");
+        } finally {
+            Files.delete(fsyncControl());
+        }
+        Await.until(
+                "n1 has exited",
+                () -> ProcessHandle.of(pid).filter(ProcessHandle::isAlive).isEmpty());
+        Files.deleteIfExists(machine(1).resolve("a"));
+        cluster.restart(1);
+        awaitStatus("n1 online");
+    }
+
+    private static Path fsyncControl() {
+        return folder.resolve("fsync");
+    }
+
+    /** The service of n1 dies, which n1 cannot report. Another master carries out a relocation. */
+    private static void freezeMaster(String relocation) throws Exception {
+        Files.writeString(fsyncControl(), "frozen");
+        Files.delete(machine(1).resolve("a"));
+        cluster.shell(2, "ha:relocate " + relocation);
+        Await.match(
+                "Master: +n2.*ocf:a +fence +n1 .*HA on n1 is stalled.*" + relocation.replace(" ", " +started +"),
+                () -> cluster.shell(2, "ha:status").output());
+    }
+
+    @Test
+    @Order(11)
     void rulesAreFollowedAtOnce() throws Exception {
         Files.writeString(cluster.file(1, "ha/rules.cfg"), """
                 node-affinity: a-on-2
@@ -213,7 +297,7 @@ class HighAvailabilityTest {
 
     /** The machine is not switched off, but systemd says that it will be. */
     @Test
-    @Order(9)
+    @Order(12)
     void theServicesOfAMachineThatIsSwitchedOffGoToOthersAtOnce() throws Exception {
         var programs = Files.createDirectories(folder.resolve("bin"));
         var systemctl = programs.resolve("systemctl");
@@ -227,13 +311,48 @@ class HighAvailabilityTest {
         assertThat(runsOn("a")).doesNotContain(2);
         assertThat(runsOn("b")).doesNotContain(2);
         awaitStatus("ocf:a +started +n[13] .*ocf:b +started +n[13] ");
-        assertThat(cluster.shell(1, "fence:history").output()).doesNotContain("n2");
+        assertThat(cluster.shell(1, "fence:history").output()).doesNotContain("\nn2");
         cluster.restart(2);
         awaitStatus("ocf:a +started +n2 .*ocf:b +started +n2 ");
     }
 
     @Test
-    @Order(10)
+    @Order(13)
+    @Tag("extended")
+    void theServicesOfANodeThatDoesNotReturnFromARebootAreRecoveredWithoutADevice() throws Exception {
+        var devices = Files.readString(cluster.file(1, "ha/fence.cfg"));
+        Files.delete(cluster.file(1, "ha/fence.cfg"));
+        cluster.shell(1, "settings:set org.quorate.ha restart.delay.seconds 10");
+        var programs = folder.resolve("bin");
+        Files.writeString(programs.resolve("systemctl"), "#!/bin/sh\necho 102 reboot.target start waiting\n");
+        cluster.end(2);
+        cluster.restart(2, programs);
+        awaitStatus("ocf:a +started +n2 .*ocf:b +started +n2 ");
+        cluster.end(2);
+        assertThat(runsOn("a")).isEmpty();
+        awaitStatus("ocf:a +started +n[13] .*ocf:b +started +n[13] ");
+        assertThat(cluster.shell(1, "fence:history").output()).containsPattern("n2 +off +watchdog");
+        Files.writeString(cluster.file(1, "ha/fence.cfg"), devices);
+        cluster.restart(2);
+        awaitStatus("ocf:a +started +n2 .*ocf:b +started +n2 ");
+    }
+
+    @Test
+    @Order(14)
+    void aNodeThatIsEditedOutOfTheNodeListStopsItsServices() throws Exception {
+        var file = cluster.file(1, "corosync.conf");
+        var text = Files.readString(cluster.configuration(1));
+        Files.writeString(
+                file,
+                NodelistEdit.without(ClusterConfig.parse(text, "corosync.conf").document(), "n2")
+                        .text());
+        Await.until(
+                "n2 runs nothing",
+                () -> !runsOn("a").contains(2) && !runsOn("b").contains(2));
+    }
+
+    @Test
+    @Order(15)
     void whatIsNotConfiguredAnyMoreIsStopped() throws Exception {
         configure("");
         Await.until(

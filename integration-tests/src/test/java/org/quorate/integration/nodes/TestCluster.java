@@ -214,10 +214,15 @@ final class TestCluster implements AutoCloseable {
 
     /** With a folder whose programs the node finds before those of the machine. */
     void restart(int node, Path programs) throws IOException {
+        restartWith(node, "PATH=" + programs + ":" + System.getenv("PATH"));
+    }
+
+    /** With an environment variable, as {@code NAME=VALUE}. */
+    void restartWith(int node, String variable) throws IOException {
         restarted.add(new Program(Path.of("/usr/bin/env"))
                 .start(
                         home(node).resolve("log/restarted.log"),
-                        "PATH=" + programs + ":" + System.getenv("PATH"),
+                        variable,
                         program.path().toString(),
                         "node",
                         "--home",
@@ -228,7 +233,7 @@ final class TestCluster implements AutoCloseable {
                         mount(node).toString()));
     }
 
-    private long pid(int node) throws IOException {
+    long pid(int node) throws IOException {
         return Long.parseLong(
                 Files.readString(home(node).resolve("run/quorate.pid")).strip());
     }

@@ -18,6 +18,18 @@ public interface HighAvailability {
     }
 
     /**
+     * Returns the managed services that may be running on a node, sorted. For an absent node, that holds until it is fenced. If this
+     * partition has no majority and has not accounted for the node, any started service may be running there. May block for seconds.
+     */
+    default List<String> servicesOn(String node) {
+        return status().services().stream()
+                .filter(service -> service.node().equals(node))
+                .filter(service -> service.state() != ServiceState.STOPPED && service.state() != ServiceState.IGNORED)
+                .map(HaService::id)
+                .toList();
+    }
+
+    /**
      * Returns whether starts, stops and migrations of a service must go through HA: it is configured, its state is not {@code ignored},
      * and HA is not disarmed with {@link DisarmMode#IGNORE}. Does not block.
      */

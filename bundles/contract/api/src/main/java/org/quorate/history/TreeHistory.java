@@ -26,7 +26,10 @@ public interface TreeHistory {
      * Restores an entry and everything below it through ordinary writes. Each file is replaced atomically, but the
      * restore as a whole is not atomic. Blocks until the last write is acknowledged.
      *
-     * @param path empty for the whole file system, in which case locks and {@code corosync.conf} are not changed
+     * <p>{@link org.quorate.tree.RuntimeState} is never changed. A guest's configuration is neither removed nor moved to another node.
+     *
+     * @param path empty for the whole file system, in which case {@code corosync.conf} is not changed, nor are the fence devices while HA
+     *     has services
      * @param user recorded in the history and the cluster log
      */
     Restored restore(String path, String version, String user) throws HistoryException;

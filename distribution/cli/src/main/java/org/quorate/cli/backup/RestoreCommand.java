@@ -3,6 +3,7 @@ package org.quorate.cli.backup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.quorate.cli.client.NodeLocation;
 import org.quorate.cli.transfer.Databases;
@@ -47,7 +48,9 @@ public final class RestoreCommand implements Callable<Integer> {
                             + " and local plugins.")
     private boolean sharedOnly;
 
-    @Option(names = "--force", description = "Proceed even if the backup is of another cluster or node.")
+    @Option(
+            names = "--force",
+            description = "Proceed even if the backup is of another cluster or node, or services may be running.")
     private boolean force;
 
     @Parameters(paramLabel = "FILE", description = "An archive of quorate backup.")
@@ -115,6 +118,12 @@ public final class RestoreCommand implements Callable<Integer> {
                 var mismatch = plan.mismatch(sharedOnly);
                 if (mismatch.isPresent() && !force) {
                     throw StartException.usage(PROGRAM + ": " + mismatch.get());
+                }
+                var obstacles = wholeCluster && !force ? RunningServices.obstacles(home, tree) : List.<String>of();
+                if (!obstacles.isEmpty()) {
+                    throw StartException.environment(PROGRAM + ": " + String.join("; ", obstacles)
+                            + "; the restored cluster could start them a second time. Verify that they are stopped, and use --force;"
+                            + " nothing was changed");
                 }
                 plan.prepare(tree, wholeCluster, sharedOnly);
                 System.out.println("restored " + home + "; the replaced files are in " + replacement.commit());

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.options.Commands;
 import org.quorate.cli.options.HomeOption;
@@ -21,6 +22,7 @@ import org.quorate.provisioning.home.TreeImport;
 import org.quorate.provisioning.home.TreeItem;
 import org.quorate.spi.store.Durability;
 import org.quorate.spi.store.StoreException;
+import org.quorate.tree.RuntimeState;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -28,6 +30,7 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate export} and {@code quorate import}. */
 public abstract class TransferProgram implements Callable<Integer> {
     private static final String DATABASE = ".db";
+    private static final Pattern HA_TRACES = Pattern.compile("ha/(owner|manager_status)|nodes/[^/]+/lrm_status");
 
     private final String command;
 
@@ -137,7 +140,8 @@ public abstract class TransferProgram implements Callable<Integer> {
 
     private String imported() throws StartException, StoreException, IOException {
         var problems = new ArrayList<String>();
-        var items = Files.isDirectory(path) ? DirectoryTree.read(path, problems) : TreeItem.of(Databases.read(path));
+        var items = withoutRuntimeState(
+                Files.isDirectory(path) ? DirectoryTree.read(path, problems) : TreeItem.of(Databases.read(path)));
         var home = Optional.ofNullable(homeDirectory);
         if (home.isEmpty()) {
             return merged(file(), items, problems);
@@ -154,6 +158,23 @@ public abstract class TransferProgram implements Callable<Integer> {
         refuse(problems);
         new RunningNode(home.get()).put(news);
         return summary(news, items);
+    }
+
+    /**
+     * Drops locks, claims and other runtime state. A target that has never used HA does get the traces of the source's cluster, so that HA
+     * stays suspended there while that cluster may be running the services.
+     */
+    private List<TreeItem> withoutRuntimeState(List<TreeItem> items) throws StoreException {
+        boolean usesHa = Files.exists(file()) && Databases.read(file()).find("ha/manager_status") != null;
+        var kept = items.stream()
+                .filter(item -> !RuntimeState.contains(item.path())
+                        || (!usesHa && HA_TRACES.matcher(item.path()).matches()))
+                .toList();
+        if (kept.size() < items.size()) {
+            System.err.println("note: " + (items.size() - kept.size())
+                    + " entries are runtime state, such as locks and HA claims, and are not imported");
+        }
+        return kept;
     }
 
     /** Validates the whole import before it creates or opens the database. */

@@ -169,6 +169,30 @@ class BackupRestoreTest {
     }
 
     @Test
+    void aWholeClusterDoesNotGoBackWhileServicesMayRun() throws Exception {
+        var database = home.resolve("db/config.db");
+        store(database, Map.of("nodes/n1/lxc/100.conf", ""));
+        var withGuest = directory.resolve("guest.tar.gz");
+        quorate("backup", "--home", home, withGuest);
+        FileTrees.delete(home.resolve("db"));
+        Files.createDirectory(home.resolve("db"));
+        var boot = Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
+        var status =
+                "{\"boot\":\"%s\",\"results\":{\"%s\":{\"state\":\"running\"},\"ocf:idle\":{\"state\":\"stopped\"}}}";
+        store(
+                database,
+                Map.of(
+                        "nodes/n2/lxc/100.conf", "",
+                        "nodes/n1/lrm_status", status.formatted(boot, "ocf:here"),
+                        "nodes/n2/lrm_status", status.formatted("other", "ocf:there")));
+
+        assertThatThrownBy(() -> quorate("restore", "--home", home, "--cluster", withGuest))
+                .hasMessageContainingAll("(ocf:here)", "(100 on n2)", "nothing was changed");
+        quorate("restore", "--home", home, "--cluster", "--force", withGuest);
+        assertThat(stored(database, "storage.cfg")).isEqualTo("saved");
+    }
+
+    @Test
     void anotherNodeTakesOnlyWhatIsShared() throws Exception {
         advance();
         Files.move(home.resolve("state/ringid_1"), home.resolve("state/ringid_2"));

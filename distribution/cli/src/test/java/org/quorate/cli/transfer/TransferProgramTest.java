@@ -60,7 +60,7 @@ class TransferProgramTest {
     private Path source() throws IOException {
         var source = path("source");
         Files.createDirectories(source.resolve("nodes/n1/qemu-server"));
-        Files.createDirectories(source.resolve("priv/lock/held"));
+        Files.createDirectories(source.resolve("priv/lock"));
         Files.writeString(source.resolve("nodes/n1/qemu-server/100.conf"), "memory: 1\n");
         Files.writeString(source.resolve("it's called 'grüße 日本'"), "");
         Files.write(source.resolve("priv/largest"), new byte[1 << 20]);
@@ -104,7 +104,7 @@ class TransferProgramTest {
         run("export", "--home", path("home"), path("copy.db"));
         run("import", "--db", path("another.db"), path("copy.db"));
         run("export", "--db", path("another.db"), path("end"));
-        assertThat(facts(path("end"))).isEqualTo(facts(source)).hasSize(9);
+        assertThat(facts(path("end"))).isEqualTo(facts(source)).hasSize(8);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path("end/priv/largest"))))
                 .isEqualTo("rw-------");
         try (var left = Files.list(folder)) {
@@ -260,5 +260,24 @@ class TransferProgramTest {
                 .contains("already exists");
         assertThatThrownBy(() -> TransferProgram.run("export", List.of("--home", "a", "--db", "b", "c")))
                 .hasMessageContaining("give --home DIR of a node or --db FILE");
+    }
+
+    @Test
+    void importLeavesRuntimeStateAlone() throws Exception {
+        var source = path("source");
+        Files.createDirectories(source.resolve("priv/lock/held"));
+        Files.createDirectories(source.resolve("ha/fenced"));
+        for (var text : List.of("first", "second")) {
+            for (var name : List.of("resources.cfg", "owner", "manager_status", "fenced/n1")) {
+                Files.writeString(source.resolve("ha/" + name), text);
+            }
+            run("import", "--db", path("config.db"), source);
+        }
+        run("export", "--db", path("config.db"), path("result"));
+        assertThat(path("result/ha/resources.cfg")).hasContent("second");
+        assertThat(path("result/ha/owner")).hasContent("first");
+        assertThat(path("result/ha/manager_status")).hasContent("first");
+        assertThat(path("result/ha/fenced")).doesNotExist();
+        assertThat(path("result/priv/lock")).isEmptyDirectory();
     }
 }

@@ -100,8 +100,9 @@ public final class HistoryCommands {
         return restoreAs(session, path, what.substring(at + 1));
     }
 
-    /** Rolls the cluster file system back to an earlier version, except locks and corosync.conf. */
-    @Descriptor("Rolls the cluster file system back to an earlier version, except locks and corosync.conf")
+    /** Rolls the cluster file system back to an earlier version, except runtime state, guest locations and corosync.conf. */
+    @Descriptor(
+            "Rolls the cluster file system back to an earlier version, except runtime state, guest locations and corosync.conf")
     @Audited
     public Restored rollback(CommandSession session, @Descriptor("version") String version)
             throws CommandFailedException {

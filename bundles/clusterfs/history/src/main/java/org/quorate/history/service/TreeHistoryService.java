@@ -22,17 +22,13 @@ import org.quorate.history.service.StepWriter.Lost;
 import org.quorate.status.ClusterLog;
 import org.quorate.tree.Author;
 import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TreeEntry;
+import org.quorate.tree.TreeException;
 
 /** Answers from the file of this node, and changes the tree of all. */
 @Component(immediate = true) // it writes to the cluster log before any command has asked for it
 public final class TreeHistoryService implements TreeHistory {
     private static final System.Logger LOG = System.getLogger(TreeHistoryService.class.getName());
-
-    /** Belong to those who hold them now. */
-    private static final String LOCKS = "priv/lock/";
-
-    /** An older one is not used by any node; it takes a higher {@code config_version}. */
-    private static final String CONFIGURATION = "corosync.conf";
 
     private final HistoryRecorder recorder;
     private final ClusterTree tree;
@@ -138,7 +134,7 @@ public final class TreeHistoryService implements TreeHistory {
         var restoration = ask(reader -> {
             long now = reader.step(NOW);
             return new Restoration(
-                    tree, reader, way(reader, path, now, reader.step(version), version), reader.version(now));
+                    tree, reader, new RestorePlan(reader, path, now, nodes()).to(version), reader.version(now));
         });
         var restored = ScopedValue.where(Author.CURRENT, author).call(() -> restoration.run(path, version));
         if (restored.after() != restored.before()) {
@@ -151,27 +147,14 @@ public final class TreeHistoryService implements TreeHistory {
         return restored;
     }
 
-    /** What differs, and the directories above that are missing. */
-    private static List<Delta> way(StepReader reader, String path, long now, long then, String version)
-            throws SQLException, HistoryException {
-        if (!path.isEmpty() && reader.at(path, then).isEmpty()) {
-            throw new HistoryException(path + ": did not exist in version " + version
-                    + "; use tree:history to see when it existed, or tree:rm to remove it");
+    private List<String> nodes() {
+        try {
+            return tree.list(tree.entry("nodes").inode()).stream()
+                    .map(TreeEntry::name)
+                    .toList();
+        } catch (TreeException _) {
+            return List.of();
         }
-        var way = new ArrayList<Delta>();
-        for (int slash = path.indexOf('/'); slash > 0; slash = path.indexOf('/', slash + 1)) {
-            var folder = path.substring(0, slash);
-            if (reader.at(folder, now).isEmpty()) {
-                way.add(new Delta(folder, Optional.empty(), reader.at(folder, then)));
-            }
-        }
-        for (var delta : reader.differences(path, now, then)) {
-            boolean ofWholeTree = path.isEmpty() && delta.path().equals(CONFIGURATION);
-            if (!ofWholeTree && !delta.path().startsWith(LOCKS)) {
-                way.add(delta);
-            }
-        }
-        return way;
     }
 
     private <T> T ask(Question<T> question) throws HistoryException {

@@ -179,8 +179,18 @@ final class FakeTree implements ClusterTree {
     }
 
     @Override
-    public TreeEntry entry(String path) {
-        throw new UnsupportedOperationException();
+    public TreeEntry entry(String path) throws TreeException {
+        if (!entries.containsKey(path)) {
+            throw new TreeException(TreeError.ENOENT, path);
+        }
+        return describe(path);
+    }
+
+    private TreeEntry describe(String path) {
+        var entry = Objects.requireNonNull(entries.get(path));
+        var kind = entry.type() == StoredEntry.DIRECTORY ? TreeEntry.Kind.DIRECTORY : TreeEntry.Kind.FILE;
+        var name = path.substring(path.lastIndexOf('/') + 1);
+        return new TreeEntry(entry.inode(), entry.parent(), name, kind, entry.data().length, entry.version(), 0, 0);
     }
 
     @Override
@@ -200,7 +210,11 @@ final class FakeTree implements ClusterTree {
 
     @Override
     public List<TreeEntry> list(long inode) {
-        throw new UnsupportedOperationException();
+        return entries.keySet().stream()
+                .filter(path -> path.contains("/")
+                        && describe(path.substring(0, path.lastIndexOf('/'))).inode() == inode)
+                .map(this::describe)
+                .toList();
     }
 
     @Override

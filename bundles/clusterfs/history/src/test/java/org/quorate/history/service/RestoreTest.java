@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -118,5 +119,77 @@ class RestoreTest {
         assertThatThrownBy(() -> history.restore("b", "2", "admin"))
                 .hasMessageStartingWith("b: did not exist in version 2; use tree:history to see when it existed");
         assertThat(tree.files()).containsEntry("b", "1");
+    }
+
+    @Test
+    void aRollbackKeepsRuntimeStateAndTheFenceDevices() throws Exception {
+        directories("ha", "ha/claims", "ha/claims/ocf:a", "priv", "priv/leader", "priv/leader/1", "nodes", "nodes/n1");
+        tree.put("ha/claims/ocf:a/n1.boot", "")
+                .put("ha/manager_status", "on n1")
+                .put("ha/owner", "n1");
+        tree.put("ha/fence.cfg", "old").put("ha/resources.cfg", "old");
+        var then = version();
+        tree.delete("ha/claims/ocf:a/n1.boot");
+        tree.delete("priv/leader/1");
+        directories("priv/leader/2", "nodes/n2", "ha/fenced");
+        tree.put("ha/claims/ocf:a/n2.boot", "")
+                .put("ha/manager_status", "on n2")
+                .put("ha/fenced/n1", "off");
+        tree.put("nodes/n2/lrm_status", "running").put("ha/fence.cfg", "new").put("ha/resources.cfg", "new");
+        var expected = tree.files();
+        expected.put("ha/resources.cfg", "old");
+
+        history.restore("", then, "admin");
+        assertThat(tree.files()).isEqualTo(expected);
+        history.restore("ha", then, "admin");
+        expected.put("ha/fence.cfg", "old");
+        assertThat(tree.files()).isEqualTo(expected);
+        assertThatThrownBy(() -> history.restore("ha/manager_status", then, "admin"))
+                .hasMessageContaining("is runtime state");
+    }
+
+    @Test
+    void guestsStayOnTheirNodes() throws Exception {
+        directories("nodes", "nodes/n1", "nodes/n1/lxc");
+        tree.put("nodes/n1/lxc/100.conf", "old")
+                .put("nodes/n1/lxc/101.conf", "old")
+                .put("nodes/n1/lxc/102.conf", "old");
+        var then = version();
+        directories("nodes/n2", "nodes/n2/lxc");
+        tree.rename("nodes/n1/lxc/100.conf", "nodes/n2/lxc/100.conf");
+        tree.put("nodes/n2/lxc/100.conf", "new").put("nodes/n2/lxc/200.conf", "created since");
+        tree.rename("nodes/n1/lxc/101.conf", "nodes/n2/lxc/101.conf");
+        tree.delete("nodes/n2/lxc/101.conf");
+        tree.rename("nodes/n1/lxc/102.conf", "nodes/n1/lxc/202.conf");
+        var expected = tree.files();
+
+        assertThatThrownBy(() -> history.restore("nodes/n1/lxc/100.conf", then, "admin"))
+                .hasMessageContaining("has since become nodes/n2/lxc/100.conf");
+        history.restore("nodes/n1", then, "admin");
+        assertThat(tree.files()).isEqualTo(expected);
+
+        history.restore("", then, "admin");
+        expected.put("nodes/n2/lxc/100.conf", "old");
+        expected.put("nodes/n2/lxc/101.conf", "old");
+        assertThat(tree.files()).isEqualTo(expected);
+    }
+
+    @Test
+    void aDeletedGuestReturnsWithItsDirectories() throws Exception {
+        directories("nodes", "nodes/n1", "nodes/n1/lxc");
+        tree.put("nodes/n1/lxc/100.conf", "old");
+        var then = version();
+        var expected = tree.files();
+        List.of("nodes/n1/lxc/100.conf", "nodes/n1/lxc", "nodes/n1").forEach(tree::delete);
+        history.restore("nodes/n1/lxc/100.conf", then, "admin");
+        assertThat(tree.files()).isEqualTo(expected);
+    }
+
+    private void directories(String... paths) {
+        List.of(paths).forEach(tree::mkdir);
+    }
+
+    private String version() throws Exception {
+        return Long.toString(history.changes("", 1).getFirst().version());
     }
 }

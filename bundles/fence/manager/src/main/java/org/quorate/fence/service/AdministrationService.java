@@ -49,7 +49,12 @@ public final class AdministrationService implements FenceAdministration {
         this.names = new KnownNames(nodes);
         this.self = self.name();
         this.quorum = quorum;
-        this.staging = new Staging(tree, fencing.devices(), names, self.name());
+        this.staging = new Staging(tree, fencing.devices(), names, self.name(), this::servicesOn);
+    }
+
+    private List<String> servicesOn(String node) {
+        var service = ha;
+        return service == null ? List.of() : service.servicesOn(node);
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.quorate.fence.FenceChange;
 import org.quorate.fence.FencePath;
 import org.quorate.fence.FenceRefusedException;
@@ -69,6 +70,24 @@ final class Review {
 
     FenceChange result(boolean staged, String revision, List<String> difference) {
         return new FenceChange(staged, revision, difference, List.copyOf(problems), List.copyOf(warnings), results);
+    }
+
+    /** Reports the nodes that would lose their last device while they run services. */
+    void checkServiceHosts(String active, String staged, Function<String, List<String>> services, Tests tests) {
+        try {
+            var next = FenceConfig.parse(staged, Staging.PATH).nodes();
+            for (var node : FenceConfig.parse(active, FenceFile.PATH).nodes().keySet()) {
+                var running = next.containsKey(node) ? List.<String>of() : services.apply(node);
+                if (!running.isEmpty()) {
+                    (tests == Tests.REQUIRED ? problems : warnings)
+                            .add(node + " would lose its last fence device, but may be running HA services ("
+                                    + String.join(", ", running)
+                                    + "); move them first, or use --force if the node has a watchdog");
+                }
+            }
+        } catch (FenceConfigException _) {
+            // An invalid staged file is reported by run. An invalid active file has no devices to lose.
+        }
     }
 
     private void warnOfNodesWithoutDevice(FenceConfig next) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.quorate.fence.FenceAdministration.Draft;
 import org.quorate.fence.FenceAdministration.DraftDevices;
 import org.quorate.fence.FenceChange;
@@ -33,6 +34,9 @@ final class Staging {
     private final Devices devices;
     private final KnownNames names;
     private final String self;
+
+    /** Returns the HA services that may be running on a node. */
+    private final Function<String, List<String>> services;
 
     /** A file as it was read; a missing one is empty. */
     private record Snapshot(long version, String text) {
@@ -63,11 +67,12 @@ final class Staging {
         void apply(Files files) throws FenceRefusedException, TreeException, InterruptedException;
     }
 
-    Staging(ClusterTree tree, Devices devices, KnownNames names, String self) {
+    Staging(ClusterTree tree, Devices devices, KnownNames names, String self, Function<String, List<String>> services) {
         this.tree = tree;
         this.devices = devices;
         this.names = names;
         this.self = self;
+        this.services = services;
     }
 
     List<String> configuration() throws FenceRefusedException, InterruptedException {
@@ -187,6 +192,7 @@ final class Staging {
         if (!files.staged().exists()) {
             return review.result(false, files.revision(), List.of());
         }
+        review.checkServiceHosts(files.active().text(), files.staged().text(), services, tests);
         review.run(files.staged().text(), tests);
         var before = new ConfigText(files.active().text());
         var after = new ConfigText(files.staged().text());

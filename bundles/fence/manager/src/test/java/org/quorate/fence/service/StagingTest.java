@@ -17,7 +17,7 @@ class StagingTest {
 
     private final TestNode node = new TestNode();
     private final TestNode.Agent pdu = node.agent("pdu");
-    private final Staging staging = new Staging(node.tree, node.devices, node.names, "n1");
+    private final Staging staging = new Staging(node.tree, node.devices, node.names, "n1", node::services);
 
     @BeforeEach
     void activate() {
@@ -47,6 +47,15 @@ class StagingTest {
         assertThat(node.calls).containsExactly("pdu STATUS 2", "pdu STATUS 3");
         assertThat(node.read(FenceFile.PATH)).contains(NEXT);
         assertThat(node.read(Staging.PATH)).isEmpty();
+    }
+
+    @Test
+    void aNodeWithServicesKeepsItsLastDeviceUnlessForced() throws Exception {
+        node.services.put("n2", List.of("vm:100"));
+        var without = ACTIVE.replace("node=n2", "node=n3");
+        assertRefused(without, false, "n2 would lose its last fence device", "vm:100", "--force");
+        staging.commit(Optional.empty(), true);
+        assertThat(node.read(FenceFile.PATH)).contains(without);
     }
 
     @Test

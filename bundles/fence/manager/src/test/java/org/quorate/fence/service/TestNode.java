@@ -36,6 +36,9 @@ final class TestNode implements KnownNodes {
     /** The nodes in the current membership. */
     final Set<String> members = ConcurrentHashMap.newKeySet();
 
+    /** The HA services by node. */
+    final Map<String, List<String>> services = new TreeMap<>();
+
     /** Runs while a caller waits for the other members. */
     Runnable onSync = () -> {};
 
@@ -115,6 +118,10 @@ final class TestNode implements KnownNodes {
             power.put(plug, action == AgentAction.ON);
             return new AgentAnswer.Done();
         }
+    }
+
+    List<String> services(String node) {
+        return services.getOrDefault(node, List.of());
     }
 
     Agent agent(String name) {

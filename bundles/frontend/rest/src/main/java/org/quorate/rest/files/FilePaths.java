@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.access.Caller;
 import org.quorate.rest.response.ApiException;
+import org.quorate.tree.RuntimeState;
 
 /** Decides which paths a request may name. */
 final class FilePaths {
@@ -77,8 +78,13 @@ final class FilePaths {
         if (isWithin(path, "ha/fence.cfg")) {
             return Optional.of("ha/fence.cfg is staged, tested and committed; use /cluster/fence/pending");
         }
-        return isWithin(path, "priv/lock")
-                ? Optional.of("priv/lock contains the locks of running operations; a lock expires after 120 seconds")
+        if (isWithin(path, "priv/lock")) {
+            return Optional.of("priv/lock contains the locks of running operations; a lock expires after 120 seconds");
+        }
+        return RuntimeState.contains(path)
+                ? Optional.of(
+                        path
+                                + " is runtime state, and a change could let two nodes act at once; use /cluster/ha or /cluster/fence")
                 : Optional.empty();
     }
 

@@ -106,7 +106,16 @@ class FileAccessTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "/corosync.conf/", "corosync.conf/a", "ha//fence.cfg", "priv/lock/a"})
+    @ValueSource(
+            strings = {
+                "",
+                "/corosync.conf/",
+                "corosync.conf/a",
+                "ha//fence.cfg",
+                "priv/lock/a",
+                "ha/claims/vm:1/n1",
+                "priv/leader"
+            })
     void guardedPathsCannotBeChanged(String path) {
         assertThatThrownBy(() -> FilePaths.changeable("path", path)).isInstanceOf(ApiException.class);
     }

@@ -2,6 +2,7 @@ package org.quorate.shell.command;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.annotations.GogoCommand;
 import org.jspecify.annotations.Nullable;
@@ -98,9 +99,12 @@ public final class DepartureCommands {
         var present = ha;
         var active = present == null
                 ? List.<String>of()
-                : present.status().services().stream()
-                        .filter(service -> service.node().equals(node) && isActive(service.state()))
-                        .map(HaService::id)
+                : Stream.concat(
+                                present.servicesOn(node).stream(),
+                                present.status().services().stream()
+                                        .filter(service -> service.node().equals(node) && isActive(service.state()))
+                                        .map(HaService::id))
+                        .distinct()
                         .toList();
         return active.isEmpty()
                 ? List.of()

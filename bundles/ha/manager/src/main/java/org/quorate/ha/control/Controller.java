@@ -345,7 +345,7 @@ public final class Controller {
         departing = departure == Departure.FAILOVER;
         host.log(
                 Level.INFO,
-                "this machine is shutting down; its services " + (pauses() ? "wait for it" : "move to other nodes"));
+                "this node is shutting down; its services " + (pauses() ? "wait for it" : "move to other nodes"));
         host.wake();
     }
 
@@ -447,6 +447,11 @@ public final class Controller {
     /** Returns what supplements {@link #status}. */
     public HaActivity activity() {
         return view.activity();
+    }
+
+    /** Returns the managed services that may be running on a node. */
+    public List<String> servicesOn(String node) {
+        return view.servicesOn(node, gate);
     }
 
     /** Refuses a request that the master would not follow. */

@@ -1,6 +1,7 @@
 package org.quorate.ha.control;
 
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -16,6 +17,7 @@ import org.quorate.ha.manager.Assignment;
 import org.quorate.ha.manager.Disarm;
 import org.quorate.ha.manager.Order;
 import org.quorate.ha.manager.Plan;
+import org.quorate.ha.manager.Report;
 
 /** Builds what {@code ha:status} shows. Thread safe. */
 record StatusView(
@@ -87,6 +89,38 @@ record StatusView(
                 moves);
     }
 
+    /** Returns the managed services that may be running on a node. */
+    List<String> servicesOn(String node, StartGate gate) {
+        if (!ownership.problem().isEmpty()) {
+            return List.of();
+        }
+        var partition = partition();
+        boolean unaccounted = gate == StartGate.OPEN // not evaluated yet
+                ? !partition.hasMajority()
+                        && partition.nodes().stream()
+                                .anyMatch(each -> each.name().equals(node) && !each.member())
+                : gate.unaccounted().contains(node);
+        var reports = ports.store().node(node).map(NodeDocument::reports).orElse(Map.of());
+        var services = new TreeSet<>(fences.unfencedReports(node).keySet());
+        ports.store().claims().forEach((id, claims) -> {
+            // A stopped guest keeps its claim.
+            boolean stopped = reports.get(id) instanceof Report.Stopped && requested(id) != RequestedState.STARTED;
+            if (!stopped && claims.stream().anyMatch(claim -> claim.node().equals(node) && !fences.isVoid(claim))) {
+                services.add(id);
+            }
+        });
+        wanted.resources().keySet().stream()
+                .filter(id -> unaccounted && requested(id) == RequestedState.STARTED)
+                .forEach(services::add);
+        services.removeIf(id -> requested(id) == RequestedState.IGNORED);
+        return List.copyOf(services);
+    }
+
+    private RequestedState requested(String service) {
+        var resource = wanted.resources().get(service);
+        return resource == null ? RequestedState.DISABLED : resource.requested();
+    }
+
     private Arming arming(Plan plan, Partition partition) {
         if (plan.disarm().isEmpty()) {
             return plan.services().isEmpty() ? Arming.STANDBY : Arming.ARMED;
@@ -122,18 +156,12 @@ record StatusView(
     }
 
     private HaService service(String id, Assignment assignment, StartGate gate) {
-        var resource = wanted.resources().get(id);
         var problem = assignment.problem();
         if (problem.isEmpty()
                 && assignment.state() == ServiceState.REQUEST_START
                 && !assignment.node().equals(gate.elsewhere().get(id))) {
             problem = gate.obstacle(id);
         }
-        return new HaService(
-                id,
-                assignment.state(),
-                assignment.node(),
-                resource == null ? RequestedState.DISABLED : resource.requested(),
-                problem);
+        return new HaService(id, assignment.state(), assignment.node(), requested(id), problem);
     }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -437,6 +438,15 @@ public final class ResourceManager implements HighAvailability, MetricSource {
     @Override
     public HaActivity activity() {
         return controller.activity();
+    }
+
+    /** Polls first, so that a quorum or a fencing record of the last moment counts. */
+    @Override
+    public List<String> servicesOn(String node) {
+        CompletableFuture.runAsync(this::look, worker)
+                .completeOnTimeout(null, GOODBYE_SECONDS, TimeUnit.SECONDS)
+                .join();
+        return controller.servicesOn(node);
     }
 
     @Override

@@ -1,14 +1,20 @@
 package org.quorate.ha.service;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.ConfigurationException;
 import org.quorate.ha.control.Controller;
 import org.quorate.ha.control.Departure;
+import org.quorate.node.NodeIdentity;
 
-/** Applies {@code shutdown_policy} when the process exits because its machine shuts down. Thread safe. */
+/** Applies {@code shutdown_policy} when the process exits because its machine shuts down. Also stops the services of a node that was
+ * removed from the cluster, because no other node can fence it. Thread safe. */
 final class Shutdown {
     private static final System.Logger LOG = System.getLogger(ResourceManager.class.getName());
 
@@ -55,7 +61,16 @@ final class Shutdown {
 
     /** Waits until the services have left or stopped, if the machine shuts down. Only the first call does anything. */
     void run() {
-        var end = begun.compareAndSet(false, true) && files.areUsed() ? MachineEnd.now() : MachineEnd.NONE;
+        if (!begun.compareAndSet(false, true) || !files.areUsed()) {
+            return;
+        }
+        if (isRemoved() && !controller.servicesOn(self).isEmpty()) {
+            LOG.log(Level.WARNING, "ha: this node was removed from the cluster, and stops its services");
+            controller.depart();
+            awaitStop();
+            return;
+        }
+        var end = MachineEnd.now();
         if (end == MachineEnd.NONE) {
             return;
         }
@@ -71,6 +86,24 @@ final class Shutdown {
                     migration.toSeconds());
             controller.depart();
         }
+        awaitStop();
+    }
+
+    private boolean isRemoved() {
+        try {
+            var nodes = ClusterConfig.parse(new String(files.read("corosync.conf"), UTF_8), "corosync.conf")
+                    .nodes();
+            return !nodes.isEmpty()
+                    && nodes.stream()
+                            .noneMatch(node -> new NodeIdentity(node.nodeId(), node.name())
+                                    .name()
+                                    .equals(self));
+        } catch (ConfigurationException _) {
+            return false; // no node uses an invalid file
+        }
+    }
+
+    private void awaitStop() {
         if (!await(departed, stop)) {
             LOG.log(
                     Level.ERROR,

@@ -23,7 +23,7 @@ class RebootTest {
 
         cluster.run(30);
         assertThat(cluster.hosts("test:2")).hasSize(1);
-        assertThat(cluster.proofs.get("n2").byWatchdog()).isEqualTo(fencing != Fencing.DEVICES);
+        assertThat(cluster.node(1).proof("n2").map(Ports.Proof::byWatchdog)).contains(fencing != Fencing.DEVICES);
     }
 
     @Test

@@ -86,7 +86,7 @@ class StalledNodeTest {
     void aNodeOfAnOlderReleaseNeedsNoHeartbeats() {
         var cluster = new TestCluster(3, Fencing.DEVICES);
         cluster.node(3).hung = true;
-        var last = cluster.files.nodes.get("n3");
+        var last = cluster.node(1).store.node("n3").orElseThrow();
         cluster.files.nodes.put(
                 "n3", new NodeDocument(true, true, last.boot(), 0, last.reports(), last.answers(), last.startup()));
         cluster.run(300);

@@ -100,15 +100,19 @@ final class TestCluster {
         Node(int id) {
             this.id = id;
             this.name = "n" + id;
+            this.controller = newController();
         }
 
         void startProcess() {
-            Optional<Ports.WatchdogDevice> watchdog =
-                    fencing == Fencing.WATCHDOGS ? Optional.of(this) : Optional.empty();
             member = true;
             ring += 4;
-            controller =
-                    new Controller(new Place(name, "boot"), SETTINGS, new Ports(this, store, this, this, watchdog));
+            controller = newController();
+        }
+
+        private Controller newController() {
+            Optional<Ports.WatchdogDevice> watchdog =
+                    fencing == Fencing.WATCHDOGS ? Optional.of(this) : Optional.empty();
+            return new Controller(new Place(name, "boot"), SETTINGS, new Ports(this, store, this, this, watchdog));
         }
 
         private void tick() {

@@ -83,9 +83,10 @@ public final class ReplicatedNodes implements ClusterNodes, SharedConfiguration,
             @Reference FatalErrors errors,
             @Reference ClusterReload reload,
             @Reference OwnRemoval ownRemoval,
+            @Reference ServiceHosts hosts,
             Config config) {
         this.folders = new NodeFolders(tree);
-        this.file = new SharedFile(tree, folders, configuration);
+        this.file = new SharedFile(tree, folders, hosts, configuration);
         this.quorum = quorum;
         this.arrivals = arrivals;
         this.newcomers = new Newcomers(file, quorum, arrivals, this::takeBack, errors);

@@ -55,12 +55,13 @@ public final class ReplicatedTrials implements ConfigurationTrials {
             @Reference ClusterRing ring,
             @Reference ClusterReload reload,
             @Reference ClusterTree tree,
-            @Reference TrialJournal journal) {
+            @Reference TrialJournal journal,
+            @Reference ServiceHosts hosts) {
         this.configuration = configuration;
         this.ring = ring;
         this.reload = reload;
         this.tree = tree;
-        this.file = new SharedFile(tree, new NodeFolders(tree), configuration);
+        this.file = new SharedFile(tree, new NodeFolders(tree), hosts, configuration);
         this.runner = new TrialRunner(configuration, journal);
         this.confirmations = new Confirmations(tree);
         runner.join(groups);

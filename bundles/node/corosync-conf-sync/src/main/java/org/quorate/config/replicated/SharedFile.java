@@ -31,6 +31,7 @@ final class SharedFile {
 
     private final ClusterTree tree;
     private final NodeFolders folders;
+    private final ServiceHosts hosts;
     private volatile ActiveConfiguration configuration;
 
     /** What is to be done with the present file. */
@@ -39,9 +40,10 @@ final class SharedFile {
         CorosyncConf of(CorosyncConf file) throws ConfigurationException;
     }
 
-    SharedFile(ClusterTree tree, NodeFolders folders, ActiveConfiguration configuration) {
+    SharedFile(ClusterTree tree, NodeFolders folders, ServiceHosts hosts, ActiveConfiguration configuration) {
         this.tree = tree;
         this.folders = folders;
+        this.hosts = hosts;
         this.configuration = configuration;
     }
 
@@ -166,6 +168,7 @@ final class SharedFile {
                     "run 'pvecm config confirm' or 'pvecm config revert' first");
         }
         DiskVoters.checkUnchanged(configuration.cluster(), ClusterConfig.of(next));
+        hosts.checkKept(presentConfiguration(), ClusterConfig.of(next));
         if (ClusterConfig.of(next).totem().options().containsKey("key")) {
             throw refused(
                     "would expose the cluster key to every reader of the cluster file system",
