@@ -342,6 +342,7 @@ class LayeringTest {
                 "netcheck.host",
                 "netcheck.probe",
                 "spi.store",
+                "tree",
                 "clusterfs.tree",
                 "clusterfs.sqlite",
                 "clusterfs.service");

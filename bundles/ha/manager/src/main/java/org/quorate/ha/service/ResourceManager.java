@@ -443,9 +443,12 @@ public final class ResourceManager implements HighAvailability, MetricSource {
     /** Polls first, so that a quorum or a fencing record of the last moment counts. */
     @Override
     public List<String> servicesOn(String node) {
-        CompletableFuture.runAsync(this::look, worker)
-                .completeOnTimeout(null, GOODBYE_SECONDS, TimeUnit.SECONDS)
-                .join();
+        var polled = new CompletableFuture<Boolean>();
+        worker.execute(() -> {
+            look();
+            polled.complete(true);
+        });
+        polled.completeOnTimeout(false, GOODBYE_SECONDS, TimeUnit.SECONDS).join();
         return controller.servicesOn(node);
     }
 
