@@ -4,10 +4,9 @@ import java.util.Collection;
 import java.util.Set;
 
 /**
- * Whether the tree of this node has all that the node has ever stored. One that was restored from an old copy, or lost,
- * has not. Changes may then be missing that were acknowledged because this node had them: with its vote, nodes that
- * never saw them could go on as a majority. So it does not vote until it has taken over the tree of members that know.
- * Nor does it vote before it is in their group: with its vote they could go on without what only this tree has.
+ * Decides whether this node may vote. A copy that was lost, or restored from a backup, may lack changes that were acknowledged because this
+ * node had stored them. Its vote could then form a majority without those changes, so it waits until it has adopted a complete copy. A node
+ * also waits until it is in the group, because it may be the only member with a change.
  */
 public final class Completeness {
     private long reached;
@@ -16,7 +15,7 @@ public final class Completeness {
     private boolean joined;
 
     /**
-     * Of a tree that was just read.
+     * Evaluates a copy that was just loaded.
      *
      * @param reached the highest version that this node has ever stored, 0 if none
      * @param version of the tree
@@ -27,8 +26,8 @@ public final class Completeness {
     }
 
     /**
-     * Answers whether the node may vote since now, as its replica has become a member. To have asked for that is not enough: votes are
-     * counted while a ring forms, and a join is sent after that.
+     * Returns true once, when a complete replica has become a member. Requesting the join is not enough: votes are counted while a ring
+     * forms, and the join is sent after that.
      */
     public boolean joined(Replica replica) {
         if (joined || replica.members().isEmpty()) {
@@ -55,19 +54,19 @@ public final class Completeness {
         return nodeIds.stream().anyMatch(witnesses::contains);
     }
 
-    /** Whether the tree has all that the node had. */
+    /** Returns whether the copy has everything that the node had stored. */
     public boolean isComplete() {
         return complete;
     }
 
-    /** The votes as the replica is to take them: an old copy counts for no majority. */
+    /** Returns the tally for the replica, in which an old copy counts towards no majority. */
     public RingVotes countFor(Replica replica, RingVotes votes) {
         return isComplete() ? votes : votes.without(replica.self().nodeId());
     }
 
     /**
-     * Looks at the replica after something has happened to it. Answers whether the tree is complete since now. What was missed for want
-     * of quorum was made nowhere, and quorum may wait for this node's vote.
+     * Returns whether the last event has completed the copy. Changes that were dropped for lack of quorum do not matter: no member has
+     * applied them, and quorum may depend on this node's vote.
      */
     public boolean follow(Replica replica, RingVotes votes) {
         if (complete || (replica.mode() != Mode.SYNCED && replica.mode() != Mode.BEHIND)) {

@@ -3,11 +3,11 @@ package org.quorate.clusterfs.replica;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Where a replica is, with what it knows only there. */
+/** The phase of a replica, with the state that exists only in that phase. */
 sealed interface Phase {
     Mode mode();
 
-    /** In words, for an operator. */
+    /** Describes the phase for an operator. */
     String text();
 
     record Start() implements Phase {
@@ -81,7 +81,7 @@ sealed interface Phase {
         }
     }
 
-    /** Changes came that were not made for want of quorum: only another round makes the tree good again. */
+    /** Changes were dropped for lack of quorum. Only another round makes the copy current again. */
     record Behind() implements Phase {
         @Override
         public Mode mode() {

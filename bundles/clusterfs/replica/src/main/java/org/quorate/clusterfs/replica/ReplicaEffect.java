@@ -10,29 +10,29 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.wire.Frame;
 import org.quorate.clusterfs.wire.Operation;
 
-/** Everything a replica asks of its host. A batch is carried out in order. */
+/** What a replica asks its host to do. The host performs the effects of an event in order. */
 public sealed interface ReplicaEffect {
-    /** Send to the group, after all that was asked to be sent before. */
+    /** Send to the group, after all earlier frames. */
     record Send(Frame frame) implements ReplicaEffect {}
 
     /** Send as a change of this node, with the next count. */
     record Submit(Operation operation) implements ReplicaEffect {}
 
     /**
-     * A change was made or refused, on all members alike.
+     * A change was applied or refused, with the same result on all members.
      *
-     * @param own whether this process asked for it, with that count
+     * @param own whether this process sent it, with that count
      */
     record Made(boolean own, long count, Applied applied) implements ReplicaEffect {}
 
-    /** A change of this process was delivered and not made. */
+    /** A change of this process was delivered and not applied. */
     record Dropped(long count, Errno error) implements ReplicaEffect {}
 
     /**
-     * The tree became that of the leader, in one step.
+     * The leader's tree has replaced this node's, in one step.
      *
-     * @param put entries that are new or other than before, without the root
-     * @param removed entries that are gone, as they were
+     * @param put entries that are new or changed, without the root
+     * @param removed entries that no longer exist, in their last state
      * @param diverged whether the old tree had a state that the new one never had
      */
     record Replaced(Tree before, Tree after, List<Entry> put, List<Entry> removed, boolean diverged)
@@ -61,18 +61,18 @@ public sealed interface ReplicaEffect {
      */
     record Merged(String id, int paths, int conflicts) implements ReplicaEffect {}
 
-    /** The tree has a higher version, and is else the same: the changes that follow are made in another ring. */
+    /** The version was raised; the entries are unchanged. */
     record Raised(Tree before, Tree after) implements ReplicaEffect {}
 
-    /** Call back after a delay, in place of what was armed with this timer before. */
+    /** Report {@link ReplicaEvent.TimerExpired} after a delay. This replaces an earlier request for the same timer. */
     record Arm(ReplicaTimer timer, long token, long delayNanos) implements ReplicaEffect {}
 
-    /** Another mode; changes of this node may be sent in mode {@link Mode#SYNCED} only. */
+    /** The mode has changed. Changes of this node may be sent in mode {@link Mode#SYNCED} only. */
     record Moved(Mode from, Mode to, String why) implements ReplicaEffect {}
 
-    /** Leave the group; come back after a while unless it is for good. */
-    record Leave(String why, boolean forGood) implements ReplicaEffect {}
+    /** Leave the group. Join again after a delay, unless the departure is permanent. */
+    record Leave(String why, boolean permanently) implements ReplicaEffect {}
 
-    /** Something that an operator may want to know. */
+    /** Log a warning for the operator. */
     record Report(String text) implements ReplicaEffect {}
 }

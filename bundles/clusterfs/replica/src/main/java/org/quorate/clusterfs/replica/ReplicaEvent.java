@@ -3,21 +3,21 @@ package org.quorate.clusterfs.replica;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Everything that can happen to a replica. */
+/** The inputs of a replica. */
 public sealed interface ReplicaEvent {
     /** This process asks to join the group, for the first time or again. */
     record Joining(Member self) implements ReplicaEvent {}
 
-    /** The group has other members now: all of them, and those of them that are new. */
+    /** The membership has changed; {@code joined} lists the new ones among the members. */
     record MembershipChanged(List<Member> members, List<Member> joined) implements ReplicaEvent {}
 
-    /** A message, possibly our own. Its memory is only used during the call. */
+    /** A message, possibly of this process. Its memory is only used during the call. */
     record Delivered(Member sender, ByteBuffer message) implements ReplicaEvent {}
 
     /** The process is out of the group without having asked for it. */
     record Expelled(String why) implements ReplicaEvent {}
 
-    /** The votes were counted anew. */
+    /** The vote tally has changed. */
     record Counted(RingVotes votes) implements ReplicaEvent {}
 
     /**
@@ -30,6 +30,6 @@ public sealed interface ReplicaEvent {
     /** Everything before a {@link ReplicaEffect.Flush} is on disk. */
     record Flushed(Checkpoint checkpoint) implements ReplicaEvent {}
 
-    /** A timer ran out. */
+    /** A timer has expired. */
     record TimerExpired(ReplicaTimer timer, long token) implements ReplicaEvent {}
 }

@@ -7,17 +7,17 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What a replica must know of the votes.
+ * The vote tally, as far as a replica needs it.
  *
- * @param quorate whether the ring of this node may act
+ * @param quorate whether this node's ring is quorate
  * @param ring sequence of the ring that was counted
- * @param configured votes of all nodes of the cluster by node id, whether they are there or not; empty if nobody knows
- * @param cast votes of the members of the ring, as they were counted: none of a node that abstains
- * @param spare by how many votes the ring has more than it needs, those of a quorum device included
+ * @param configured votes of all nodes of the cluster by node id, present or not; empty if they are not known
+ * @param cast votes of the members of the ring, as counted; a node that abstains has none
+ * @param spare the votes beyond the quorum, including those of a quorum device
  */
 public record RingVotes(
         boolean quorate, long ring, Map<Integer, Integer> configured, Map<Integer, Integer> cast, int spare) {
-    /** No ring, no votes. */
+    /** The tally without a ring. */
     public static final RingVotes NONE = new RingVotes(false, 0, Map.of(), Map.of(), 0);
 
     /** No node has this number. */
@@ -29,7 +29,7 @@ public record RingVotes(
         cast = Map.copyOf(cast);
     }
 
-    /** The same for a node without a tree of its own, or with an old copy: its votes are those of nobody. */
+    /** Returns the tally in which a node with a damaged or old copy does not count towards a majority. */
     public RingVotes without(int nodeId) {
         var others = new HashMap<>(configured);
         var own = others.remove(nodeId);
@@ -38,8 +38,8 @@ public record RingVotes(
     }
 
     /**
-     * The ring, if these members have more than half of all configured votes in it, else 0. Votes without a tree, of a
-     * quorum device or by {@code two_node}, do not count here: of two such memberships one member is in both.
+     * Returns the ring if it is quorate and these members have more than half of all configured votes, otherwise 0. A quorum device and
+     * {@code two_node} do not count, so any two such majorities share a member.
      */
     public long ringOfMajority(Collection<Member> members) {
         return quorate && isMajority(members) ? ring : 0;
@@ -75,9 +75,8 @@ public record RingVotes(
     }
 
     /**
-     * Whether these members together have all that any majority knew, though one of them has forgotten what it knew. They
-     * have if the others that vote come to half of all votes, as no majority was without one of them; and if nobody is
-     * missing, there is nothing more to be had.
+     * Returns whether these members have every acknowledged change, although one of them has an old copy. They do if the other voting
+     * members have half of all votes, because every majority included one of them, or if no node is absent.
      */
     boolean knowAllWithout(int nodeId, Collection<Member> members) {
         var there = members.stream().map(Member::nodeId).collect(Collectors.toSet());

@@ -14,10 +14,10 @@ final class UpdateRound {
     private final Verdict verdict;
     private final @Nullable Snapshot snapshot;
 
-    /** Of the leader's tree, ascending; none until they are known. */
+    /** The inodes of the leader's tree, ascending; empty until they are known. */
     private long[] inodes = {};
 
-    /** By the position of their inode. */
+    /** The received entries, at the position of their inode. */
     private @Nullable Entry[] received = {};
 
     /**
@@ -45,16 +45,16 @@ final class UpdateRound {
         return verdict;
     }
 
-    /** The leader's tree has these inodes. Entries follow. */
+    /** Sets the inodes of the leader's tree, before its entries arrive. */
     void expect(long[] ascending) {
         inodes = ascending;
         received = new Entry[ascending.length];
     }
 
     /**
-     * Keeps those that are in the leader's tree, so that it bounds what is kept.
+     * Keeps the entries that are in the leader's tree, which bounds the memory.
      *
-     * @return whether all are
+     * @return whether all of them are
      */
     boolean addAll(List<Entry> entries) {
         boolean all = true;

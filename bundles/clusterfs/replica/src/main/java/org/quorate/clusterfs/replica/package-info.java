@@ -1,12 +1,11 @@
 /**
- * Replication of the tree: which changes are made in which order, and whose tree the others take over.
+ * Replicates the cluster file system: the order of changes, the winning copy, and the durability of changes.
  *
- * <p>{@link org.quorate.clusterfs.replica.Replica} is a core without threads, sockets, files and clocks: events in,
- * effects out, the same effects for the same events. It relies on a process group (one order of messages and
- * memberships for all members). The protocol is that of pmxcfs's state machine over CPG, its version 1. All classes
- * are confined to one thread at a time.
+ * <p>{@link org.quorate.clusterfs.replica.Replica} is a deterministic core without threads, sockets, files and clocks: it receives events
+ * and returns effects. It relies on a process group, which delivers messages and memberships in one order to all members. The protocol is
+ * version 1 of pmxcfs's. The classes are not thread safe.
  *
- * <p>Exported for the simulator, which runs this very code; no contract.
+ * <p>Exported for the simulator only; not a contract.
  */
 @Export(substitution = Substitution.NOIMPORT, attribute = "x-internal:=true")
 @Version("2.0.0")

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.merge.Cluster;
 import org.quorate.clusterfs.replica.Identity;
+import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Paths;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.config.ActiveConfiguration;
@@ -14,8 +15,16 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.NodeEntry;
 
-/** Reads the identity of the node and its cluster from {@code corosync.conf}. */
-record ConfiguredIdentity(Supplier<@Nullable ActiveConfiguration> configuration) implements Identity {
+/** Reads the identity of the node and its cluster from {@code corosync.conf}. Uses the replica's lock. */
+final class ConfiguredIdentity implements Identity {
+    private final Supplier<@Nullable ActiveConfiguration> configuration;
+    private @Nullable Entry parsedFile;
+    private @Nullable Cluster parsed;
+
+    ConfiguredIdentity(Supplier<@Nullable ActiveConfiguration> configuration) {
+        this.configuration = configuration;
+    }
+
     @Override
     public String nodeName() {
         var active = configuration.get();
@@ -31,6 +40,14 @@ record ConfiguredIdentity(Supplier<@Nullable ActiveConfiguration> configuration)
     @Override
     public @Nullable Cluster declaredIn(Tree tree) {
         var file = tree.find(Paths.CONFIGURATION);
+        if (file != parsedFile) {
+            parsedFile = file;
+            parsed = parse(file);
+        }
+        return parsed;
+    }
+
+    private static @Nullable Cluster parse(@Nullable Entry file) {
         try {
             return file == null
                     ? null

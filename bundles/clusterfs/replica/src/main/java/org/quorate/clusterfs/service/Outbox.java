@@ -25,9 +25,8 @@ import org.quorate.group.ProcessGroup;
 import org.quorate.group.Urgency;
 
 /**
- * Sends changes of this node, numbered in the order in which they go out: the count rises under a lock that is held
- * until the group has taken the message. While the replica is not synced, changes are held back, since what a member
- * sends then can come at another place in the order elsewhere.
+ * Sends this node's changes and completes their requests. Changes are numbered in sending order, under a lock that is held until the group
+ * has accepted the message. While the replica is not synchronized they are held back, because members could order them differently.
  */
 @SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
 final class Outbox {
@@ -52,9 +51,9 @@ final class Outbox {
     private volatile @Nullable Errno refusing;
 
     /**
-     * Nothing is open yet.
+     * Creates a closed outbox.
      *
-     * @param leftOvers told of temporary files to be removed
+     * @param leftOvers receives the temporary files to be removed
      * @param replies completes the requests whose callers may block
      */
     Outbox(IntSupplier seconds, BooleanSupplier quorate, Consumer<String> leftOvers, Executor replies) {
@@ -65,8 +64,8 @@ final class Outbox {
     }
 
     /**
-     * Sends at once, or holds, or refuses. May wait for the group, at most until the request's deadline; but who has promised to be
-     * prompt serves others, and does not wait: another thread does.
+     * Sends, holds or refuses a request. May wait for the group until the request's deadline. For a non-blocking caller, another thread
+     * waits.
      */
     void submit(Request request) {
         if (!request.isPrompt()) {
@@ -76,7 +75,7 @@ final class Outbox {
         }
     }
 
-    /** Answers false if others are sending, and it may not wait for them. */
+    /** Returns false if another thread is sending, and this one may not wait. */
     private boolean submit(Request request, boolean mayWait) {
         try {
             long timeout = mayWait ? request.deadlineNanos() - System.nanoTime() : 0;
@@ -122,7 +121,7 @@ final class Outbox {
         heldBytes += request.bytes();
     }
 
-    /** Sends what is left of a request; false if the rest is held again, because the group does not take it now. */
+    /** Sends the rest of a request. Returns false if it is held again, because the group does not accept it now. */
     private boolean send(ProcessGroup group, Request request, boolean mayWait) {
         while (request.hasNext()) {
             var errno = request.hasFailed() ? Errno.EBUSY : send(group, request.next(), request, mayWait);
@@ -158,7 +157,7 @@ final class Outbox {
         if (errno == null || !answered || pending.remove(number) != null) {
             return errno;
         }
-        return null; // whoever ended all pending requests has answered this message
+        return null; // endPending has already failed this message
     }
 
     private @Nullable Errno trySend(
@@ -170,7 +169,7 @@ final class Outbox {
             return null;
         } catch (GroupException e) {
             if (e.reason() == GroupException.Cause.LEFT) {
-                open = null; // the host hears of it, too
+                open = null; // the host is notified too
             }
             return e.reason() == GroupException.Cause.TOO_LARGE ? Errno.EFBIG : Errno.EBUSY;
         } catch (InterruptedException e) {
@@ -179,7 +178,7 @@ final class Outbox {
         }
     }
 
-    /** So many messages of a request have no other answer. */
+    /** Fails this many messages of a request. */
     private void end(Request request, int messages, Errno errno) {
         if (request.notMade(messages, errno)) {
             request.complete();
@@ -190,7 +189,7 @@ final class Outbox {
         }
     }
 
-    /** Sends a change that nobody waits for. */
+    /** Sends a change without a request. */
     void sendUnasked(Operation operation, Duration timeout) {
         sending.lock();
         try {
@@ -203,17 +202,17 @@ final class Outbox {
         }
     }
 
-    /** The replica is synced: what was held may go, by a call of {@link #sendHeld}. */
+    /** Allows sending and acknowledging. Call {@link #sendHeld} next. */
     void open(ProcessGroup group) {
         open = group;
     }
 
-    /** The replica is not synced any more, or with too few others: nothing is sent or acknowledged. */
+    /** Stops sending and acknowledging. */
     void close() {
         open = null;
     }
 
-    /** Sends what was held. Until that is done, new requests line up behind it. */
+    /** Sends the held requests. New requests queue behind them. */
     void sendHeld() {
         sending.lock();
         try {
@@ -224,7 +223,7 @@ final class Outbox {
                     request.refuse(Errno.EACCES, Errors.NO_QUORUM);
                     end(request, request.skipRest(), Errno.EACCES);
                 } else if (request.isFresh() && request.future().isDone()) {
-                    continue; // its time is over, and nothing of it was sent
+                    continue; // it has timed out before any of it was sent
                 } else if (!send(group, request, true)) {
                     return;
                 }
@@ -234,7 +233,7 @@ final class Outbox {
         }
     }
 
-    /** The message with that count was delivered and not made. */
+    /** Fails a message that was delivered and not applied. */
     void dropped(long number, Errno errno) {
         var request = pending.remove(number);
         if (request != null) {
@@ -242,13 +241,13 @@ final class Outbox {
         }
     }
 
-    /** Whether who waits for the message with that count, if anybody does, promises to be prompt. */
+    /** Returns whether the caller that waits for this message, if any, is non-blocking. */
     boolean isPrompt(long number) {
         var request = pending.get(number);
         return request == null || request.isPrompt();
     }
 
-    /** The request whose message with that count was delivered; null if nobody waits for it. */
+    /** Removes and returns the request of a delivered message; null if there is none. */
     @Nullable
     Request delivered(long number) {
         return pending.remove(number);
@@ -321,7 +320,7 @@ final class Outbox {
         lost.forEach(request -> request.refuse(errno));
     }
 
-    /** The group is lost, and with it the answers to what was sent. */
+    /** Fails everything that was sent, because the node has left the group. */
     void endPending(Errno errno) {
         failUnacknowledged(errno);
         for (var number : List.copyOf(pending.keySet())) {
@@ -337,7 +336,7 @@ final class Outbox {
         refusing = null;
     }
 
-    /** Refuses everything from now on, and what waits. */
+    /** Refuses all waiting and future requests. */
     void refuseAll(Errno errno) {
         refusing = errno;
         open = null;

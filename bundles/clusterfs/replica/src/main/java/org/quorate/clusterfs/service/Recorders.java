@@ -20,7 +20,7 @@ import org.quorate.spi.history.TreeVersion;
 import org.quorate.tree.Author;
 
 /**
- * Tells who keeps the history what became of the tree. All calls but {@link #remove} come with the replica's guard held,
+ * Reports each step of the tree to the history's recorders. All methods except {@link #remove} are called with the replica's guard held,
  * so that a recorder misses no step after the tree that it found.
  */
 final class Recorders {
@@ -28,12 +28,12 @@ final class Recorders {
 
     private final List<TreeRecorder> list = new CopyOnWriteArrayList<>();
 
-    /** Of a node that does not know its tree yet. */
+    /** Recorders that wait until a damaged store has been replaced. */
     private final List<TreeRecorder> waiting = new CopyOnWriteArrayList<>();
 
     private final BlockingDetector blockingDetector;
 
-    /** Whether the tree has changes that were made here alone, before anybody was there to be told. */
+    /** Whether the tree has changes that only this node applied, before a recorder was attached. */
     private boolean untold;
 
     /** A copy with changes of its own that was replaced before the history was ready to take a snapshot of it. */
@@ -71,12 +71,12 @@ final class Recorders {
         }
     }
 
-    /** For a node whose store is damaged: what it has in its place is no tree that anybody had. */
+    /** Adds a recorder while the store is damaged. The empty tree that stands in for it is not recorded. */
     void addLater(TreeRecorder recorder) {
         waiting.add(recorder);
     }
 
-    /** The tree is known. */
+    /** Attaches the waiting recorders. */
     void found(Tree tree) {
         for (var recorder : waiting) {
             if (waiting.remove(recorder)) {
@@ -131,7 +131,7 @@ final class Recorders {
         tell(new TreeStep.Shared(version(tree)));
     }
 
-    /** Entries whose path is nobody's now: those that are gone, and those that moved. */
+    /** Returns the deleted and moved entries whose path is now unused. */
     private static List<PlacedEntry> left(Tree before, Tree after, List<Entry> put, List<Entry> removed) {
         var left = new ArrayList<>(removed);
         for (var entry : put) {

@@ -47,26 +47,23 @@ import org.quorate.tree.TreeListener;
 import org.quorate.tree.TreeProblem;
 
 /**
- * Runs the replica: feeds it what group, quorum and timers say, one event at a time, and does what it asks for.
+ * Runs the replica: passes it the events of the group, the quorum, the store and the timers, one at a time, and performs its effects.
  *
- * <p>The guard is that of the replica. Nothing that waits is called with it held. A change that takes microseconds is made on the thread of
- * the ring itself, which never waits for the guard.
+ * <p>The guard is the replica's lock, and no blocking call is made while it is held. A small change is applied on the ring thread, which never
+ * waits for the guard.
  */
 @SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
 final class ReplicaHost {
     private static final System.Logger LOG = System.getLogger(ReplicaHost.class.getName());
 
-    /** How long a message of a synchronisation may wait for room. Longer, and this node only holds up the others. */
+    /** How long a protocol message may wait for space in the send queue. After that, this node would only delay the others. */
     private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(30);
 
     /** How long a temporary file may wait for its removal. After a restart it is found again. */
     private static final Duration LEFT_OVER_TIMEOUT = Duration.ofHours(1);
 
-    /** Largest message that is made at once: its bytes are copied some times, which takes less than a tenth of a millisecond. */
+    /** The largest change that is applied on the ring thread. Copying it takes less than a tenth of a millisecond. */
     private static final int MAX_AT_ONCE_BYTES = 256 << 10;
-
-    /** After a stall, the node joins the group again when a commit with fsync takes less than this. */
-    private static final Duration FAST_COMMIT = Duration.ofSeconds(1);
 
     private final Guard guard = new Guard();
     private final ReplicaMetrics metrics = new ReplicaMetrics();
@@ -79,6 +76,7 @@ final class ReplicaHost {
     private final Recorders recorders;
     private final TemporaryNames temporaryNames;
     private final StoreWriter writer;
+    private final Persistence persistence;
     private final Outbox outbox;
     private final Replica replica;
     private final VersionMark mark;
@@ -90,7 +88,7 @@ final class ReplicaHost {
     private final GroupMembership membership;
     private final Resubmission resubmission;
 
-    /** Their callers hear of it as soon as the guard is free. */
+    /** Requests that are completed as soon as the guard is released. */
     private final Queue<Request> answered = new ConcurrentLinkedQueue<>();
 
     private final Map<ReplicaTimer, Future<?>> armed = new EnumMap<>(ReplicaTimer.class);
@@ -104,23 +102,15 @@ final class ReplicaHost {
     private boolean swept;
     private boolean merging;
 
-    /** The lineage to be stored, and the checkpoint to be reported, when a damaged store has been replaced. */
-    private @Nullable Lineage unsaved;
-
-    private @Nullable Checkpoint unflushed;
-
-    /** Whether the node has left the group because its store was too slow, and has not joined again. */
-    private volatile boolean stalled;
-
     /** Whether the store has recovered and the node may still lack changes from the time of the failure. */
     private boolean recovering;
 
     /**
-     * A host, outside the group.
+     * Creates a host that has not joined the group.
      *
-     * @param damage why the store has no tree; the given one is empty then, and that of a majority will take its place
-     * @param mark what this node has had before; told when it may vote
-     * @param votes of this node's ring, as they are counted now
+     * @param damage why the store has no tree; the given one is then empty, and will be replaced by that of a majority
+     * @param mark the highest version that this node has stored; it is notified when the node may vote
+     * @param votes returns the current vote tally
      * @param complete whether the group has all the nodes of the ring
      */
     ReplicaHost(
@@ -156,6 +146,7 @@ final class ReplicaHost {
         this.outbox = new Outbox(ReplicaHost::seconds, () -> votes.get().quorate(), this::removeLeftOver, background);
         this.writer = new StoreWriter(
                 store, tree, mark::stored, this::flushed, this::storeFailed, this::storeRecovered, metrics);
+        this.persistence = new Persistence(writer, mark.lineage(), this.damage);
         this.resubmission = new Resubmission(outbox, new Deadlines(timer));
         var stored = mark.lineage().load(message -> health.log(ClusterLog.ERROR, message));
         var setup = new Replica.Setup(
@@ -175,7 +166,7 @@ final class ReplicaHost {
         }
     }
 
-    /** Whether other nodes could have the tree. Called on the ring thread, which must not wait here. */
+    /** Reports whether other nodes could have a copy. Does not block, because the ring thread calls it. */
     void others(boolean any) {
         background.execute(any ? this::reportDamage : this::refuseDamage);
     }
@@ -192,16 +183,10 @@ final class ReplicaHost {
         }
     }
 
-    /** What a majority without this node has is all that was kept. */
+    /** A majority without this node has every acknowledged change. */
     private void replaceDamaged(Session of) {
         if (damage.isThere() && replica.mode() == Mode.SYNCED && counted.ringOfMajority(replica.members()) > 0) {
-            writer.replace(tree, damage.repaired());
-            if (unsaved != null) {
-                save(unsaved);
-            }
-            if (unflushed != null) {
-                flush(unflushed, true);
-            }
+            persistence.replaceWith(tree);
             recorders.found(tree);
             opened(of);
         }
@@ -256,7 +241,7 @@ final class ReplicaHost {
         outbox.submit(request);
     }
 
-    /** @param prompt whether it promises to be */
+    /** @param prompt whether the listener promises not to block */
     void tell(TreeListener listener, boolean prompt) {
         try (var _ = guard.enter()) {
             blockingDetector.add(listener, prompt);
@@ -290,12 +275,12 @@ final class ReplicaHost {
         blockingDetector.remove(recorder);
     }
 
-    /** By which the group is joined and left. */
+    /** Returns the object that joins and leaves the group. */
     GroupMembership membership() {
         return membership;
     }
 
-    /** Commits what is pending and ends all threads. The group is to be left before. */
+    /** Commits the pending changes and stops all threads. Leave the group first. */
     void close() {
         background.close();
         outbox.refuseAll(Errno.EBUSY);
@@ -322,7 +307,7 @@ final class ReplicaHost {
         });
     }
 
-    /** Others may acknowledge what this node receives until it has left, so the mark is set even if all is stored so far. */
+    /** Older releases acknowledge what this node receives until it has left, so the mark is set even if all is stored so far. */
     private void stopWriting() {
         mark.storeFailed(tree.version());
         outbox.refuseAll(Errno.EIO);
@@ -361,13 +346,12 @@ final class ReplicaHost {
 
     /** Returns whether the node stays outside the group because its store is too slow. */
     boolean isStalled() {
-        return stalled;
+        return persistence.isStalled();
     }
 
     /** Returns whether the store is fast enough for the group. Called with the guard held. */
     boolean storeKeepsUp() {
-        stalled = stalled && !damage.isThere() && !writer.probe(tree, FAST_COMMIT);
-        return !stalled;
+        return persistence.keepsUp(tree);
     }
 
     /** Returns why the store had no tree, or null if it has one. */
@@ -394,8 +378,8 @@ final class ReplicaHost {
     }
 
     /**
-     * Makes a change on the thread of the ring, if that takes microseconds, all who hear of it promise the same, and nobody has to
-     * be waited for. Answers whether it did.
+     * Applies a change on the ring thread if it is small, all listeners are non-blocking, and the guard is free. Returns whether it
+     * did.
      */
     boolean take(Session from, ReplicaEvent.Delivered event) {
         boolean isSmall = event.message().remaining() <= MAX_AT_ONCE_BYTES;
@@ -425,7 +409,7 @@ final class ReplicaHost {
         return true;
     }
 
-    /** Whether this node has all that it ever had, and knows the votes: no change can bring more than itself. */
+    /** Returns whether the copy is complete and the votes are current, so that a change causes no other work. */
     private boolean isSettled() {
         return !damage.isThere() && completeness.isComplete() && counted.equals(votes.get());
     }
@@ -460,7 +444,7 @@ final class ReplicaHost {
         }
     }
 
-    /** They were counted anew, and that may have changed who may write. */
+    /** Reports a new vote tally; {@code rights} is true if quorum was gained or lost. */
     void votesChanged(boolean rights) {
         background.immediately(() -> {
             try (var _ = guard.enter()) {
@@ -475,7 +459,7 @@ final class ReplicaHost {
         });
     }
 
-    /** With callers that are prompt, or also others. */
+    /** Completes the answered requests. With {@code promptOnly}, callers that may block are served in the background. */
     private void answer(boolean promptOnly) {
         for (var request = answered.poll(); request != null; request = answered.poll()) {
             if (promptOnly && !request.isPrompt()) {
@@ -540,7 +524,7 @@ final class ReplicaHost {
                 background.execute(() -> outbox.sendUnasked(operation, SYNC_TIMEOUT));
             }
             case ReplicaEffect.Made made -> made(of, made);
-            // Whatever kept this node from making it, others that were told of it may have made it.
+            // Other members may have applied it, so the outcome is unknown.
             case ReplicaEffect.Dropped(long count, var _) -> outbox.dropped(count, Errno.EBUSY);
             case ReplicaEffect.Replaced replaced -> {
                 tree = replaced.after();
@@ -560,9 +544,9 @@ final class ReplicaHost {
                     before.cancel(false);
                 }
             }
-            case ReplicaEffect.Save(var lineage) -> save(lineage);
-            case ReplicaEffect.Flush(var checkpoint, boolean urgent) -> flush(checkpoint, urgent);
-            case ReplicaEffect.Stalled() -> stalled = true;
+            case ReplicaEffect.Save(var lineage) -> persistence.save(lineage);
+            case ReplicaEffect.Flush(var checkpoint, boolean urgent) -> persistence.flush(checkpoint, urgent);
+            case ReplicaEffect.Stalled() -> persistence.stalled();
             case ReplicaEffect.Resubmit(long batch, var steps) -> background.execute(() -> resubmit(of, batch, steps));
             case ReplicaEffect.Merged(var id, int paths, int conflicts) ->
                 ConflictReminder.merged(health, id, paths, conflicts);
@@ -597,27 +581,8 @@ final class ReplicaHost {
     }
 
     private void store(Tree after, List<Entry> put, List<Entry> removed) {
-        if (!damage.isThere()) {
-            writer.write(after, put, removed);
-        }
+        persistence.store(after, put, removed);
         checkCapacity(after);
-    }
-
-    private void save(Lineage lineage) {
-        unsaved = damage.isThere() ? lineage : null;
-        if (unsaved == null) {
-            writer.between(() -> mark.lineage().save(lineage));
-        }
-    }
-
-    private void flush(Checkpoint checkpoint, boolean urgent) {
-        unflushed = damage.isThere() ? checkpoint : null;
-        if (unflushed == null) {
-            writer.mark(checkpoint);
-            if (urgent) {
-                writer.hurry();
-            }
-        }
     }
 
     /** A batch that failed is reported after a second, so that the replica does not retry it in a tight loop. */
@@ -646,7 +611,7 @@ final class ReplicaHost {
     private void send(Session of, Frame frame) {
         try (var _ = guard.enter()) {
             if (of != membership.session()) {
-                return; // of a life that is over
+                return; // of an earlier session
             }
         }
         try {
@@ -680,7 +645,7 @@ final class ReplicaHost {
         }
     }
 
-    /** What other members have, too, is nobody's alone. */
+    /** Tells the history that other members have this copy too. */
     private void shared() {
         if (members.size() > 1) {
             recorders.shared(tree);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Of five nodes with one vote each, the first has forgotten something. */
 class CompletenessTest {
     @Test
-    void whoHasAllThatItEverHadIsCompleteFromTheStart() {
+    void aCopyAtTheStoredVersionIsComplete() {
         assertThat(new Completeness(0, 0).isComplete()).isTrue();
         assertThat(new Completeness(7, 7).isComplete()).isTrue();
         assertThat(new Completeness(7, 6).isComplete()).isFalse();

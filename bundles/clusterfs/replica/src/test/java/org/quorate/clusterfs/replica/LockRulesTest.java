@@ -79,7 +79,7 @@ class LockRulesTest {
     }
 
     @Test
-    void nobodyElseRefreshesItAndNobodySetsItsTimeBack() {
+    void onlyTheHolderRefreshesALockAndItsTimeNeverDecreases() {
         acquire(2);
         int made = Trees.find(group.agreed(), LOCK).mtimeSeconds();
         assertThat(touched(3, made + 10)).isEqualTo(Errno.EACCES);

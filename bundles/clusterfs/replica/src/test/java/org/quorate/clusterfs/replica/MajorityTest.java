@@ -59,7 +59,7 @@ class MajorityTest {
     }
 
     @Test
-    void whoIsAloneInTheGroupWhileTheOthersStartDoesNotWin() {
+    void aNodeThatStartsFirstDoesNotRaiseItsVersion() {
         var group = SimulatedGroup.of(1, 2, 3).configured();
         group.node(2).store(Trees.after(new Create("a"), new Create("b")));
         group.node(1).start();
@@ -70,7 +70,7 @@ class MajorityTest {
     }
 
     @Test
-    void nobodySendsItsStateWhenAMemberGoes() {
+    void aDepartureNeedsNoRound() {
         var group = SimulatedGroup.of(1, 2, 3, 4, 5).configured().start();
         int rounds = group.node(2).rounds;
         group.node(1).crash();
@@ -86,7 +86,7 @@ class MajorityTest {
     }
 
     @Test
-    void withAnOriginalInTheGroupAllSendTheirStatesWhenAMemberGoes() {
+    void withPmxcfsADepartureNeedsARound() {
         var group = SimulatedGroup.of(1, 2, 3).configured();
         group.node(2).original = true;
         group.start();

@@ -18,7 +18,7 @@ import org.quorate.clusterfs.tree.Trees;
 class RandomFaultsTest {
     @ParameterizedTest
     @MethodSource("seeds")
-    void whatWasAcknowledgedStaysAndAllAgreeInTheEnd(long seed) throws Exception {
+    void acknowledgedChangesSurviveAndAllMembersConverge(long seed) throws Exception {
         run(seed);
     }
 

@@ -23,7 +23,7 @@ class ReplicaFuzzTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3, 4})
-    void whateverMembersSayTheTreesAreOneAfterwards(long seed) throws Exception {
+    void copiesConvergeAfterArbitraryMessages(long seed) throws Exception {
         var group = new SimulatedGroup(seed, 1, 2, 3, 4, 5);
         (seed % 2 == 0 ? group.withSnapshots() : group).start();
         long before = usedBytes();

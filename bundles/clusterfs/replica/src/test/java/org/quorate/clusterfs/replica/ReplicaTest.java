@@ -40,7 +40,7 @@ class ReplicaTest {
     }
 
     @Test
-    void whoJoinsGetsTheTree() {
+    void aJoiningNodeReceivesTheCopy() {
         var group = SimulatedGroup.of(1, 2, 3);
         group.node(1).start();
         group.node(2).start();
@@ -57,7 +57,7 @@ class ReplicaTest {
     }
 
     @Test
-    void whoComesBackAfterACrashHasWhatItAcknowledgedAndGetsTheRest() {
+    void aRestartedNodeKeepsItsChangesAndReceivesTheRest() {
         var group = SimulatedGroup.of(1, 2, 3).start();
         var asked = group.node(3).ask(new Create("mine"));
         group.settle();
@@ -249,7 +249,7 @@ class ReplicaTest {
     }
 
     @Test
-    void whoLacksManyEntriesGetsThemInFewMessages() {
+    void manyMissingEntriesAreBundled() {
         var group = SimulatedGroup.of(1, 2, 3);
         group.node(1).store(Trees.after(manyFiles()));
         group.start();
@@ -259,7 +259,7 @@ class ReplicaTest {
     }
 
     @Test
-    void anOriginalThatLacksEntriesGetsEachInAMessage() {
+    void pmxcfsReceivesOneMessageForEachEntry() {
         var group = SimulatedGroup.of(1, 2, 3);
         group.node(1).store(Trees.after(manyFiles()));
         group.node(3).original = true;

@@ -25,7 +25,7 @@ class RingVotesTest {
 
     /** As by a tie breaker, with fewer votes than a quorum. */
     @Test
-    void nobodyIsNeededIfAllWhoVoteAreMembers() {
+    void noNodeIsMissingIfAllVotersAreMembers() {
         var votes = new RingVotes(true, 8, THREE, Map.of(1, 0, 2, 1, 3, 1), -1);
         assertThat(votes.neededBeside(TWO_AND_THREE)).isEmpty();
     }

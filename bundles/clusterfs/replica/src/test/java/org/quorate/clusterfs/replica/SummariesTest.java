@@ -47,7 +47,7 @@ class SummariesTest {
     }
 
     @Test
-    void whoHasAnOlderTreeGetsWhatDiffersAndLosesWhatIsGone() {
+    void anOlderCopyReceivesChangesAndDeletions() {
         var group = having(NEWER, OLDER);
         var bundle = (Frame.Bundle) frame(next(group, 1, Frame.Bundle.class::isInstance));
         assertThat(bundle.entries()).map(Entry::name).containsExactly("", "changed", "new");
@@ -58,7 +58,7 @@ class SummariesTest {
     }
 
     @Test
-    void anOriginalIsSentTheStatesOfAll() {
+    void pmxcfsReceivesTheStatesOfAllMembers() {
         var group = having(NEWER, NEWER, NEWER);
         group.node(3).original = true;
         assertThat(states(group.settle())).containsExactly(1, 1, 1);
@@ -66,7 +66,7 @@ class SummariesTest {
     }
 
     @Test
-    void anOriginalThatLeadsIsFollowedByItsIndex() {
+    void membersAdoptTheCopyOfPmxcfsByItsIndex() {
         var group = having(OLDER, Tree.empty(), NEWER);
         group.node(3).original = true;
         assertThat(group.settle().agreed().index()).isEqualTo(NEWER.index());
@@ -74,7 +74,7 @@ class SummariesTest {
     }
 
     @Test
-    void whoSendsASummaryAndThenNoStateIsLeftBehindAfterTheSecondRound() {
+    void aMemberThatSendsOnlyASummaryIsLeftBehindAfterTheSecondRound() {
         var group = having(NEWER, NEWER, OLDER);
         var state = next(group, 3, Frame.State.class::isInstance);
         group.node(3).outbox.remove(state);

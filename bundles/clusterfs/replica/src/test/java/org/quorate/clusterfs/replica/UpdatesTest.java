@@ -35,7 +35,7 @@ class UpdatesTest {
     }
 
     @Test
-    void whatFillsABundleGoesByItself() {
+    void aLargeEntryIsNotBundled() {
         var entry = file(1, "x".repeat(64 << 10));
         assertThat(Updates.of(List.of(entry), true, 1, EPOCH)).first().isInstanceOf(Frame.Update.class);
     }

@@ -81,7 +81,7 @@ class ClusterTreeServiceTest {
     }
 
     @Test
-    void whoLosesQuorumBeforeTheOthersHaveAChangeIsNotToldThatItIsMade() throws Exception {
+    void aPendingChangeFailsWhenQuorumIsLost() throws Exception {
         var node = nodes.start(1);
         medium.slow(true);
         var change = node.tree.mkdir("lock");
@@ -92,7 +92,7 @@ class ClusterTreeServiceTest {
     }
 
     @Test
-    void whoTakesOverTheTreeOfOthersDoesNotPromiseWhatItHadMadeAlone() throws Exception {
+    void aPendingChangeFailsWhenAnotherCopyWins() throws Exception {
         var ahead = nodes.start(2);
         for (int turn = 0; turn < 10; turn++) {
             done(ahead.tree.mkdir("d" + turn));
@@ -116,7 +116,7 @@ class ClusterTreeServiceTest {
     }
 
     @Test
-    void aChangeThatIsHeardWithoutQuorumIsNotRefusedForGoodAsOthersMayHaveMadeIt() throws Exception {
+    void aChangeDeliveredWithoutQuorumHasAnUnknownOutcome() throws Exception {
         var first = nodes.start(1);
         var second = nodes.start(2);
         first.until(node -> node.tree.status().members().size() == 2
@@ -133,7 +133,7 @@ class ClusterTreeServiceTest {
     }
 
     @Test
-    void whoLeavesTheGroupBeforeTheOthersHaveAChangeIsAnswered() throws Exception {
+    void aPendingChangeFailsWhenTheNodeLeavesTheGroup() throws Exception {
         var node = nodes.start(1);
         medium.slow(true);
         var change = node.tree.mkdir("lock");
@@ -222,7 +222,7 @@ class ClusterTreeServiceTest {
     }
 
     @Test
-    void whatWaitedForTheRingIsRefusedWhenQuorumIsGoneMeanwhile() throws Exception {
+    void aHeldChangeIsRefusedWhenQuorumIsLost() throws Exception {
         var node = nodes.load(1, new FakeStore()).quorate(true);
         var waiting = node.tree.create("f");
         node.quorate(false).join();
@@ -244,7 +244,7 @@ class ClusterTreeServiceTest {
     }
 
     @Test
-    void whatIsNotDecidedInTimeIsAnswered() throws Exception {
+    void anUndecidedChangeTimesOut() throws Exception {
         var node = nodes.add(new TestNode(1, medium, new FakeStore(), 1000)).quorate(true);
         assertThat(error(node.tree.create("f"))).isEqualTo(TreeError.EBUSY);
         node.join();
@@ -260,7 +260,7 @@ class ClusterTreeServiceTest {
     }
 
     @Test
-    void whoIsExpelledAnswersWhatWaitsAndJoinsAgain() throws Exception {
+    void anExpelledNodeJoinsAgainAndSendsItsHeldChanges() throws Exception {
         var node = nodes.start(1);
         done(node.tree.create("f"));
         medium.expel(1);

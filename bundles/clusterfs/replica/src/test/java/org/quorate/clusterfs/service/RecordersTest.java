@@ -49,7 +49,7 @@ class RecordersTest {
     }
 
     @Test
-    void aReplacementIsToldWithoutItsTemporaryFileAndWithItsAuthor() throws Exception {
+    void aReplacementIsRecordedWithItsAuthorAndWithoutItsTemporaryFile() throws Exception {
         var node = start(1);
         done(node.tree.mkdir("d"));
         node.tree.addRecorder(steps::add, TestNode.PROMPT);
@@ -75,7 +75,7 @@ class RecordersTest {
     }
 
     @Test
-    void aTreeThatTheOthersNeverHadIsToldFromOneThatIsOnlyOld() throws Exception {
+    void aDivergedCopyIsDistinguishedFromAnOutdatedOne() throws Exception {
         var old = new FakeStore();
         try (var first = TestNode.start(1, medium)) {
             done(first.tree.create("corosync.conf"));

@@ -28,7 +28,7 @@ class StoredTreeTest {
     private final TestNodes nodes = new TestNodes(medium);
 
     @Test
-    void whatWaitsForTheStoreIsCommittedTogether() throws Exception {
+    void waitingChangesShareOneCommit() throws Exception {
         var node = nodes.start(1);
         done(node.tree.create("f"));
         node.store.hold();
@@ -62,7 +62,7 @@ class StoredTreeTest {
     }
 
     @Test
-    void whatIsWrittenIsForcedWhenItIsAcknowledged() throws Exception {
+    void anAcknowledgedWriteIsSynced() throws Exception {
         var node = nodes.start(1);
         done(node.tree.create("f"));
         done(node.tree.write("f", 0, bytes("x")));
@@ -72,7 +72,7 @@ class StoredTreeTest {
     }
 
     @Test
-    void whatIsCommittedIsForcedAtTheEnd() throws Exception {
+    void closingSyncsTheLastCommit() throws Exception {
         var node = nodes.start(1);
         done(node.tree.create("f"));
         node.close();
@@ -175,7 +175,7 @@ class StoredTreeTest {
     }
 
     @Test
-    void whatAnEarlierProcessLeftIsRemoved() throws Exception {
+    void temporaryFilesOfAnEarlierProcessAreRemoved() throws Exception {
         var node = nodes.start(1);
         done(node.tree.create(".put-1-7"));
         done(node.tree.create(".profile"));
@@ -186,7 +186,7 @@ class StoredTreeTest {
     }
 
     @Test
-    void whatWasTakenOverIsStored() throws Exception {
+    void anAdoptedCopyIsStored() throws Exception {
         var first = nodes.start(1);
         done(first.tree.put("a", bytes("1")));
         var second = nodes.start(2);

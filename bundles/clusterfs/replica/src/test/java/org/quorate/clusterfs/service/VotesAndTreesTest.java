@@ -75,7 +75,7 @@ class VotesAndTreesTest {
 
     /** Until its leave was ordered, others could acknowledge further changes because it had received them. */
     @Test
-    void norDoesOneThatHadStoredAllWhenItsStoreFailed() throws Exception {
+    void aNodeWhoseSyncFailedDoesNotVoteEither() throws Exception {
         var two = twoOfThree();
         done(two.other.tree.mkdir("forced"));
         two.other.store.failToForce();
@@ -144,7 +144,7 @@ class VotesAndTreesTest {
     }
 
     @Test
-    void whatWaitedForATreeIsRefusedWhenItsVoteGoesToo() throws Exception {
+    void aChangeThatWaitsForAVoterIsRefusedWhenThatVoterLeaves() throws Exception {
         var two = twoOfThree();
         var change = two.askWithoutOther();
         two.writer.ring(1).needs(2);
@@ -171,7 +171,7 @@ class VotesAndTreesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void whatWasUnderWayWhenTheOtherTreeLeftIsAnsweredWhenThatIsBackOrNotNeeded(boolean back) throws Exception {
+    void aPendingChangeIsAcknowledgedWhenTheOtherMemberReturnsOrIsNotNeeded(boolean back) throws Exception {
         var two = twoOfThree();
         medium.slow(true);
         var change = two.writer.tree.mkdir("under way");
