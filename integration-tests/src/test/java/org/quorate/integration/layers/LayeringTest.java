@@ -23,8 +23,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.access.UserConfig;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
+import org.quorate.tree.RuntimeState;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 
@@ -195,6 +197,9 @@ class LayeringTest {
                                 || core.equals("org.quorate.ha.control..") // how its store refuses a write
                                         && (type.isEquivalentTo(TreeException.class)
                                                 || type.isEquivalentTo(TreeError.class))
+                                || core.equals("org.quorate.clusterfs.merge..") // which paths it merges, and how
+                                        && (type.isEquivalentTo(RuntimeState.class)
+                                                || type.getName().startsWith(UserConfig.class.getName()))
                                 || type.isArray()
                                 || allowed.stream()
                                         .map(name -> name.substring(0, name.length() - 2))
