@@ -72,7 +72,17 @@ public enum FaultClass {
     /** The operator stops a node and writes to it in local mode. */
     LOCAL_MODE,
     /** The link of a cluster with {@code two_node} fails, so that both nodes are quorate. Needs a cluster of two. */
-    TWO_NODE_SPLIT;
+    TWO_NODE_SPLIT,
+    /** Each fsync of one node takes 0.5 to 8 s, for the ring number and for the store. */
+    SLOW_DISK,
+    /** The disk of one node completes no write. */
+    FROZEN_DISK,
+    /** One node drops incoming packets above a size of 200 to 1400 bytes. */
+    PACKET_SIZE,
+    /** The network port of one node is limited to 0.1 to 5 Mbit/s. */
+    LOW_BANDWIDTH,
+    /** One node runs only for milliseconds at a time, and waits up to 4 s in between. */
+    CPU_STARVATION;
 
     /** Returns whether the fault lets a minority write, which suspends the invariants that rest on a single quorum. */
     public boolean overridesQuorum() {

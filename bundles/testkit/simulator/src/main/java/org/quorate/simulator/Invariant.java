@@ -37,7 +37,9 @@ public enum Invariant {
     /** Old copies. */
     I21("a node with an outdated replica does not vote before it has caught up"),
     /** Merging. */
-    I23("a write that was acknowledged without a majority is merged when the partitions rejoin");
+    I23("a write that was acknowledged without a majority is merged when the partitions rejoin"),
+    /** Isolation of faults. */
+    PROGRESS("a healthy majority acknowledges writes within 5 token timeouts + 2 s, whatever the other nodes do");
 
     private final String text;
 

@@ -25,7 +25,9 @@ public final class Simulator {
         Outcome.@Nullable Failure failure = null;
         try {
             world.begin();
+            world.progress().begin();
             world.run(plan.seconds() * World.SECOND);
+            world.progress().end();
             new Healing(world).heal();
         } catch (Violation e) {
             failure = e.failure();

@@ -32,7 +32,7 @@ public final class SimulateCommand implements Callable<Integer> {
     private static final int DEFAULT_HA_SEEDS = 200;
     private static final int MAX_MINUTES = 24 * 60;
 
-    @Option(names = "--ha", description = "Simulate high availability and fencing instead.")
+    @Option(names = "--ha", description = "Also simulate high availability and fencing, with their own faults.")
     private boolean ha;
 
     @Option(

@@ -31,6 +31,7 @@ public final class Nemesis {
     private final ProcessFaults processes;
     private final DiskFaults disks;
     private final OperatorActions operator;
+    private final SickNodes sickNodes;
     private boolean over;
 
     /** What ends a fault. */
@@ -56,6 +57,12 @@ public final class Nemesis {
         processes = new ProcessFaults(this, world);
         disks = new DiskFaults(this, world);
         operator = new OperatorActions(this, world);
+        sickNodes = new SickNodes(world);
+    }
+
+    /** Returns the faults that slow a node down. */
+    public SickNodes sickNodes() {
+        return sickNodes;
     }
 
     /** Makes the first appointments. */
@@ -111,6 +118,11 @@ public final class Nemesis {
             case SWIZZLE -> swizzle(chance);
             case CRASH, CRASH_IN_PHASE, PAUSE, RESTART_LOOP, LEAVE -> processes.begin(fault, chance);
             case LOST_WRITES, TORN_WRITE, FULL_DISK, OLD_COPY -> disks.begin(fault, chance);
+            case SLOW_DISK, FROZEN_DISK, PACKET_SIZE, LOW_BANDWIDTH, CPU_STARVATION -> {
+                if (sickNodes.begin(fault, any(chance), chance)) {
+                    count(fault);
+                }
+            }
             case FORCED_QUORUM -> operator.forceQuorum(chance);
             case LOCAL_MODE -> operator.localMode(chance);
             case TWO_NODE_SPLIT -> {
@@ -291,6 +303,7 @@ public final class Nemesis {
         world.note(() -> "all faults end");
         List.copyOf(active).forEach(undo -> undo.action.run());
         active.clear();
+        sickNodes.end();
         processes.end();
         disks.end();
     }

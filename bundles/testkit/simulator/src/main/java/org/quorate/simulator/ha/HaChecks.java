@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.quorate.ha.HaStatus;
 import org.quorate.ha.ServiceState;
 import org.quorate.ha.control.HaStore.TextFile;
+import org.quorate.simulator.Invariant;
 import org.quorate.simulator.invariant.Violation;
 
 /** Checks the invariants against what really runs on the machines, and keeps the first violation. */
@@ -40,13 +41,19 @@ final class HaChecks {
             event.run();
             check(HaInvariant.NO_DEFECT, true, () -> "");
         } catch (Violation e) {
-            check(
-                    HaInvariant.CLUSTER,
-                    false,
-                    () -> e.failure().invariant() + ": " + e.failure().text());
+            var cause = e.failure();
+            if (cause.invariant() == Invariant.PROGRESS) {
+                progress(false, cause::text);
+            } else {
+                check(HaInvariant.CLUSTER, false, () -> cause.invariant() + ": " + cause.text());
+            }
         } catch (RuntimeException | AssertionError e) {
             check(HaInvariant.NO_DEFECT, false, () -> e + " at " + e.getStackTrace()[0]);
         }
+    }
+
+    void progress(boolean holds, Supplier<String> text) {
+        check(HaInvariant.PROGRESS, holds, text);
     }
 
     void pluginFailed(String text) {

@@ -1,5 +1,7 @@
 package org.quorate.simulator.ha;
 
+import org.quorate.simulator.FaultClass;
+
 /** The faults of an HA simulation. */
 public enum HaFault {
     /** A machine loses power and boots later. The operator may acknowledge that it is off. */
@@ -39,5 +41,20 @@ public enum HaFault {
      * The cluster also has guests. The operator migrates or stops one, or disarms HA for a while. One migration in six fails. A machine
      * shuts down with any {@code shutdown_policy}.
      */
-    GUESTS
+    GUESTS,
+    /** See {@link FaultClass#SLOW_DISK}. */
+    SLOW_DISK,
+    /** See {@link FaultClass#FROZEN_DISK}. */
+    FROZEN_DISK,
+    /** See {@link FaultClass#PACKET_SIZE}. */
+    PACKET_SIZE,
+    /** See {@link FaultClass#LOW_BANDWIDTH}. */
+    LOW_BANDWIDTH,
+    /** See {@link FaultClass#CPU_STARVATION}. It delays the HA logic and the feeding of the watchdog, too. */
+    CPU_STARVATION;
+
+    /** Returns whether the fault leaves a node running, but too slow. */
+    boolean isSickness() {
+        return compareTo(SLOW_DISK) >= 0;
+    }
 }

@@ -14,6 +14,8 @@ public enum HaInvariant {
     RECOVERY("every service runs once the faults have ended"),
     /** Checked at each event. */
     NO_DEFECT("no core throws an unexpected exception"),
+    /** Checked once a second, and when a machine is fenced or reset. */
+    PROGRESS("a healthy majority acknowledges writes, keeps its services and has a working master"),
     /** Checked at each event; see {@link org.quorate.simulator.Invariant}. */
     CLUSTER("the safety invariants of the ring, the votes and the file system hold");
 

@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.simulator.FaultClass;
 import org.quorate.simulator.world.Chance;
 
 /** Injects the faults of a plan. Each class draws from its own stream, so leaving one out does not move the others. */
@@ -103,6 +104,8 @@ final class HaNemesis {
             case SEPARATE -> !rescue && !isAnySeparated() && separate(machine, chance);
             case STAGGERED_RESTART -> !rescue && !isAnySeparated() && restartAll(machine, chance);
             case DEVICE_VOTE -> world.plan.layout().hasQuorumDevice() && moveDeviceVote(machine);
+            case SLOW_DISK, FROZEN_DISK, PACKET_SIZE, LOW_BANDWIDTH, CPU_STARVATION ->
+                world.cluster.nemesis().sickNodes().begin(FaultClass.valueOf(fault.name()), machine.node, chance);
         };
     }
 
@@ -227,6 +230,7 @@ final class HaNemesis {
     void end() {
         over = true;
         world.note("all faults end");
+        world.cluster.nemesis().sickNodes().end();
         for (var machine : world.machines) {
             rejoin(machine);
             machine.startsFailUntil = 0;

@@ -20,7 +20,8 @@ public record HaPlan(long seed, int seconds, Layout layout, Set<HaFault> faults)
     public static HaPlan of(long seed, int seconds) {
         var chance = new Chance(seed, -1);
         var faults = EnumSet.allOf(HaFault.class);
-        faults.removeIf(fault -> chance.oneIn(fault == HaFault.BROKEN_LINK ? 4 : 2));
+        faults.removeIf(
+                fault -> fault.isSickness() ? !chance.oneIn(5) : chance.oneIn(fault == HaFault.BROKEN_LINK ? 4 : 2));
         return new HaPlan(seed, seconds, Layout.values()[Math.floorMod(seed, Layout.values().length)], faults);
     }
 

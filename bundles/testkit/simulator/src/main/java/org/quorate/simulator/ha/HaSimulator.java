@@ -20,6 +20,7 @@ public final class HaSimulator {
         var operator = new Operator(world);
         operator.install();
         world.runFor(WARM_UP_MILLIS);
+        world.progress.begin();
         nemesis.begin();
         world.runFor(plan.seconds() * 1000L);
         nemesis.end();

@@ -31,6 +31,7 @@ final class HaWorld {
     final BlockedCalls blockedCalls = new BlockedCalls(this);
     final QuorumDevice device = new QuorumDevice(this);
     final HaChecks checks = new HaChecks(this);
+    final HaProgress progress = new HaProgress(this);
 
     /** The plugin that replaces the model of the fence agents, if any. Set before the run. */
     @Nullable
@@ -96,6 +97,7 @@ final class HaWorld {
                 }
             }
         }
+        cluster.progress().review();
     }
 
     /** Returns whether all nodes are in one ring, and can write. */

@@ -118,6 +118,7 @@ final class Machine implements Ports.WatchdogDevice {
     /** Performs the command of a fence device. */
     void switchPower(boolean wanted, Machine by) {
         if (!wanted) {
+            world.progress.losesServices(this, by + " fences it");
             powerOff("fenced by " + by);
         } else if (!on) {
             world.checks.rebooted(this, by);
@@ -178,6 +179,7 @@ final class Machine implements Ports.WatchdogDevice {
         feeding = fed;
         world.after(WATCHDOG_TIMEOUT.toMillis(), () -> {
             if (feeding == fed) {
+                world.progress.losesServices(this, "its watchdog resets it");
                 powerOff("reset by its watchdog");
                 powerOn();
             }

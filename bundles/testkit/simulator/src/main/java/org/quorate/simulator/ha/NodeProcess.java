@@ -15,6 +15,8 @@ import org.quorate.ha.manager.Lease;
 import org.quorate.ha.manager.Losses;
 import org.quorate.ha.manager.Place;
 import org.quorate.simulator.node.NodeObserver;
+import org.quorate.simulator.node.StatusGroup;
+import org.quorate.simulator.world.World;
 import org.quorate.tree.TreeException;
 
 /** One life of a node's process. It drives the production {@link Controller} as {@code ResourceManager} and {@code WatchdogTimer} do. */
@@ -27,6 +29,8 @@ final class NodeProcess implements Ports.Host, NodeObserver {
 
     private static final long TICK_MILLIS = 1000;
     private static final long WAKE_MILLIS = 50;
+    private static final long HEARTBEAT_MILLIS = 2000;
+    private static final long RESTART_MILLIS = 2000;
     private static final int STOP_TICKS = 8;
 
     final Machine machine;
@@ -35,6 +39,11 @@ final class NodeProcess implements Ports.Host, NodeObserver {
 
     private final HaWorld world;
     private final Volume volume;
+
+    /** Empty in local mode. */
+    private final Optional<StatusGroup> status;
+
+    private long nextHeartbeat;
     private Tree seen = Tree.empty();
     private Partition partition;
     private Losses losses = Losses.UNKNOWN;
@@ -53,6 +62,7 @@ final class NodeProcess implements Ports.Host, NodeObserver {
         this.world = world;
         this.machine = machine;
         this.volume = volume;
+        this.status = machine.isSeparated() ? Optional.empty() : Optional.of(StatusGroup.join(machine.node));
         this.store = new ClusterFiles(world, this, volume);
         this.partition = machine.isSeparated() ? Partitions.alone(machine) : Partitions.beforeRing(world);
         Optional<Ports.WatchdogDevice> watchdog =
@@ -75,10 +85,12 @@ final class NodeProcess implements Ports.Host, NodeObserver {
         return machine.process().orElse(null) == this && world.checks.failure().isEmpty();
     }
 
-    /** Schedules an action that is dropped if this process has ended by then. */
+    /** Schedules an action that is dropped if this process has ended by then, and delayed while it is paused. */
     void after(long millis, Runnable action) {
         world.after(millis, () -> {
-            if (isAlive()) {
+            if (isAlive() && machine.node.remainingPause() > 0) {
+                after(Math.ceilDiv(machine.node.remainingPause(), World.MILLISECOND), action);
+            } else if (isAlive()) {
                 action.run();
             }
         });
@@ -158,6 +170,13 @@ final class NodeProcess implements Ports.Host, NodeObserver {
         }
     }
 
+    /** Exits, and is started again as by systemd. */
+    @Override
+    public boolean expelled() {
+        after(0, () -> exit(false, () -> machine.startProcessAfter(RESTART_MILLIS)));
+        return true;
+    }
+
     boolean isLeaving() {
         return leaving;
     }
@@ -231,6 +250,24 @@ final class NodeProcess implements Ports.Host, NodeObserver {
     @Override
     public Partition partition() {
         return partition;
+    }
+
+    @Override
+    public void sendHeartbeat() {
+        if (world.now() >= nextHeartbeat) {
+            nextHeartbeat = world.now() + HEARTBEAT_MILLIS;
+            status.ifPresent(StatusGroup::sendHeartbeat);
+        }
+    }
+
+    @Override
+    public long heartbeat(int nodeId) {
+        return status.map(group -> group.heartbeats(nodeId)).orElse(0L);
+    }
+
+    @Override
+    public void expel(int nodeId, String reason) {
+        machine.node.expel(nodeId, reason);
     }
 
     @Override

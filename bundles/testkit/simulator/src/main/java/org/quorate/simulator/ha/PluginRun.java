@@ -36,8 +36,9 @@ public final class PluginRun {
     /** Runs one seed. */
     public static PluginOutcome run(Subject subject, Timeouts timeouts, long seed) throws InterruptedException {
         var plan = HaPlan.of(seed, SECONDS);
-        plan = plan.with(
-                plan.faults().stream().filter(fault -> fault != HaFault.GUESTS).collect(Collectors.toSet()));
+        plan = plan.with(plan.faults().stream()
+                .filter(fault -> fault != HaFault.GUESTS && !fault.isSickness())
+                .collect(Collectors.toSet()));
         if (subject instanceof Agent && plan.layout().hasWatchdogs()) {
             plan = plan.with(plan.layout().hasQuorumDevice() ? Layout.QDEVICE : Layout.MAJORITY);
         }

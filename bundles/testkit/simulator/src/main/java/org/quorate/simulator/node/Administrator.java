@@ -3,7 +3,7 @@ package org.quorate.simulator.node;
 import org.quorate.totem.service.Cfg;
 import org.quorate.totem.service.Changeover;
 
-/** Whom the ring of a simulated node asks to stop, or to change its settings: nobody but liars does. */
+/** Handles the requests to stop or to reload. Only HA and forged packets send them. */
 final class Administrator implements Cfg.Requests, Changeover.Steps {
     private final SimulatedNode node;
 
@@ -13,8 +13,10 @@ final class Administrator implements Cfg.Requests, Changeover.Steps {
 
     @Override
     public void kill(int byNode, String reason) {
-        assert node.world().judge().hasLiars() : "unexpected kill request";
-        node.die();
+        if (!node.observer().expelled()) {
+            assert node.world().judge().hasLiars() : "unexpected kill request";
+            node.die();
+        }
     }
 
     @Override

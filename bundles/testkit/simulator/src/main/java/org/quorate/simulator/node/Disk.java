@@ -151,6 +151,11 @@ public final class Disk {
         unforced.clear();
     }
 
+    /** Returns whether the disk is neither full nor about to lose writes. */
+    public boolean isHealthy() {
+        return !full && !slow;
+    }
+
     boolean isSlow() {
         return slow;
     }

@@ -10,4 +10,9 @@ public interface NodeObserver {
 
     /** Reports that the local replica may have changed. */
     default void applied() {}
+
+    /** Reports that a member has asked this process to exit. Returns false if the service did not expect that. */
+    default boolean expelled() {
+        return false;
+    }
 }

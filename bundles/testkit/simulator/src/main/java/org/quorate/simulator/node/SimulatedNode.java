@@ -27,7 +27,6 @@ import org.quorate.totem.frame.Multicast;
 import org.quorate.totem.frame.Relayed;
 import org.quorate.totem.frame.RingId;
 import org.quorate.totem.frame.Token;
-import org.quorate.totem.quarantine.Quarantine;
 import org.quorate.totem.quarantine.Quarantined;
 import org.quorate.totem.service.Cfg;
 import org.quorate.totem.service.Changeover;
@@ -53,12 +52,14 @@ public final class SimulatedNode implements Executive.Host {
     private final int id;
     private final NodeClock clock;
     private final Disk disk = new Disk();
+    private final DiskLatency diskLatency = new DiskLatency();
     private final Chance chance;
     private final Deadlines deadlines = new Deadlines();
     private final Outgoing outgoing = new Outgoing();
     private final ArrayDeque<Unread> unread = new ArrayDeque<>();
 
     private Executive executive;
+    private RingJournal journal = new RingJournal(this);
     private Cpg cpg;
     private Votes votes;
     private TreeProcess tree;
@@ -79,9 +80,6 @@ public final class SimulatedNode implements Executive.Host {
     private int rings;
     private long installedAt;
     private long effects;
-    private long usedSequence;
-    private long requestedSequence;
-    private long reserveNanos = 2 * World.MILLISECOND;
     private List<Quarantined> quarantined = List.of();
 
     private record Unread(FrameReceived event, boolean forged) {}
@@ -150,11 +148,8 @@ public final class SimulatedNode implements Executive.Host {
         messenger = new Messenger(this);
         votes.on(new VoteEvent.Attached());
         quarantined = List.of();
-        long stored = disk.ringSequence();
-        usedSequence = stored;
-        requestedSequence = Quarantine.firstReservation(stored);
-        reserved();
-        on(new RingEvent.Started(stored));
+        journal = new RingJournal(this);
+        on(new RingEvent.Started(journal.open()));
         messenger.start();
         tree.start();
     }
@@ -175,6 +170,7 @@ public final class SimulatedNode implements Executive.Host {
             life++;
             paused = false;
             pausedUntil = 0;
+            diskLatency.cancelAll();
             observer = NodeObserver.NONE;
             tree.died();
             deadlines.clear();
@@ -200,6 +196,12 @@ public final class SimulatedNode implements Executive.Host {
         afterRequest();
     }
 
+    /** Asks the process of a member to exit. */
+    public void expel(int member, String reason) {
+        executive.send(Cfg.kill(member, reason));
+        afterRequest();
+    }
+
     /** Passes on the decision of the quorum device about the present ring. */
     public void deviceVotes(DeviceVote vote) {
         if (alive) {
@@ -213,17 +215,8 @@ public final class SimulatedNode implements Executive.Host {
         if (alive && !isPaused()) {
             votes.on(new VoteEvent.Detaching());
             on(new RingEvent.Stopping());
-            disk.persist(usedSequence);
+            journal.close();
             crash();
-        }
-    }
-
-    /** Sets how long the disk takes to store a reserved ring sequence number, also for the one that is being stored. */
-    public void reserveTakes(long nanos) {
-        reserveNanos = nanos;
-        if (isArmed(Slot.RESERVE)) {
-            armIn(Slot.RESERVE, nanos);
-            schedule();
         }
     }
 
@@ -246,7 +239,12 @@ public final class SimulatedNode implements Executive.Host {
     }
 
     private boolean isPaused() {
-        return paused && world.now() < pausedUntil;
+        return alive && journal.isBlocking() || paused && world.now() < pausedUntil;
+    }
+
+    /** Returns for how many more nanoseconds the whole process is paused. */
+    public long remainingPause() {
+        return Math.max(0, pausedUntil - world.now());
     }
 
     // ---- what happens
@@ -308,7 +306,7 @@ public final class SimulatedNode implements Executive.Host {
     }
 
     private void read(int most) {
-        for (int i = 0; i < most && !unread.isEmpty() && !dead; i++) {
+        for (int i = 0; i < most && !unread.isEmpty() && !dead && !journal.isBlocking(); i++) {
             var next = unread.remove();
             receive(next.event, next.forged);
         }
@@ -342,10 +340,14 @@ public final class SimulatedNode implements Executive.Host {
             on(new RingEvent.TimerExpired(RING_TIMERS[slot]));
             return alive;
         }
+        if (Slot.isOfDisk(slot) && diskLatency.delays(slot, world.now())) {
+            armIn(slot, DiskLatency.POLL_NANOS);
+            return alive;
+        }
         try {
             switch (slot) {
                 case Slot.START -> start();
-                case Slot.RESERVE -> reserved();
+                case Slot.RESERVE -> journal.reserved();
                 case Slot.VOTE_WINDOW -> votes.on(new VoteEvent.WindowExpired());
                 default -> tree.expired(slot);
             }
@@ -421,7 +423,9 @@ public final class SimulatedNode implements Executive.Host {
 
     /** What was asked for is carried out as far as it can be now. */
     public void afterRequest() {
-        afterwards();
+        if (!isPaused()) {
+            afterwards();
+        }
     }
 
     // ---- timers
@@ -432,6 +436,7 @@ public final class SimulatedNode implements Executive.Host {
 
     void disarm(int slot) {
         deadlines.disarm(slot);
+        diskLatency.cancel(slot);
     }
 
     boolean isArmed(int slot) {
@@ -442,7 +447,7 @@ public final class SimulatedNode implements Executive.Host {
 
     @Override
     public void perform(RingEffect effect) {
-        if (dead) {
+        if (dead || journal.defers(effect)) {
             return;
         }
         effects++;
@@ -455,10 +460,7 @@ public final class SimulatedNode implements Executive.Host {
             case RingEffect.Send(var to, var frame) -> world.network().send(this, to, frame);
             case RingEffect.Arm(var timer, var deadline) -> deadlines.arm(timer.ordinal(), deadline);
             case RingEffect.Disarm(var timer) -> deadlines.disarm(timer.ordinal());
-            case RingEffect.Persist(var sequence) -> {
-                usedSequence = Math.max(usedSequence, sequence);
-                disk.persist(Math.max(disk.ringSequence(), sequence));
-            }
+            case RingEffect.Persist(var sequence) -> journal.use(sequence);
             case RingEffect.DiscardReceived() -> unread.clear();
             case RingEffect.PhaseChanged(var from, var to, var why) -> {
                 operational = to == Ring.Phase.OPERATIONAL;
@@ -476,15 +478,7 @@ public final class SimulatedNode implements Executive.Host {
 
     @Override
     public void reserve(long sequence) {
-        requestedSequence = sequence;
-        if (!isArmed(Slot.RESERVE)) {
-            armIn(Slot.RESERVE, reserveNanos);
-        }
-    }
-
-    private void reserved() {
-        disk.persist(Math.max(disk.ringSequence(), requestedSequence));
-        executive.reserved(requestedSequence, now());
+        journal.reserve(sequence);
     }
 
     @Override
@@ -614,6 +608,11 @@ public final class SimulatedNode implements Executive.Host {
     /** Its disk. */
     public Disk disk() {
         return disk;
+    }
+
+    /** Returns the latency of its disk. */
+    public DiskLatency diskLatency() {
+        return diskLatency;
     }
 
     /** Its clocks. */

@@ -4,6 +4,8 @@ import org.quorate.totem.RingTimer;
 
 /** What a node waits for: the ring's timers by their ordinals, then these. */
 final class Slot {
+    /** The ring thread waits for the fsync of its ring number. Never armed, because no timer runs meanwhile. */
+    static final int PERSIST = 8;
     /** Of the votes. */
     static final int VOTE_WINDOW = 9;
     /** The thread of the tree has events. */
@@ -34,8 +36,13 @@ final class Slot {
     static final int COUNT = 21;
 
     static {
-        assert RingTimer.values().length == VOTE_WINDOW : "the timer slots do not match RingTimer";
+        assert RingTimer.values().length <= PERSIST : "the timer slots do not match RingTimer";
     }
 
     private Slot() {}
+
+    /** Returns whether a slot stands for an operation of the disk. */
+    static boolean isOfDisk(int slot) {
+        return slot == COMMIT || slot == FORCE || slot == RESERVE;
+    }
 }

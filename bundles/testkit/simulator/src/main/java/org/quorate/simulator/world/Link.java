@@ -24,6 +24,11 @@ public final class Link {
 
     long lastArrival;
 
+    /** Returns whether no fault affects this direction. */
+    public boolean isHealthy() {
+        return isSound() && delayNanos == 0;
+    }
+
     boolean isSound() {
         return (cuts | loss | duplicate | reorder | corrupt | truncate | narrow) == 0;
     }

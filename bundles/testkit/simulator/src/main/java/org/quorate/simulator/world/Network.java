@@ -1,6 +1,7 @@
 package org.quorate.simulator.world;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.simulator.FaultClass;
@@ -45,6 +46,7 @@ public final class Network {
     private final Chance refusals;
     private final int size;
     private final Link[] links;
+    private final Port[] ports;
     private final long latency;
     private final int jitter;
     private final @Nullable FrameReceived[] recent = new @Nullable FrameReceived[RECENT];
@@ -66,6 +68,13 @@ public final class Network {
         for (int i = 0; i < links.length; i++) {
             links[i] = new Link();
         }
+        this.ports = new Port[size];
+        Arrays.setAll(ports, _ -> new Port());
+    }
+
+    /** Returns the network interface of the node with that index. */
+    public Port port(int index) {
+        return ports[index];
     }
 
     /** One direction, by the indexes of its ends. */
@@ -165,7 +174,15 @@ public final class Network {
         if (link.jitterNanos > 0) {
             way += chance.between(0, link.jitterNanos);
         }
-        long at = world.now() + way;
+        long at = world.now();
+        if (ports[from].isLimited() || ports[to.index()].isLimited()) {
+            int length = FrameCodec.length(event.frame());
+            at = ports[to.index()].receive(ports[from].send(at, length), length);
+            if (at == Port.DROPPED) {
+                return;
+            }
+        }
+        at += way;
         if (astray) {
             at += chance.between(0, 10 * latency + World.MILLISECOND);
         } else {

@@ -157,7 +157,8 @@ public record Setting(
         }
         var faults = EnumSet.noneOf(FaultClass.class);
         int oneIn = 2 + chance.below(6);
-        for (var fault : FaultClass.values()) {
+        var sicknesses = EnumSet.range(FaultClass.SLOW_DISK, FaultClass.CPU_STARVATION);
+        for (var fault : EnumSet.complementOf(sicknesses)) {
             if (!fault.overridesQuorum() && chance.oneIn(oneIn)) {
                 faults.add(fault);
             }
@@ -165,6 +166,7 @@ public record Setting(
         if (chance.oneIn(OVERRIDDEN_ONE_IN)) {
             faults.addAll(OVERRIDES.get(chance.below(OVERRIDES.size())));
         }
+        sicknesses.stream().filter(_ -> chance.oneIn(2 * oneIn)).forEach(faults::add);
         faults.retainAll(plan.faults());
         return faults;
     }

@@ -10,6 +10,7 @@ import org.quorate.simulator.Invariant;
 import org.quorate.simulator.Plan;
 import org.quorate.simulator.fault.Nemesis;
 import org.quorate.simulator.invariant.Judge;
+import org.quorate.simulator.invariant.MajorityProgress;
 import org.quorate.simulator.node.Client;
 import org.quorate.simulator.node.SimulatedNode;
 
@@ -34,6 +35,7 @@ public final class World {
     private final Network network;
     private final Nemesis nemesis;
     private final Client client;
+    private final MajorityProgress progress;
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final @Nullable ArrayDeque<String> transcript;
     private long now;
@@ -57,6 +59,7 @@ public final class World {
         }
         this.nemesis = new Nemesis(this);
         this.client = new Client(this);
+        this.progress = new MajorityProgress(this);
     }
 
     /** Starts all nodes within a few milliseconds, the load, and the faults. */
@@ -97,8 +100,14 @@ public final class World {
             case FRAME -> nodes.get(due.node()).arrived(due);
             case WAKE -> nodes.get(due.node()).wake(due);
             case CLIENT -> client.act(due.node());
-            case FAULT -> nemesis.strike(due.node());
-            case END_OF_FAULT -> nemesis.end(due.what());
+            case FAULT -> {
+                nemesis.strike(due.node());
+                progress.review();
+            }
+            case END_OF_FAULT -> {
+                nemesis.end(due.what());
+                progress.review();
+            }
             case ACTION -> ((Runnable) Objects.requireNonNull(due.what())).run();
         }
         agenda.reuse(due);
@@ -155,6 +164,11 @@ public final class World {
     /** Who checks. */
     public Judge judge() {
         return judge;
+    }
+
+    /** Returns the check that a healthy majority makes progress. */
+    public MajorityProgress progress() {
+        return progress;
     }
 
     /** What joins the nodes. */
