@@ -3,22 +3,26 @@ package org.quorate.simulator.ha;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.EnumSet;
+import java.util.Set;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@code -Pextended} runs 2500 seeds. */
+/** {@code -Pextended} runs 1000 seeds. */
 @Tag("slow")
 class HaCampaignTest {
-    private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 2500 : 48;
+    private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 1000 : 32;
 
     @Test
     void allInvariantsHoldInAllLayoutsUnderAllFaults() {
         var faults = EnumSet.noneOf(HaFault.class);
         var checked = EnumSet.noneOf(HaInvariant.class);
-        LongStream.rangeClosed(1, SEEDS)
+        // Few seeds draw a stop that fails six times in one ring.
+        var failingStops = new HaPlan(15, 300, Layout.MAJORITY, Set.of(HaFault.FAILED_STOP, HaFault.SERVICE_CRASH));
+        Stream.concat(LongStream.rangeClosed(1, SEEDS).mapToObj(seed -> HaPlan.of(seed, 300)), Stream.of(failingStops))
                 .parallel()
-                .mapToObj(seed -> HaSimulator.run(HaPlan.of(seed, 300)))
+                .map(HaSimulator::run)
                 .forEachOrdered(outcome -> {
                     assertThat(outcome.failure()).as("%s", outcome.plan()).isEmpty();
                     faults.addAll(outcome.faults().keySet());

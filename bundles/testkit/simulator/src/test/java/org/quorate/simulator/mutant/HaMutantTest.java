@@ -125,7 +125,7 @@ class HaMutantTest {
                         "MAJORITY",
                         "RULES_TYPO,RESTART,POWER_LOSS",
                         HaInvariant.STRICT_RULES,
-                        9),
+                        21),
                 argumentSet(
                         "a separated node manages the old cluster's services",
                         Edit.body(
