@@ -23,6 +23,9 @@ final class ProbeSeries {
 
     private static final int SICK_PERCENT = 50;
 
+    /** A node trickles if it never returns more than this part of one tick's probes in one tick. */
+    private static final int TRICKLE_DIVISOR = 4;
+
     enum Result {
         HEALTHY,
         /** The node was silent for a while, or its result is between the thresholds. */
@@ -41,6 +44,11 @@ final class ProbeSeries {
     private boolean wasSilent;
     private boolean anyLarge;
 
+    /** The large echoes in the current tick, and their maximum in any tick. */
+    private int burst;
+
+    private int maxBurst;
+
     ProbeSeries(int node, Prober prober, int bytesPerTick) {
         this.node = node;
         this.prober = prober;
@@ -55,6 +63,7 @@ final class ProbeSeries {
             prober.sendLarge(node, series, ticks * probesPerTick + i);
         }
         ticks++;
+        burst = 0;
     }
 
     void echoed(QuarantineFrame echo) {
@@ -62,6 +71,7 @@ final class ProbeSeries {
         int index = Prober.index(echo);
         if (Prober.series(echo) == series && index >= 0 && index < SENDING_TICKS * probesPerTick) {
             anyLarge = true;
+            maxBurst = Math.max(maxBurst, ++burst);
             if (ticks - index / probesPerTick <= DEADLINE_TICKS) {
                 timely.set(index);
             }
@@ -75,12 +85,17 @@ final class ProbeSeries {
     /** A node that is dead or paused is left to the failure detection, whose timeouts the operator may have raised. */
     Result result() {
         int percent = 100 * timely.cardinality() / (SENDING_TICKS * probesPerTick);
-        if (wasSilent) {
+        if (wasSilent && !isTrickling()) {
             return Result.INCONCLUSIVE;
         }
         if (percent < SICK_PERCENT) {
             return anyLarge ? Result.SLOW : Result.LOSES_LARGE_PACKETS;
         }
         return percent >= HEALTHY_PERCENT ? Result.HEALTHY : Result.INCONCLUSIVE;
+    }
+
+    /** A very narrow port is silent while probes fill its queue. Its echoes arrive one by one; those of a paused node come in bursts. */
+    private boolean isTrickling() {
+        return anyLarge && TRICKLE_DIVISOR * maxBurst <= probesPerTick;
     }
 }
