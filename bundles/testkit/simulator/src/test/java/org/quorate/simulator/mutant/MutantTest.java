@@ -25,9 +25,11 @@ class MutantTest {
         return switch (mutant) {
             case ARU_GOES_PAST_A_HOLE -> 2;
             case RING_ID_IS_NOT_PERSISTED -> 9;
-            case RECOVERED_MESSAGES_ARE_DROPPED -> 9;
+            case RECOVERED_MESSAGES_ARE_DROPPED -> 12;
             case MESSAGES_OF_OTHER_RINGS_ARE_TAKEN -> 3;
-            case LEAVES_OF_PROCESSES_ARE_LOST -> 15;
+            case LEAVES_OF_PROCESSES_ARE_LOST -> 17;
+            case STALE_JOINS_ARE_ACCEPTED -> 22;
+            case ACKNOWLEDGED_WRITES_ARE_NOT_SYNCED -> 10;
             case TOKENS_OF_STRANGERS_ARE_TAKEN -> 10;
             case NOBODY_NEEDS_TO_AGREE -> 5;
             case WRITES_ARE_ANSWERED_BEFORE_ALL_HAVE_THEM -> 562;
@@ -37,7 +39,7 @@ class MutantTest {
             case GUESTS_ARE_NEVER_ELSEWHERE -> 2;
             case CHECKSUMS_OF_STORES_ARE_NOT_COMPARED -> 3;
             case EVERY_CONFIGURATION_IS_NEWER -> 5;
-            case SURVIVORS_ALL_COUNT_AS_COMPLETE -> 8;
+            case SURVIVORS_ALL_COUNT_AS_COMPLETE -> 14;
             default -> 1;
         };
     }
