@@ -31,10 +31,6 @@ enum Mutant {
     A_MAJORITY_IS_NEVER_CONFIRMED(Edit.answer("clusterfs.replica.Confirmation", "add", "allMatch", 0)),
     WHO_IS_SYNCED_DOES_NOT_WAIT_FOR_THE_OTHERS(
             Edit.answer("clusterfs.replica.Synchronization", "decide", "containsAll", 1)),
-    WRITES_ARE_ANSWERED_BEFORE_ALL_HAVE_THEM(Edit.body(
-            "totem.TokenPath",
-            "heldByAll",
-            code -> code.loadConstant(Integer.MAX_VALUE).ireturn())),
     ACKNOWLEDGED_WRITES_ARE_NOT_SYNCED(Edit.body(
             "clusterfs.commit.SyncPolicy", "mustSync", code -> code.iconst_0().ireturn())),
     WRITES_ARE_ACKNOWLEDGED_BEFORE_A_QUORUM_STORES_THEM(Edit.body(

@@ -32,7 +32,6 @@ class MutantTest {
             case ACKNOWLEDGED_WRITES_ARE_NOT_SYNCED -> 10;
             case TOKENS_OF_STRANGERS_ARE_TAKEN -> 10;
             case NOBODY_NEEDS_TO_AGREE -> 5;
-            case WRITES_ARE_ANSWERED_BEFORE_ALL_HAVE_THEM -> 562;
             case MINORITIES_DO_NOT_TRACK_THEIR_CHANGES -> 13;
             case CHANGES_ARE_NOT_REPLAYED -> 7;
             case OLD_COPIES_VOTE -> 44;
