@@ -87,6 +87,18 @@ public record Branch(Baseline base, List<Span> spans) {
                         .toList());
     }
 
+    /** Returns this branch without the changes that a node has lost with its database, so that it no longer stands for them. */
+    public Branch forgottenBy(int node, long version) {
+        return new Branch(
+                base,
+                spans.stream()
+                        .map(span -> span.node() == node
+                                ? new Span(node, Math.max(span.after(), version), span.upTo(), span.sinceSeconds())
+                                : span)
+                        .filter(span -> span.after() < span.upTo())
+                        .toList());
+    }
+
     /** Records changes of this node that departed members may or may not have received. */
     public Branch inFlight(int self, Tree after, Tree upTo) {
         var next = new ArrayList<>(spans);

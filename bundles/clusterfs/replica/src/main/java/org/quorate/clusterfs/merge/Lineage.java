@@ -14,6 +14,7 @@ import org.quorate.clusterfs.tree.Tree;
  * @param merges not yet completed, oldest first
  * @param takeover set while a copy is being adopted, so that the adoption can be undone if that copy does not reach the disk
  * @param affiliation null until the copy has been used in a cluster
+ * @param forgotten the node has lost its database, and with it changes up to this version that it had applied; 0 if it never has
  */
 public record Lineage(
         Standing standing,
@@ -22,10 +23,11 @@ public record Lineage(
         List<Merge> merges,
         @Nullable Takeover takeover,
         Provenance provenance,
-        @Nullable Affiliation affiliation) {
+        @Nullable Affiliation affiliation,
+        long forgotten) {
     /** The lineage of a new home directory. */
     public static final Lineage NEW =
-            new Lineage(Standing.NEW, Set.of(), null, List.of(), null, Provenance.UNKNOWN, null);
+            new Lineage(Standing.NEW, Set.of(), null, List.of(), null, Provenance.UNKNOWN, null, 0);
 
     /** What the node knows about the other nodes. The order of the constants is part of the stored format. */
     public enum Standing {
@@ -95,42 +97,58 @@ public record Lineage(
             provenance = provenance.forkedAt(branch.base().version());
         }
         resumed = resumed.with(branch).with(provenance);
+        if (reached > tree.version() && reached < Tree.MAX_VERSION) { // a restored backup has no real mark
+            resumed = resumed.forgetting(reached);
+        }
         return reached == 0 ? resumed.with(Standing.NEW).withMet(Set.of()) : resumed;
     }
 
     /** Returns this lineage with another standing. */
     public Lineage with(Standing next) {
         return new Lineage(
-                next, next == Standing.NEW ? met : Set.of(), branch, merges, takeover, provenance, affiliation);
+                next,
+                next == Standing.NEW ? met : Set.of(),
+                branch,
+                merges,
+                takeover,
+                provenance,
+                affiliation,
+                forgotten);
     }
 
     /** Returns this lineage with another branch, or none. */
     public Lineage with(@Nullable Branch next) {
-        return new Lineage(standing, met, next, merges, takeover, provenance, affiliation);
+        return new Lineage(standing, met, next, merges, takeover, provenance, affiliation, forgotten);
     }
 
     /** Returns this lineage with other pending merges. */
     public Lineage with(List<Merge> next) {
-        return new Lineage(standing, met, branch, next, takeover, provenance, affiliation);
+        return new Lineage(standing, met, branch, next, takeover, provenance, affiliation, forgotten);
     }
 
     /** Returns this lineage with another provenance. */
     public Lineage with(Provenance next) {
-        return new Lineage(standing, met, branch, merges, takeover, next, affiliation);
+        return new Lineage(standing, met, branch, merges, takeover, next, affiliation, forgotten);
     }
 
     /** Returns this lineage with other nodes met. */
     public Lineage withMet(Set<Integer> next) {
-        return new Lineage(standing, next, branch, merges, takeover, provenance, affiliation);
+        return new Lineage(standing, next, branch, merges, takeover, provenance, affiliation, forgotten);
     }
 
     /** Returns this lineage with another takeover, or none. */
     public Lineage withTakeover(@Nullable Takeover next) {
-        return new Lineage(standing, met, branch, merges, next, provenance, affiliation);
+        return new Lineage(standing, met, branch, merges, next, provenance, affiliation, forgotten);
     }
 
     /** Returns this lineage with another affiliation, or none. */
     public Lineage withAffiliation(@Nullable Affiliation next) {
-        return new Lineage(standing, met, branch, merges, takeover, provenance, next);
+        return new Lineage(standing, met, branch, merges, takeover, provenance, next, forgotten);
+    }
+
+    /** Records that the node has lost the changes up to a version. */
+    public Lineage forgetting(long version) {
+        return new Lineage(
+                standing, met, branch, merges, takeover, provenance, affiliation, Math.max(forgotten, version));
     }
 }

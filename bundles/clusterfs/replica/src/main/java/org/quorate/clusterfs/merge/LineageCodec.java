@@ -34,7 +34,7 @@ import org.quorate.clusterfs.tree.Names;
  * takeover:    | digest | branch | merge id |
  * content:     | fingerprint, 16 bytes | data |
  *
- * addition:    | copy | for each merge: accounts | optional (digest, merge id, copy) of the takeover |
+ * addition:    | copy | for each merge: accounts | optional (digest, merge id, copy) of the takeover | forgotten u64 |
  * copy:        | origin u8 | fork u64 | ring ends: list of u64 | optional affiliation | accounts of the branch |
  * affiliation: | cluster name | list of (node name, id u32) | declared name |
  * accounts:    | list of (path, content) |
@@ -89,6 +89,7 @@ public final class LineageCodec {
                 writeText(to, last.mergeId());
                 writeCopy(to, new Copy(last.provenance(), last.affiliation(), last.branch()));
             });
+            out.writeLong(lineage.forgotten());
             out.writeInt(checksum(bytes.toByteArray(), bytes.size()));
         } catch (IOException e) {
             throw new AssertionError("writing to memory cannot fail", e);
@@ -113,7 +114,7 @@ public final class LineageCodec {
             var takeover = readOptional(
                     in,
                     from -> new Takeover(readText(from), readBranch(from), readText(from), Provenance.UNKNOWN, null));
-            var lineage = new Lineage(standing, met, branch, merges, takeover, Provenance.UNKNOWN, null);
+            var lineage = new Lineage(standing, met, branch, merges, takeover, Provenance.UNKNOWN, null, 0);
             return in.available() == 0 ? lineage : readAddition(in, lineage);
         } catch (IOException e) {
             throw new MalformedException("invalid content: " + e);
@@ -140,7 +141,8 @@ public final class LineageCodec {
                 merges,
                 takeover,
                 copy.provenance(),
-                copy.affiliation());
+                copy.affiliation(),
+                in.readLong());
     }
 
     private static void writeCopy(DataOutputStream out, Copy copy) throws IOException {

@@ -218,6 +218,15 @@ final class Divergence {
         var winners = ids(verdict.synced());
         var next = withoutForeignPast();
         var branch = Origins.isEmpty(own) ? null : next.branch();
+        for (var member : verdict.ancestries().entrySet()) {
+            if (branch != null && !member.getKey().equals(state.self)) {
+                branch = branch.forgottenBy(
+                        member.getKey().nodeId(), member.getValue().forgotten());
+            }
+        }
+        if (Origins.isEmpty(own)) { // a reinstalled node does not know what it had
+            next = next.forgetting(winner.version());
+        }
         var defeat = new Defeat(
                 state.self.nodeId(),
                 own,
@@ -269,7 +278,8 @@ final class Divergence {
                 (origin == Origin.OUTSIDE ? Provenance.UNKNOWN : lineage.provenance()).with(origin),
                 origins.identity().nodeName(),
                 records.stream().collect(Collectors.toMap(Entry::name, Entry::version)),
-                majority);
+                majority,
+                lineage.forgotten());
     }
 
     /**

@@ -28,6 +28,7 @@ import org.quorate.clusterfs.wire.Ancestry;
  * @param minimumVersion to which all members raise the leader's tree
  * @param provenance of the leader's tree at that version
  * @param fenced members whose copy is a fenced history
+ * @param ancestries of the members that sent one
  */
 record Verdict(
         Member leader,
@@ -37,7 +38,8 @@ record Verdict(
         List<Member> unreadable,
         long minimumVersion,
         Provenance provenance,
-        Set<Member> fenced) {
+        Set<Member> fenced,
+        Map<Member, Ancestry> ancestries) {
 
     /** Evaluates what the members have sent, which must include a summary or a readable state. */
     static Verdict of(
@@ -69,7 +71,15 @@ record Verdict(
         }
         var fenced = known.keySet().stream().filter(election::isFenced).collect(Collectors.toSet());
         return new Verdict(
-                leader, best, Set.copyOf(election.holders(leader)), indexes, unreadable, minimum, provenance, fenced);
+                leader,
+                best,
+                Set.copyOf(election.holders(leader)),
+                indexes,
+                unreadable,
+                minimum,
+                provenance,
+                fenced,
+                ancestries);
     }
 
     /**

@@ -10,8 +10,10 @@ import org.quorate.clusterfs.merge.Provenance;
  * @param node the member's node name
  * @param fenceRecords the version of each fencing record in the copy, by the name of the fenced node
  * @param majority ids of the nodes of the last majority that the member's process has confirmed; empty if there was none
+ * @param forgotten the member has lost the changes up to this version with its database; 0 if it never has
  */
-public record Ancestry(Provenance provenance, String node, Map<String, Long> fenceRecords, Set<Integer> majority) {
+public record Ancestry(
+        Provenance provenance, String node, Map<String, Long> fenceRecords, Set<Integer> majority, long forgotten) {
     /** Keeps copies of the collections. */
     public Ancestry {
         fenceRecords = Map.copyOf(fenceRecords);

@@ -15,11 +15,11 @@ import org.quorate.clusterfs.tree.Names;
 /**
  * An {@link Ancestry} on the wire, little endian. A list or name starts with its length as u32. Further bytes are ignored.
  * <pre>
- * | origin u32 | fork u64 | ring ends: list of u64 | node name | list of (node name, version u64) | majority: list of u32 |
+ * | origin u32 | fork u64 | ring ends: list of u64 | node name | list of (node name, version u64) | majority: list of u32 | forgotten u64 |
  * </pre>
  */
 final class AncestryCodec {
-    private static final int FIXED_BYTES = 4 * Integer.BYTES + Long.BYTES;
+    private static final int FIXED_BYTES = 4 * Integer.BYTES + 2 * Long.BYTES;
 
     private AncestryCodec() {}
 
@@ -43,7 +43,7 @@ final class AncestryCodec {
                 .forEach((node, version) -> putName(out, node).putLong(version));
         out.putInt(ancestry.majority().size());
         ancestry.majority().stream().sorted().forEach(out::putInt);
-        return out.flip();
+        return out.putLong(ancestry.forgotten()).flip();
     }
 
     private static ByteBuffer putName(ByteBuffer out, String name) {
@@ -71,7 +71,12 @@ final class AncestryCodec {
             for (int left = length(in); left > 0; left--) {
                 majority.add(in.getInt());
             }
-            return new Ancestry(new Provenance(Provenance.Origin.values()[origin], fork, ends), node, fenced, majority);
+            return new Ancestry(
+                    new Provenance(Provenance.Origin.values()[origin], fork, ends),
+                    node,
+                    fenced,
+                    majority,
+                    in.getLong());
         } catch (BufferUnderflowException _) {
             throw new MalformedException("message ends within its ancestry");
         }

@@ -37,7 +37,8 @@ class LineageCodecTest {
             List.of(merge),
             new Lineage.Takeover(own.index().summary().digest(), branch, merge.id(), Provenance.UNKNOWN, null),
             PROVENANCE,
-            new Lineage.Affiliation(new Cluster("test", Map.of("n1", 1)), "test"));
+            new Lineage.Affiliation(new Cluster("test", Map.of("n1", 1)), "test"),
+            5);
 
     @Test
     void everyPartIsReadBack() throws MalformedException {

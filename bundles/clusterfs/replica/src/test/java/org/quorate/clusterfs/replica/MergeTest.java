@@ -17,11 +17,13 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.clusterfs.tree.Change.Create;
 import org.quorate.clusterfs.tree.Change.Delete;
 import org.quorate.clusterfs.tree.Change.Mkdir;
 import org.quorate.clusterfs.tree.Change.Rename;
 import org.quorate.clusterfs.tree.Change.Write;
+import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.wire.Bytes;
 
 /** Both sides of a partition have acknowledged changes. Node 1 is the losing side unless a test says otherwise. */
@@ -246,6 +248,26 @@ class MergeTest {
 
         assertThat(files(tree)).isEqualTo(Map.of("hot", "theirs", "later", "mine"));
         assertThat(conflicts(tree)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aWinnerThatLostItsDatabaseDoesNotStandInForTheMerge(boolean reinstalled) {
+        var group = SimulatedGroup.of(1, 2, 3, 4, 5).configured().start();
+        group.parts(0, 0, 1, 1, 1);
+        group.forceQuorum(1);
+        put(group.settle(), 1, "shared", "stored by both");
+        put(group, 3, "theirs", "theirs");
+        group.node(2).crash();
+        if (reinstalled) {
+            group.node(2).reinstall(Tree.empty());
+        } else {
+            group.node(2).store(Tree.empty());
+        }
+        group.node(2).part = 1;
+        group.node(2).start();
+
+        assertThat(files(heal(group.settle()))).containsOnlyKeys("shared", "theirs");
     }
 
     @Test

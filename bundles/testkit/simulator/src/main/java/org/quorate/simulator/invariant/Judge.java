@@ -277,7 +277,7 @@ public final class Judge {
             }
             writes.acknowledged(node, request);
             if (request.number() >= 0 && !request.hasConfirmedMajority()) {
-                merges.acknowledged(node, request.number(), request.wasAlone());
+                merges.acknowledged(node, request.number());
             }
         }
     }
@@ -289,7 +289,7 @@ public final class Judge {
 
     /** A checked write was acknowledged in local mode. */
     public void writtenLocally(SimulatedNode node, int number) {
-        merges.acknowledged(node, number, true);
+        merges.acknowledged(node, number);
     }
 
     /** A node has neither unconfirmed changes nor a pending merge any more. */

@@ -1,10 +1,9 @@
 package org.quorate.simulator.invariant;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.simulator.Invariant;
 import org.quorate.simulator.node.Client;
@@ -17,17 +16,15 @@ import org.quorate.simulator.node.SimulatedNode;
 final class MinorityWritesAreMerged {
     private final Judge judge;
 
-    /** For each node, the numbers of its writes, and whether it was alone in its group when it made each. */
-    private final Map<SimulatedNode, SortedMap<Integer, Boolean>> writes = new HashMap<>();
-
-    private boolean databaseReplaced;
+    /** For each node, the numbers of its writes. */
+    private final Map<SimulatedNode, List<Integer>> writes = new HashMap<>();
 
     MinorityWritesAreMerged(Judge judge) {
         this.judge = judge;
     }
 
-    void acknowledged(SimulatedNode node, int number, boolean alone) {
-        writes.computeIfAbsent(node, _ -> new TreeMap<>()).put(number, alone);
+    void acknowledged(SimulatedNode node, int number) {
+        writes.computeIfAbsent(node, _ -> new ArrayList<>()).add(number);
     }
 
     /** The node has neither a branch nor a pending merge any more. */
@@ -36,23 +33,17 @@ final class MinorityWritesAreMerged {
         if (own == null) {
             return;
         }
-        own.forEach((number, alone) -> {
-            if (tree.find(Client.path(number)) != null) {
-                judge.checked(Invariant.I23);
-            } else if (alone || !databaseReplaced) {
+        for (int number : own) {
+            if (tree.find(Client.path(number)) == null) {
                 throw judge.violated(
                         Invariant.I23, node + " acknowledged write " + number + " without a majority and then lost it");
-            } else {
-                judge.gap(
-                        Invariant.I4,
-                        "write " + number + " was not merged: a node of the winning partition lost its database");
             }
-        });
+            judge.checked(Invariant.I23);
+        }
     }
 
     void diskChanged(SimulatedNode node) {
         writes.remove(node);
-        databaseReplaced = true;
     }
 
     void atRest(List<SimulatedNode> core) {

@@ -27,7 +27,6 @@ public final class Request {
     private @Nullable Tree before;
 
     private boolean confirmedMajority;
-    private boolean alone;
 
     /**
      * Asked for now.
@@ -104,14 +103,8 @@ public final class Request {
         return confirmedMajority;
     }
 
-    /** Returns whether the node was the only member of its group when it applied the change. */
-    public boolean wasAlone() {
-        return alone;
-    }
-
-    void made(Applied applied, boolean confirmedMajority, boolean alone) {
+    void made(Applied applied, boolean confirmedMajority) {
         this.confirmedMajority = confirmedMajority;
-        this.alone = alone;
         before = applied.before();
         error = applied.error();
         version = applied.after().version();

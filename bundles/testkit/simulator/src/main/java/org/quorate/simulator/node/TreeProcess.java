@@ -398,10 +398,7 @@ public final class TreeProcess implements CpgListener {
         }
         var request = made.own() ? pending.remove(made.count()) : null;
         if (request != null) {
-            request.made(
-                    applied,
-                    hasConfirmedMajority(),
-                    replica != null && replica.members().size() == 1);
+            request.made(applied, hasConfirmedMajority());
             if (request.isForced()) {
                 var durable = acknowledgements.applied(request, applied.after().version());
                 node.awaitHolders(place, () -> later(() -> received(durable)));
