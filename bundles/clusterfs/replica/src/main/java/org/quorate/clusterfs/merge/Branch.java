@@ -136,15 +136,15 @@ public record Branch(Baseline base, List<Span> spans) {
      * @param winners ids of the nodes that have the winning copy
      */
     public @Nullable Branch continuedBy(Tree own, Tree winner, Collection<Integer> winners, int nowSeconds) {
-        long common = newestCommon(own, winner);
+        long common = newestCommon(base.version(), own, winner);
         return common > base.version() && Tree.ring(winner.version()) == Tree.ring(own.version())
                 ? leftBut(Set.of(), common).joinedBy(winners, common, nowSeconds)
                 : null;
     }
 
     /** Returns the newest version of an entry that both copies have; both have applied every change up to it. */
-    long newestCommon(Tree own, Tree other) {
-        long newest = base.version();
+    static long newestCommon(long minimum, Tree own, Tree other) {
+        long newest = minimum;
         for (var entry : own.inodes()) {
             var theirs = entry.version() > newest ? other.entry(entry.inode()) : null;
             if (theirs != null && Arrays.equals(entry.digest(), theirs.digest())) {

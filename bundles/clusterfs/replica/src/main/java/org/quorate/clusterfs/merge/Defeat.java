@@ -1,6 +1,7 @@
 package org.quorate.clusterfs.merge;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,7 +42,7 @@ public record Defeat(
             return ThreeWay.of(this, Branch.since(winnerProvenance.fork(), own, winner));
         }
         if (branch != null) {
-            return ThreeWay.of(this, branch);
+            return ThreeWay.of(this, withInheritedChanges(branch));
         }
         return differs(false) ? notice(Reason.UNACKNOWLEDGED) : nothing();
     }
@@ -64,6 +65,20 @@ public record Defeat(
         return ownProvenance.origin() == Origin.CLUSTER
                 && winnerProvenance.fork() != 0
                 && confirmed > winnerProvenance.fork();
+    }
+
+    /**
+     * A node that has adopted an unconfirmed copy has a branch that starts after the copy's fork. The earlier changes need a replay too, if
+     * the winner shows no sign of having had them: the node that made them may have left them to this copy.
+     */
+    private Branch withInheritedChanges(Branch recorded) {
+        long fork = ownProvenance.fork();
+        long base = recorded.base().version();
+        if (fork == 0 || fork >= base || own.version() == base || !Collections.disjoint(recorded.nodes(), winners)) {
+            return recorded;
+        }
+        long common = Branch.newestCommon(fork, own, winner);
+        return common < base ? Branch.since(common, own, winner) : recorded;
     }
 
     /** Compares the copies at the last version that both can have had. Later changes of the winner are no difference. */

@@ -44,7 +44,7 @@ final class ThreeWay {
         this.own = defeat.own();
         this.winner = defeat.winner();
         this.winners = defeat.winners();
-        this.common = branch.newestCommon(own, winner);
+        this.common = Branch.newestCommon(branch.base().version(), own, winner);
     }
 
     /** Returns the changes of the branch that the winner lacks. */

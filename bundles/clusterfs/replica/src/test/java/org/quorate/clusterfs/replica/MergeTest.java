@@ -271,6 +271,20 @@ class MergeTest {
     }
 
     @Test
+    void aNodeThatContinuesAnUnconfirmedCopyReplaysAllOfIt() {
+        var group = SimulatedGroup.of(1, 2, 3, 4, 5).configured().start();
+        group.parts(0, 2, 1, 1, 1);
+        group.forceQuorum(1);
+        put(group.settle(), 1, "inherited", "1");
+        put(group, 3, "theirs", "theirs");
+        group.parts(0, 0, 1, 1, 1);
+        put(group.settle(), 2, "own", "2");
+        group.node(1).crash();
+
+        assertThat(files(heal(group))).containsOnlyKeys("inherited", "own", "theirs");
+    }
+
+    @Test
     void aNodeThatOnlyReceivedTheCopyDoesNotStandInForTheMerge() {
         var group = SimulatedGroup.of(1, 2, 3, 4, 5).configured().start();
         group.parts(0, 2, 1, 1, 1);
