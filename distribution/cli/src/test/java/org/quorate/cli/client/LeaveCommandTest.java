@@ -23,7 +23,9 @@ import org.junit.jupiter.api.io.TempDirFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.cli.netcheck.LinkCheck;
+import org.quorate.cli.transfer.Databases;
 import org.quorate.cli.transfer.TransferProgram;
+import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.launcher.ProvisioningBridge;
@@ -76,6 +78,7 @@ class LeaveCommandTest {
         files.put("ha/manager_status", "{\"service_status\":{\"ocf:web\":{\"node\":\"n1\",\"state\":\"freeze\"}}}");
         files.put("storage.cfg", "dir: local\n\tpath /a\n\nnfs: nas\n\tpath /b\n\nlvm: san\n\tshared 1\n");
         put(files);
+        addLock();
         Files.writeString(home.resolve("etc/corosync.conf"), configuration(1, N1 + N10));
         Files.writeString(home.resolve("etc/authkey"), "key");
         Files.writeString(home.resolve("state/tree-version"), "12345678");
@@ -227,6 +230,20 @@ class LeaveCommandTest {
             Files.writeString(path, file.getValue());
         }
         TransferProgram.run("import", List.of("--home", home.toString(), source.toString()));
+    }
+
+    /** An import skips locks. */
+    private void addLock() throws Exception {
+        var database = home.resolve("db/config.db");
+        var tree = Databases.read(database)
+                .apply(new Change.Mkdir("priv/lock/backup"), 1, 1)
+                .after()
+                .apply(new Change.Create("priv/lock/backup/x"), 1, 1)
+                .after();
+        for (var suffix : List.of("", "-wal", "-shm")) {
+            Files.deleteIfExists(Path.of(database + suffix));
+        }
+        Databases.write(tree, database);
     }
 
     private static String configuration(int version, String nodes) {
