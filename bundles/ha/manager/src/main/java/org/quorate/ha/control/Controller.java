@@ -121,9 +121,7 @@ public final class Controller {
                 enter(partition);
                 follow(partition);
             }
-            if (takesPart) {
-                heartbeats.send();
-            }
+            heartbeats.send();
         } catch (TreeException e) {
             heartbeats.restartTimers();
             // The replica is being replaced or the quorum was just lost, so it may hold changes that no other node has.

@@ -36,10 +36,18 @@ final class Heartbeats {
         this.host = ports.host();
     }
 
-    /** Sends a heartbeat after a successful poll. */
+    /** Sends a heartbeat after a successful poll, for as long as the published status makes other nodes expect one. */
     synchronized void send() {
-        host.sendHeartbeat();
-        samples.put(self, new Sample(0, host.nanos(), false));
+        if (areExpectedFrom(self)) {
+            host.sendHeartbeat();
+            samples.put(self, new Sample(0, host.nanos(), false));
+        }
+    }
+
+    private boolean areExpectedFrom(String node) {
+        return store.node(node)
+                .filter(status -> status.active() && status.heartbeats())
+                .isPresent();
     }
 
     /** Reads the heartbeats, and returns the partition with the other stalled nodes marked as offline. */
@@ -55,12 +63,7 @@ final class Heartbeats {
     }
 
     private boolean observe(Partition.Node node, Partition partition) {
-        boolean expected = partition.quorate()
-                && node.online()
-                && store.node(node.name())
-                        .filter(status -> status.active() && status.heartbeats())
-                        .isPresent();
-        if (!expected) {
+        if (!partition.quorate() || !node.online() || !areExpectedFrom(node.name())) {
             samples.remove(node.name());
             return false;
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.quorate.ha.HaNode;
 import org.quorate.ha.ServiceState;
 import org.quorate.ha.control.TestCluster.Fencing;
 
@@ -41,6 +42,23 @@ class StalledNodeTest {
 
         cluster.run(fencing == Fencing.DEVICES ? 60 : 310);
         assertThat(cluster.hosts("test:1")).hasSize(1);
+    }
+
+    @Test
+    void noNodeIsStalledAfterTheLastServiceWasRemovedAndTheRingHasChanged() {
+        var cluster = new TestCluster(3, Fencing.DEVICES);
+        cluster.files.resources = "";
+        cluster.run(30);
+        cluster.node(3).powerOff();
+        cluster.run(30);
+        cluster.node(3).startProcess();
+        cluster.run(30);
+
+        for (int id = 1; id <= 3; id++) {
+            var status = cluster.node(id).controller.status();
+            assertThat(status.problem()).isEmpty();
+            assertThat(status.nodes()).hasSize(3).allMatch(node -> node.state() == HaNode.State.ONLINE);
+        }
     }
 
     @Test
