@@ -141,6 +141,27 @@ class QuarantineScenarioTest {
     }
 
     @Test
+    void theCauseFollowsWhatTheProbationFinds() {
+        start();
+        for (int i = 0; i < 3; i++) {
+            cluster.advanceMillis(5000);
+            cluster.node(3).pauseMillis(2000);
+            cluster.advanceMillis(3000);
+        }
+        assertThat(about(3, 2).cause()).isEqualTo(Cause.UNSTABLE);
+
+        dropLargePacketsTo(3);
+        cluster.advanceMillis(5000);
+        assertThat(about(3, 2).cause()).isEqualTo(Cause.LARGE_PACKETS);
+
+        cluster.lossRule = (_, _, _) -> false;
+        cluster.node(3).limitKilobits(800);
+        cluster.advanceMillis(10_000);
+        assertThat(about(3, 2).cause()).isEqualTo(Cause.SLOW);
+        assertMembers(1, 2);
+    }
+
+    @Test
     void theProbationDoublesUntilANodeThatKeepsPausingStaysOut() {
         start();
         var probations = new ArrayList<Integer>();

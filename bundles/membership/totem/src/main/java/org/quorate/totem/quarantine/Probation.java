@@ -2,6 +2,7 @@ package org.quorate.totem.quarantine;
 
 import org.jspecify.annotations.Nullable;
 import org.quorate.totem.frame.QuarantineFrame;
+import org.quorate.totem.quarantine.Quarantined.Cause;
 
 /**
  * Collects the proof that a quarantined node keeps up. The node must answer occasional large probes without interruption, and at the end
@@ -14,6 +15,9 @@ final class Probation {
     /** A node that is silent for a minute is off, removed, or runs software that does not answer probes. */
     private static final int ABSENT_TICKS = 60 * Quarantine.TICKS_PER_SECOND;
 
+    /** Large packets are lost if so many small probes in a row are answered, and no large one. */
+    private static final int ONLY_SMALL_ECHOES = 20;
+
     private final int node;
     private final Prober prober;
     private final int requiredTicks;
@@ -21,9 +25,12 @@ final class Probation {
     private int startTick;
     private int lastEchoTick;
     private int lastLargeEchoTick;
+    private int smallEchoes;
+    private Cause cause;
     private @Nullable ProbeSeries series;
 
-    Probation(int node, Prober prober, int seconds) {
+    Probation(int node, Cause cause, Prober prober, int seconds) {
+        this.cause = cause;
         this.node = node;
         this.prober = prober;
         this.requiredTicks = seconds * Quarantine.TICKS_PER_SECOND - ProbeSeries.TICKS;
@@ -37,10 +44,11 @@ final class Probation {
             if (!series.isFinished()) {
                 return false;
             }
-            boolean passed = series.result() == ProbeSeries.Result.HEALTHY;
+            var result = series.result();
+            cause = result == ProbeSeries.Result.SLOW ? Cause.SLOW : cause;
             series = null;
             startTick = ticks;
-            return passed;
+            return result == ProbeSeries.Result.HEALTHY;
         }
         if (ticks - lastLargeEchoTick > MAX_GAP_TICKS) {
             startTick = ticks;
@@ -55,10 +63,18 @@ final class Probation {
         return ticks - lastEchoTick > ABSENT_TICKS;
     }
 
+    /** Returns why the node is kept out: the latest finding of the probes, or else the cause of the eviction. */
+    Cause cause() {
+        return cause;
+    }
+
     void echoed(QuarantineFrame echo) {
         lastEchoTick = ticks;
         if (Prober.isLarge(echo)) {
             lastLargeEchoTick = ticks;
+            smallEchoes = 0;
+        } else if (++smallEchoes == ONLY_SMALL_ECHOES) {
+            cause = Cause.LARGE_PACKETS;
         }
         if (series != null) {
             series.echoed(echo);

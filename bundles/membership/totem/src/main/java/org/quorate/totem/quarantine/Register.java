@@ -31,7 +31,7 @@ final class Register {
         /** Present if this node decided. */
         final @Nullable Probation probation;
 
-        /** Since the decision, or since the last notice. */
+        /** Since the last notice. */
         int ticks;
 
         Entry(Quarantined what, @Nullable Probation probation) {
@@ -68,12 +68,9 @@ final class Register {
 
     /** Quarantines a node by the decision of this node. If another node has decided first, its decision stays. */
     void impose(int node, Cause cause, long now) {
-        var known = entries.get(node);
-        if (known == null || !excludes(node)) {
+        if (!excludes(node)) {
             decide(node, cause, record(node).nextProbationSeconds(now));
             evict(node, cause);
-        } else if (known.probation != null && known.what.cause() == Cause.UNSTABLE) {
-            decide(node, cause, known.what.probationSeconds()); // the probes have found why
         }
     }
 
@@ -89,7 +86,7 @@ final class Register {
 
     private void decide(int node, Cause cause, int seconds) {
         var what = new Quarantined(node, cause, self, seconds);
-        put(new Entry(what, new Probation(node, prober, seconds)));
+        put(new Entry(what, new Probation(node, cause, prober, seconds)));
         announce(what);
     }
 
@@ -171,7 +168,10 @@ final class Register {
             if (entry.probation == null ? entry.ticks > LEASE_TICKS : entry.probation.tick()) {
                 release(what -> what.node() == entry.what.node(), now);
             } else if (entry.probation != null && entry.ticks % NOTICE_TICKS == 0) {
-                announce(entry.what);
+                var what = new Quarantined(
+                        entry.what.node(), entry.probation.cause(), self, entry.what.probationSeconds());
+                put(new Entry(what, entry.probation));
+                announce(what);
             }
         }
     }
