@@ -91,12 +91,15 @@ class FencingTest {
         cluster.shell(3, "settings:set org.quorate.sbd " + String.join("; settings:set org.quorate.sbd ", settings));
         awaitSbd("\\barmed");
 
+        var devices = Files.readString(cluster.file(1, "ha/fence.cfg"));
+        configure(devices + "device disk fence_sbd_native device=" + disk + "\n");
         var content = Files.readAllBytes(disk);
         Files.write(disk, new byte[0]);
         awaitSbd("failing");
         long feeds = Files.size(watchdog);
         Await.until("the watchdog is still fed", () -> Files.size(watchdog) > feeds + 2);
         Files.write(disk, content);
+        configure(devices);
         awaitSbd("\\barmed");
     }
 

@@ -267,7 +267,8 @@ public final class SbdNode implements HealthCheck {
 
         @Override
         public boolean hasMajority() {
-            return ring().filter(RingCheck::hasMajority).isPresent();
+            return ring().filter(check -> Senders.awaitOutage(check.tree()) && check.hasMajority())
+                    .isPresent();
         }
 
         private String watchdogOfHa() throws IOException {
