@@ -14,6 +14,7 @@ import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.guest.GuestHandle;
 import org.quorate.guest.Migrations;
+import org.quorate.guest.service.GuestConflicts;
 import org.quorate.pve.formats.FormatException;
 import org.quorate.pve.formats.GuestDisk;
 import org.quorate.pve.formats.GuestType;
@@ -111,7 +112,8 @@ abstract class GuestResources implements MovableRuntime {
     @Override
     public Optional<String> recoveryObstacle(String name, String node) {
         try {
-            return files.disks(id(name)).flatMap(disks -> disks.obstacle(node));
+            var conflict = new GuestConflicts(files.tree()).find(id(name));
+            return conflict.isPresent() ? conflict : files.disks(id(name)).flatMap(disks -> disks.obstacle(node));
         } catch (GuestException | TreeException e) {
             return Optional.of("its configuration cannot be read: " + e.getMessage());
         }
@@ -223,6 +225,10 @@ abstract class GuestResources implements MovableRuntime {
             throws InterruptedException {
         try {
             long id = id(name);
+            var conflict = new GuestConflicts(files.tree()).find(id);
+            if (conflict.isPresent()) {
+                return conflict;
+            }
             var service = migrations()
                     .orElseThrow(() -> new GuestException(Kind.UNSUPPORTED, "this node has no migration service"));
             boolean online = live

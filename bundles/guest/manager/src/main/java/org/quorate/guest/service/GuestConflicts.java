@@ -3,22 +3,24 @@ package org.quorate.guest.service;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
+import org.quorate.tree.ClusterTree;
 
 /**
- * Keeps a guest from starting while its configuration is in a merge conflict. Two partitions then disagree on its node or its disks, and it
+ * Keeps a guest from starting or being moved by HA while its configuration is in a merge conflict. Two partitions then disagree on its node or its disks, and it
  * may be running elsewhere.
  */
-record GuestConflicts(GuestFiles files) {
+public record GuestConflicts(ClusterTree tree) {
     private static final String RECORDS = "priv/merge-conflicts";
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int MAX_POLLS = 300;
 
     /** Waits until this node has merged its changes, which can move the guest or reveal a conflict. */
     void awaitMerge(GuestId guest) throws GuestException, InterruptedException {
-        for (int poll = 0; files.tree().status().phase().startsWith("merging"); poll++) {
+        for (int poll = 0; tree.status().phase().startsWith("merging"); poll++) {
             if (poll == MAX_POLLS) {
                 throw guest.error(
                         Kind.CONFLICT,
@@ -29,15 +31,24 @@ record GuestConflicts(GuestFiles files) {
     }
 
     void requireNone(GuestId guest) throws GuestException {
-        var listed = Pattern.compile("(?m)^/nodes/[^/\\t]+/(qemu-server|lxc)/" + guest.id() + "\\.conf\\t");
+        var conflict = find(guest.id());
+        if (conflict.isPresent()) {
+            throw guest.error(Kind.CONFLICT, conflict.get());
+        }
+    }
+
+    /** Describes the conflict of a guest, with the remedy; empty if it has none. */
+    public Optional<String> find(long id) throws GuestException {
+        var files = new GuestFiles(tree, "");
+        var listed = Pattern.compile("(?m)^/nodes/[^/\\t]+/(qemu-server|lxc)/" + id + "\\.conf\\t");
         for (var merge : files.children(RECORDS).toList()) {
             if (listed.matcher(new String(files.bytes(RECORDS + "/" + merge + "/report"), UTF_8))
                     .find()) {
-                throw guest.error(
-                        Kind.CONFLICT,
+                return Optional.of(
                         "its configuration is in a merge conflict; review it with tree:conflicts, make sure that the guest runs on no"
                                 + " other node, and run tree:acknowledge " + merge);
             }
         }
+        return Optional.empty();
     }
 }

@@ -120,7 +120,7 @@ final class ReservedGuest implements GuestHandle {
         requireOpen();
         try {
             host.files().sync(guest);
-            new GuestConflicts(host.files()).awaitMerge(guest);
+            new GuestConflicts(host.files().tree()).awaitMerge(guest);
             var file = host.files().local(guest);
             if (host.activity(guest).isPresent()) {
                 return false;
@@ -143,7 +143,7 @@ final class ReservedGuest implements GuestHandle {
         if (!skipLock) {
             file.requireUnlocked();
         }
-        new GuestConflicts(host.files()).requireNone(guest);
+        new GuestConflicts(host.files().tree()).requireNone(guest);
         requireSupported(file, file.config().next().asText());
     }
 

@@ -2,6 +2,7 @@ package org.quorate.guest.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 import static org.quorate.guest.service.TestNode.ROOT;
 
 import java.io.IOException;
@@ -12,7 +13,10 @@ import java.util.ArrayList;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.guest.GuestControl;
+import org.quorate.guest.ha.ContainerRuntime;
 import org.quorate.ha.HighAvailability;
+import org.quorate.node.NodeIdentity;
 import org.quorate.spi.guest.ReplicaGuard;
 
 class PowerTest {
@@ -76,6 +80,17 @@ class PowerTest {
         assertThat(node.runtime.guests).isEmpty();
         node.tree.files.put(report, "/nodes/n2/qemu-server/1000.conf\tchanged on both sides\n");
         assertThat(node.power(100, "start")).isEqualTo("OK");
+    }
+
+    @Test
+    void haNeitherMovesNorRecoversAGuestInAMergeConflict() throws Exception {
+        node.tree.files.put("priv/merge-conflicts/7-ab/report", "/nodes/n1/lxc/101.conf\tchanged on both sides\n");
+        var control = TestNode.fake(GuestControl.class, (method, _) -> fail(method));
+        var runtime = new ContainerRuntime(new NodeIdentity(1, "n1"), node.tree.tree(), control, node.volumes);
+
+        assertThat(runtime.move("101", "n2", false, Duration.ZERO).orElseThrow())
+                .contains("tree:acknowledge 7-ab");
+        assertThat(runtime.recoveryObstacle("101", "n2").orElseThrow()).contains("tree:acknowledge 7-ab");
     }
 
     @Test
