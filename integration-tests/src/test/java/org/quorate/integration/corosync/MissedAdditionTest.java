@@ -44,28 +44,20 @@ class MissedAdditionTest {
             Await.until("n4 has joined", () -> n1.sees(3) && cluster.node(4).sees(3));
             Await.until(
                     "n4 writes", () -> cluster.node(4).shell("tree:mkdir n4").exitCode() == 0);
+            assertThat(n1.ask("corosync-quorumtool", "-v", "1", "-n", "4").exitCode())
+                    .isZero();
             commit(n1, base.withVersion(3));
             Await.match("Total votes: +3", () -> n1.shell("pvecm:status").output());
 
             long rings = n1.counter("operational_entered");
-            var before = losses(n1);
             cluster.network().heal();
             Await.until("n3 has taken part in a ring", () -> n1.counter("operational_entered") > rings);
             Await.until("n1 writes", () -> n1.shell("tree:mkdir afterwards").exitCode() == 0);
-            assertThat(before).anyMatch(line -> line.contains("n3 dropped out"));
-            assertThat(losses(n1))
-                    .filteredOn(line -> !before.contains(line))
-                    .noneMatch(line -> line.contains("quorum.lost") || line.contains("n4 dropped out"));
+            assertThat(n1.ask("timeline", "--node", "n1", "--type", "quorum.lost,member.lost")
+                            .output())
+                    .contains("n3 dropped out")
+                    .doesNotContain("quorum.lost", "n4 dropped out");
         }
-    }
-
-    /** Returns the lines of the timeline without their padding, which depends on the other lines. */
-    private static List<String> losses(QuorateNode node) throws IOException, InterruptedException {
-        return node.ask("timeline", "--node", "n1", "--type", "quorum.lost,member.lost")
-                .output()
-                .replaceAll(" +", " ")
-                .lines()
-                .toList();
     }
 
     private void commit(QuorateNode node, Configuration next) throws IOException, InterruptedException {
