@@ -114,7 +114,7 @@ class WhichCopyWinsTest {
             var write = new FutureTask<>(() -> machines.shell(1, "tree:put waiting applied; echo acknowledged"));
             Thread.ofVirtual().start(write);
             Await.match("^applied", () -> machines.shell(3, "tree:cat waiting"));
-            awaitStatus(1, "Problem: +n3: ");
+            awaitStatus(1, "Writable: +no.*Problem: +n3: ");
             machines.kill(1);
             machines.kill(3);
             assertThat(write.get().lines()).doesNotContain("acknowledged");

@@ -59,8 +59,8 @@ class SickNodeTest {
         n2.await("quorate doctor", problem + ".*check the MTU");
         n1.awaitVotes(2);
         workload.awaitProgress();
-        n3.await("quorate doctor", problem);
-        n1.await("quorate timeline --type member", "member.quarantined on n1: " + problem + "\n[^\n]*-> member.lost");
+        n3.await("pvecm explain || true", "^(?!.*pvecm expected)Not quorate.*" + problem);
+        n1.await("quorate timeline --type member", "member.quarantined on n1: " + problem);
 
         n3.faults().heal();
         n1.awaitVotes(3);

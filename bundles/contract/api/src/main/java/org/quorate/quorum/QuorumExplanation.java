@@ -46,6 +46,11 @@ public record QuorumExplanation(
         remedies = List.copyOf(remedies);
     }
 
+    /** Returns whether the partition is quorate, but too few of its members can store changes to acknowledge a write. */
+    public boolean lacksStorage() {
+        return quorate && tolerated == 0 && fatal.isEmpty() && !blocked.isEmpty();
+    }
+
     /**
      * Describes a vote holder: a node or the QDevice.
      *

@@ -63,10 +63,13 @@ public final class ConflictRecord {
     }
 
     private static String report(Merge merge, int node) {
+        boolean hasFiles =
+                merge.conflicts().stream().anyMatch(conflict -> conflict.kept().isFile());
         var text = new StringBuilder()
                 .append("# Changes that could not be merged. Node ")
                 .append(Integer.toUnsignedString(node))
-                .append(" was on the losing side; its files are in files/.\n")
+                .append(" was on the losing side; its files are in ")
+                .append(hasFiles ? "files/.\n" : "its tree:snapshots.\n")
                 .append("# Copy what you need into place, then run: tree:acknowledge ")
                 .append(merge.id())
                 .append('\n');

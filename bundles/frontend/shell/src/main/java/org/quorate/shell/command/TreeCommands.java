@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +22,7 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.node.NodeIdentity;
+import org.quorate.quorum.QuorumExplainer;
 import org.quorate.shell.result.TreeReport;
 import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
@@ -54,12 +56,23 @@ public final class TreeCommands {
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable NodeIdentity identity;
 
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable QuorumExplainer explainer;
+
     /** State of the replica. */
     @Descriptor("Shows the state of this node's replica of the cluster file system")
     public TreeReport status() throws CommandFailedException {
         var self = identity;
-        return TreeReport.of(
-                tree().status(), tree().problems(), tree().acknowledgementRule(), self == null ? 0 : self.nodeId());
+        var quorum = explainer;
+        var problems = tree().problems();
+        boolean blocked = (quorum != null && quorum.explain(Set.of()).lacksStorage())
+                || (self != null
+                        && problems.stream()
+                                .anyMatch(problem -> problem.blocksWrites() && problem.nodeId() == self.nodeId()));
+        return TreeReport.of(tree().status(), problems, tree().acknowledgementRule(), blocked);
     }
 
     /** The root. */

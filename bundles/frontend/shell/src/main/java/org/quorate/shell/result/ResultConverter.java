@@ -76,7 +76,7 @@ public final class ResultConverter implements Converter {
             case PlanReport report -> report.text();
             case Plan plan -> ResultText.plan(plan);
             case TreeReport report -> ResultText.tree(report);
-            case TreeStatus status -> ResultText.tree(TreeReport.of(status, List.of(), "", 0));
+            case TreeStatus status -> ResultText.tree(TreeReport.of(status, List.of(), "", false));
             case TreeEntry entry -> ResultText.entries(List.of(entry));
             case BundleState bundle -> ResultText.bundles(List.of(bundle));
             case TransportState transport -> ResultText.transports(List.of(transport));

@@ -122,7 +122,7 @@ final class ResultText {
                 .map(link -> "--link" + link.getKey() + " ADDRESS in the network of " + link.getValue())
                 .collect(Collectors.joining(", "));
         return "Run this on the joining node before " + invitation.expires() + ", with " + links + ":\n"
-                + "pvecm --home DIR add " + invitation.address() + " --fingerprint " + invitation.fingerprint()
+                + "pvecm add " + invitation.address() + " --fingerprint " + invitation.fingerprint()
                 + " --token "
                 + invitation.token() + "\n";
     }

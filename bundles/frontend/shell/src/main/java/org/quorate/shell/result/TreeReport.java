@@ -7,7 +7,7 @@ import org.quorate.tree.TreeStatus;
 /**
  * {@code tree:status}: the components of {@link TreeStatus}, under the same names for scripts, and the health.
  *
- * @param writable whether a change on this node would be sent now
+ * @param writable whether a change on this node can be acknowledged now
  * @param problems of this node and of the other ring members
  * @param acknowledgement where a change is when this node acknowledges it; empty while the replica is not synchronized
  */
@@ -26,11 +26,13 @@ public record TreeReport(
         String acknowledgement) {
     private static final String SYNCED = "synced";
 
-    /** Combines the state of the replica on the node with the given id with the problems of all nodes. */
+    /**
+     * Combines the state of the replica with the problems of all nodes.
+     *
+     * @param blocked whether this node, or too many other members, cannot store changes
+     */
     public static TreeReport of(
-            TreeStatus status, List<TreeProblem> problems, String acknowledgement, int localNodeId) {
-        boolean blocked =
-                problems.stream().anyMatch(problem -> problem.blocksWrites() && problem.nodeId() == localNodeId);
+            TreeStatus status, List<TreeProblem> problems, String acknowledgement, boolean blocked) {
         return new TreeReport(
                 status.version(),
                 status.entries(),

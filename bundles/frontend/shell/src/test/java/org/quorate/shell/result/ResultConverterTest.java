@@ -118,8 +118,9 @@ class ResultConverterTest {
         var status = new TreeStatus(41, 3, 12, 1000, 4096, true, "synced", List.of(1), "abc");
         var problems = List.of(new TreeProblem(2, "n2", TreeProblem.STORE_FAILED, "the disk is full", true));
         var line = "Problem:          n2: the disk is full\n";
-        assertThat(ResultConverter.text(TreeReport.of(status, problems, "", 2))).contains("no, see Problem\n", line);
-        assertThat(ResultConverter.text(TreeReport.of(status, problems, "stored by a majority", 1)))
+        assertThat(ResultConverter.text(TreeReport.of(status, problems, "", true)))
+                .contains("no, see Problem\n", line);
+        assertThat(ResultConverter.text(TreeReport.of(status, problems, "stored by a majority", false)))
                 .contains("Acknowledged:     when stored by a majority\n", "Writable:         yes\n", line);
     }
 

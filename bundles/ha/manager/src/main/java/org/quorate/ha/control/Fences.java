@@ -115,7 +115,11 @@ final class Fences {
 
     /** Returns whether a node has a fence device or a running watchdog. */
     boolean isPossible(String node) {
-        return end(node) > 0 || devices.nodes().contains(node);
+        return end(node) > 0 || hasDevice(node);
+    }
+
+    boolean hasDevice(String node) {
+        return devices.nodes().contains(node);
     }
 
     /** Returns why this node is not unfenced yet; empty if it is, or needs no unfencing. */

@@ -1,5 +1,6 @@
 package org.quorate.ha.control;
 
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -73,6 +74,11 @@ final class Heartbeats {
                 ? new Sample(value, host.nanos(), false)
                 : new Sample(value, last.sinceNanos(), last.stalled() || hasWaited(last, TIMEOUT));
         samples.put(node.name(), next);
+        if (last != null && last.stalled() != next.stalled()) {
+            host.log(
+                    next.stalled() ? Level.WARNING : Level.INFO,
+                    "HA on " + node.name() + (next.stalled() ? " is stalled; check its disk" : " responds again"));
+        }
         return next.stalled();
     }
 

@@ -323,7 +323,9 @@ final class Master {
     private NodeView awaited(String name, NodeView node, Partition partition, long now) {
         var problem = heartbeats.isStalled(name)
                 ? "HA on " + name + " is stalled, so the service's state is unknown; check the disk of " + name
-                        + ", or run 'fence:reboot -f " + name + "'"
+                        + (fences.hasDevice(name)
+                                ? ", or run 'fence:reboot -f " + name + "'"
+                                : ", or power it off and run 'fence:ack " + name + "'")
                 : fences.problem(name, partition);
         return node.presence() == Presence.RESTARTING && absences.isOver(name, Presence.RESTARTING, now)
                         || node.presence() == Presence.MISSING

@@ -196,7 +196,7 @@ public final class CatchUp implements QuorumListener {
         }
         if (Offer.confirmRemoval(own, self(), offers)) {
             worker.shutdown();
-            errors.stopNode(configuration.members().removal(newer.source(), newer.version()), 2);
+            errors.stopNode(configuration.members().removal(newer.source(), newer.version()) + " with --force", 2);
             return true;
         }
         try {

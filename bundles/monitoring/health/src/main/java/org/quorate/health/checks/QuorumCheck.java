@@ -110,7 +110,7 @@ public final class QuorumCheck implements HealthCheck {
     }
 
     private static Finding intolerant(QuorumExplanation explanation, String remedy, boolean hasDevice) {
-        if (explanation.fatal().isEmpty() && !explanation.blocked().isEmpty()) {
+        if (explanation.lacksStorage()) {
             return Finding.ofCluster(
                     Severity.CRITICAL, "too few members can store changes: " + explanation.reason(), remedy);
         }

@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.quorate.health.ClusterFinding;
@@ -17,8 +16,8 @@ import org.quorate.inventory.ClusterNode;
 final class ClusterReport {
     private static final String NODES = "nodes";
 
-    /** The checks whose findings often cause others, and therefore come first within a severity. */
-    private static final Set<String> CAUSES = Set.of("quorum", NODES);
+    /** The checks whose findings often cause others, and therefore come first within a severity, in this order. */
+    private static final List<String> CAUSES = List.of("quarantine", NODES, "quorum");
 
     private final Map<NodeReport.Entry, SortedSet<String>> nodesByEntry = new LinkedHashMap<>();
 
@@ -73,7 +72,7 @@ final class ClusterReport {
                 .sorted(Comparator.comparing(
                                 (ClusterFinding entry) -> entry.finding().severity())
                         .reversed()
-                        .thenComparing(entry -> !CAUSES.contains(entry.check()))
+                        .thenComparing(entry -> CAUSES.indexOf(entry.check()), Integer::compareUnsigned) // -1 is last
                         .thenComparing(ClusterFinding::check)
                         .thenComparing(entry -> entry.finding().message()))
                 .toList();

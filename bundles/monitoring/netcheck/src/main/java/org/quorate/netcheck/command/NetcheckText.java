@@ -40,6 +40,9 @@ public final class NetcheckText {
         if (report.pairs().isEmpty()) {
             return "Nothing was measured.";
         }
+        if (report.isGood() && report.hints().stream().anyMatch(hint -> hint.defect() == Defect.SILENT)) {
+            return "The measured paths are ready for a cluster, but not all nodes took part.";
+        }
         return report.isGood()
                 ? "The network is ready for a cluster."
                 : "The network is not ready for a cluster: " + failed + (failed == 1 ? " fault." : " faults.");

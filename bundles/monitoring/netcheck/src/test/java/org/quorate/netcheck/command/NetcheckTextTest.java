@@ -55,6 +55,13 @@ class NetcheckTextTest {
     }
 
     @Test
+    void theVerdictMentionsAnAbsentNode() {
+        var absent = new Finding(Defect.SILENT, false, "n3 did not take part", "see its log");
+        assertThat(NetcheckText.of(new CheckReport(report().pairs(), List.of(absent))))
+                .endsWith("but not all nodes took part.\n");
+    }
+
+    @Test
     void programsHaveTheSame() {
         var json = NetcheckJson.of(report(new Finding(Defect.ONE_WAY, true, "a \"b\"\n", "c\\d")));
         assertThat(json)

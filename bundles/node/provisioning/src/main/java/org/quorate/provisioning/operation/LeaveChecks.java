@@ -120,7 +120,7 @@ record LeaveChecks(String node, Standing standing, List<String> clusterObstacles
             obstacles.add(
                     "this node is stopped, or is not in a quorate partition with other nodes, so it cannot remove itself;"
                             + " reconnect it, or use --force and then run 'pvecm delnode " + node
-                            + "' on a remaining node");
+                            + "' on a remaining node, unless that was done already");
         }
         if (!guests().isEmpty() && !keepGuests) {
             obstacles.add("this node owns guests (" + String.join(", ", guests())

@@ -1,6 +1,7 @@
 package org.quorate.quorum.votequorum;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import org.quorate.quorum.QuorumExplanation.Proof;
 import org.quorate.quorum.votequorum.CountMemory.Known;
 import org.quorate.quorum.votes.UnusableRulesException;
 import org.quorate.ring.ClusterRing;
+import org.quorate.ring.QuarantinedNode;
 import org.quorate.ring.RingPhase;
 import org.quorate.ring.RingStatus;
 import org.quorate.spi.quorum.Abstention;
@@ -81,6 +83,7 @@ public final class Explainer implements QuorumExplainer {
         check(without, nodes);
         return memory.known()
                 .map(known -> explain(known, members, without))
+                .map(explanation -> without.isEmpty() ? withQuarantines(explanation, members) : explanation)
                 .orElseGet(() -> Reasoning.uncounted(
                         false, "no votes are counted yet; see bundle:list and the log", nodes, Optional.empty()));
     }
@@ -122,6 +125,35 @@ public final class Explainer implements QuorumExplainer {
                     nodes,
                     Optional.of(known));
         }
+    }
+
+    /** Names the quarantined nodes. Their own remedy is a repair: a majority runs elsewhere, so they must not force quorum. */
+    private QuorumExplanation withQuarantines(QuorumExplanation plain, ClusterMembers members) {
+        var service = ring;
+        var quarantined = service == null ? List.<QuarantinedNode>of() : service.quarantined();
+        var reason = new StringBuilder(plain.reason());
+        var remedies = new ArrayList<String>();
+        for (var node : quarantined) {
+            reason.append("; ").append(node.problem());
+            remedies.add("repair " + node.name() + ": " + node.remedy());
+        }
+        if (quarantined.stream()
+                .noneMatch(node -> node.nodeId() == members.local().nodeId())) {
+            remedies.addAll(plain.remedies());
+        }
+        return new QuorumExplanation(
+                plain.quorate(),
+                reason.toString(),
+                plain.present(),
+                plain.required(),
+                plain.expected(),
+                plain.sources(),
+                plain.tolerated(),
+                plain.fatal(),
+                plain.blocked(),
+                remedies,
+                plain.since(),
+                plain.event());
     }
 
     /** That members are there shows the token, which does not come round without one of them. */
