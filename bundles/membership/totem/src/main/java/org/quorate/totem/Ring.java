@@ -316,6 +316,11 @@ public final class Ring {
         if (token.aruNode() != 0 && !formation.members().contains(token.aruNode())) {
             return; // nobody would raise the mark of what all have again
         }
+        if (phase == Phase.OPERATIONAL && Sequences.less(token.seq(), path.highSeq())) {
+            // No member has sent that packet, and it would displace a real one on this node only.
+            gather("a packet has a higher number than the token");
+            return;
+        }
         if (watch.returned(now)) {
             gatherState.areAllThere();
         }

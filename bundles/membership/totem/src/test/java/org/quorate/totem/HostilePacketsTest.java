@@ -80,6 +80,22 @@ class HostilePacketsTest {
         });
     }
 
+    @Test
+    void aPacketAheadOfTheTokenDisplacesNoMessage() {
+        var cluster = new SimulatedRing(1, 3).startAll();
+        cluster.advanceMillis(3000);
+        cluster.node(3).on(new RingEvent.FrameReceived(packet(text("forged"), 1, 200, cluster.node(3).ring)));
+        cluster.advanceMillis(3000);
+        for (int i = 0; i < 200; i++) {
+            cluster.node(2).send("m" + i);
+            cluster.advanceMillis(10);
+        }
+        assertThat(cluster.alive())
+                .allSatisfy(node -> assertThat(node.delivered)
+                        .filteredOn(message -> message.startsWith("2:"))
+                        .hasSize(200));
+    }
+
     /** Else what is sent next gets numbers far from the others, and counting from one to the other takes seconds. */
     @ParameterizedTest
     @ValueSource(ints = {-1, -1_000_000, Integer.MIN_VALUE, 100_000, Integer.MAX_VALUE})
@@ -165,11 +181,19 @@ class HostilePacketsTest {
         cluster.advanceMillis(3000);
         var node = cluster.node(2);
         var ring = node.ring;
+        var lost = new ArrayList<Multicast>();
+        cluster.lossRule = (from, to, packet) -> from == 1
+                && to == 2
+                && lost.isEmpty()
+                && frame(packet) instanceof Multicast real
+                && !real.isOf(ring)
+                && lost.add(real);
         cluster.node(1).on(new RingEvent.Reform());
-        while (node.ring.equals(ring)) {
+        while (lost.isEmpty() || node.ring.equals(ring)) {
             cluster.advanceMicros(1);
         }
-        node.on(new RingEvent.FrameReceived(packet(text("in place of what node 1 says"), 1, 1, node.ring)));
+        node.on(new RingEvent.FrameReceived(
+                packet(text("in place of what node 1 says"), 1, lost.getFirst().seq(), node.ring)));
         cluster.advanceMillis(1000);
         assertThat(node.executive.isSynchronised()).isFalse();
         cluster.advanceMillis(60_000);

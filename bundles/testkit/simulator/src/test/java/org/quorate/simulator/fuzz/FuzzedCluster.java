@@ -37,8 +37,8 @@ final class FuzzedCluster {
     private static final long LATENCY_NANOS = 100_000;
     private static final long LOAD_NANOS = 200 * World.MILLISECOND;
 
-    /** I16's bound, and the known gap on top of it. */
-    private static final long RING_PATIENCE = 127 * World.SECOND;
+    /** I16's bound, the known gap, and the longest probation of a node that forged packets have made unstable. */
+    private static final long RING_PATIENCE = (127 + 320) * World.SECOND;
 
     private static final long OPERATOR_PATIENCE = 60 * World.SECOND;
 
