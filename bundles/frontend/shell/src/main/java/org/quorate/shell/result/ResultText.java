@@ -121,8 +121,9 @@ final class ResultText {
         var links = invitation.links().entrySet().stream()
                 .map(link -> "--link" + link.getKey() + " ADDRESS in the network of " + link.getValue())
                 .collect(Collectors.joining(", "));
-        return "Run this on the joining node before " + invitation.expires() + ", with " + links + ":\n"
-                + "pvecm add " + invitation.address() + " --fingerprint " + invitation.fingerprint()
+        return "Run this on the joining node before " + invitation.expires() + ", with " + links
+                + ".\nDIR is that node's home; omit the option for the packaged service.\n"
+                + "pvecm --home DIR add " + invitation.address() + " --fingerprint " + invitation.fingerprint()
                 + " --token "
                 + invitation.token() + "\n";
     }
