@@ -113,6 +113,7 @@ public final class Controller {
                 if (hasOutlastedLease(host.nanos())) {
                     startup.expire(partition);
                 }
+                startup.noteProofs(partition);
                 departed = stopsForShutdown(store.claims());
             } else if (!store.areUsed()) {
                 startup.idle(partition);
@@ -195,12 +196,18 @@ public final class Controller {
         disarmed = plan.isDisarmed();
         end = responsible && !disarmed ? promise(partition) : 0;
         if (!takesPart) {
-            join(partition, claims);
+            // The status comes first, so that this node is asked about its services before it releases any claim.
+            store.write(self.node(), status(partition, true));
+            releaseEarlierBoots(claims);
+            takesPart = true;
             host.wake();
             return;
         }
         if (host.partition().ring() != ring) {
             return; // the files may already be those of the next ring
+        }
+        if (releaseEarlierBoots(claims)) {
+            return; // a release changes the files, which triggers the next poll
         }
         if (hasPublishedShorterLease()) {
             publish(partition); // before a service starts
@@ -228,18 +235,19 @@ public final class Controller {
         accountedRing = next.hold().isEmpty() && !partition.isExclusive() ? partition.ring() : NO_RING;
     }
 
-    /** Publishes the status first, so that this node is asked about its services, then releases the claims of earlier boots. */
-    private void join(Partition partition, Map<String, List<Claim>> claims) throws TreeException, InterruptedException {
-        store.write(self.node(), status(partition, true));
+    /** Releases the claims of this machine's earlier boots, which a replaced copy can bring back. Returns whether there were any. */
+    private boolean releaseEarlierBoots(Map<String, List<Claim>> claims) throws TreeException, InterruptedException {
+        boolean any = false;
         for (var service : claims.entrySet()) {
             for (var claim : service.getValue()) {
                 if (claim.node().equals(self.node()) && !claim.isOf(self)) {
                     store.release(service.getKey(), new Place(claim.node(), claim.boot()));
                     host.sendHeartbeat();
+                    any = true;
                 }
             }
         }
-        takesPart = true;
+        return any;
     }
 
     private void publish(Partition partition) throws TreeException, InterruptedException {

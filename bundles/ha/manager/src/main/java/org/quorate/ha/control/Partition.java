@@ -106,7 +106,7 @@ public record Partition(long ring, boolean quorate, List<Node> nodes, int device
     }
 
     /** Returns whether this partition is quorate only because an operator has lowered the expected votes or raised its own. */
-    boolean isForced() {
+    public boolean isForced() {
         return quorate && hasExclusiveRules() && !isExclusive();
     }
 

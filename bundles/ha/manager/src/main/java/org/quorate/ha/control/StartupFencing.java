@@ -80,12 +80,15 @@ final class StartupFencing {
     void idle(Partition partition) {
         seen.clear();
         lastStatus.clear();
+        noteProofs(partition);
+        partition.nodes().stream().filter(Partition.Node::member).forEach(node -> down.remove(node.name()));
+    }
+
+    /** Takes in new proofs of fencing. Also needed without quorum, so that they do not appear as new after quorum is forced. */
+    void noteProofs(Partition partition) {
         for (var node : partition.nodes()) {
-            if (isNewlyFenced(node.name())) {
+            if (isNewlyFenced(node.name()) && !node.member()) {
                 down.add(node.name());
-            }
-            if (node.member()) {
-                down.remove(node.name());
             }
         }
     }

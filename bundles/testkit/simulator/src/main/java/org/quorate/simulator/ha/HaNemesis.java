@@ -25,6 +25,9 @@ final class HaNemesis {
      */
     private boolean rescue;
 
+    /** Whether the operator has begun to start those nodes. A sick node is not reachable either. */
+    private boolean returning;
+
     HaNemesis(HaWorld world) {
         this.world = world;
         this.operator = new Operator(world);
@@ -63,12 +66,15 @@ final class HaNemesis {
                 if (!machine.isOn() && world.chance.oneIn(2)) {
                     if (rescue) {
                         heal();
+                        world.cluster.nemesis().sickNodes().end();
+                        returning = true;
                     }
                     machine.rebootChain = 0;
                     machine.powerOn();
                 }
             }
             rescue &= !world.isWhole();
+            returning &= rescue;
             powerOnLater();
         });
     }
@@ -105,7 +111,11 @@ final class HaNemesis {
             case STAGGERED_RESTART -> !rescue && !isAnySeparated() && restartAll(machine, chance);
             case DEVICE_VOTE -> world.plan.layout().hasQuorumDevice() && moveDeviceVote(machine);
             case SLOW_DISK, FROZEN_DISK, PACKET_SIZE, LOW_BANDWIDTH, CPU_STARVATION ->
-                world.cluster.nemesis().sickNodes().begin(FaultClass.valueOf(fault.name()), machine.node, chance);
+                !returning
+                        && world.cluster
+                                .nemesis()
+                                .sickNodes()
+                                .begin(FaultClass.valueOf(fault.name()), machine.node, chance);
         };
     }
 

@@ -118,7 +118,10 @@ final class Machine implements Ports.WatchdogDevice {
     /** Performs the command of a fence device. */
     void switchPower(boolean wanted, Machine by) {
         if (!wanted) {
-            world.progress.losesServices(this, by + " fences it");
+            // An operator who forces quorum orders the startup fencing of the other side, even if that is the majority.
+            if (by.process().filter(process -> process.partition().isForced()).isEmpty()) {
+                world.progress.losesServices(this, by + " fences it");
+            }
             powerOff("fenced by " + by);
         } else if (!on) {
             world.checks.rebooted(this, by);

@@ -33,6 +33,16 @@ class HaCampaignTest {
     }
 
     @Test
+    void aClaimOfAnEarlierBootThatReturnsWithAReplacedCopyIsReleased() {
+        assertThat(HaSimulator.run(HaPlan.of(288, 300)).failure()).isEmpty();
+    }
+
+    @Test
+    void aForcedPartitionDoesNotRelyOnAnAcknowledgementFromBeforeItLostQuorum() {
+        assertThat(HaSimulator.run(HaPlan.of(722, 300)).failure()).isEmpty();
+    }
+
+    @Test
     void equalPlansGiveEqualRuns() {
         var plan = HaPlan.of(42, 200).with(EnumSet.allOf(HaFault.class));
         assertThat(HaSimulator.run(plan)).isEqualTo(HaSimulator.run(plan));
