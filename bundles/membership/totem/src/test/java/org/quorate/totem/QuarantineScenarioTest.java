@@ -141,6 +141,18 @@ class QuarantineScenarioTest {
     }
 
     @Test
+    void aNodeThatIsSlowForAMomentStaysAMember() {
+        start();
+        int rings = cluster.node(1).rings;
+        cluster.node(3).limitKilobits(800);
+        longestStall(1, 4);
+        cluster.node(3).limitKilobits(0);
+        longestStall(1, 10);
+
+        assertThat(cluster.node(1).rings).isEqualTo(rings);
+    }
+
+    @Test
     void theCauseFollowsWhatTheProbationFinds() {
         start();
         for (int i = 0; i < 3; i++) {

@@ -29,6 +29,11 @@ public final class Quarantine {
 
     private static final long SLOW_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /** The rounds of probes that must find a member slow if the ring is stalled, and if it is only slow. */
+    private static final int STALLED_ROUNDS = 2;
+
+    private static final int SLOW_ROUNDS = 3;
+
     /** No member is evicted for this long after an eviction has cost the quorum. */
     private static final long RESTRAINT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -185,7 +190,7 @@ public final class Quarantine {
         } else if (from == Ring.Phase.COMMIT
                 && to == Ring.Phase.GATHER
                 && now - committedNanos >= ProgressWatch.STALLED_NANOS) {
-            diagnose(STALLED_PAUSE_NANOS, now);
+            diagnose(STALLED_PAUSE_NANOS, STALLED_ROUNDS, now);
         }
     }
 
@@ -221,14 +226,14 @@ public final class Quarantine {
     public void visited(Token token, long now) {
         switch (progress.visited(token, now)) {
             case NORMAL -> {}
-            case SLOW -> diagnose(SLOW_PAUSE_NANOS, now);
-            case STALLED -> diagnose(STALLED_PAUSE_NANOS, now);
+            case SLOW -> diagnose(SLOW_PAUSE_NANOS, SLOW_ROUNDS, now);
+            case STALLED -> diagnose(STALLED_PAUSE_NANOS, STALLED_ROUNDS, now);
         }
     }
 
     // ---- decisions
 
-    private void diagnose(long pauseNanos, long now) {
+    private void diagnose(long pauseNanos, int rounds, long now) {
         if (diagnosis != null || now < diagnosedNanos + pauseNanos) {
             return;
         }
@@ -238,7 +243,7 @@ public final class Quarantine {
                 .anyMatch(other -> mayEvict(
                         members.stream().filter(node -> !node.equals(other)).toList(), now));
         if (anyIsDispensable && others.stream().allMatch(this::isSupported)) {
-            diagnosis = new Diagnosis(others, prober);
+            diagnosis = new Diagnosis(others, prober, rounds);
             keepTicking(now);
         } else {
             diagnosedNanos = now;
