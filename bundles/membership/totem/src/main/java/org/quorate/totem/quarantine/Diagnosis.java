@@ -1,12 +1,11 @@
 package org.quorate.totem.quarantine;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.totem.frame.QuarantineFrame;
 import org.quorate.totem.quarantine.ProbeSeries.Result;
+import org.quorate.totem.quarantine.Quarantined.Cause;
 
 /** Probes all other members at once, to find the ones that hold up the ring. */
 final class Diagnosis {
@@ -14,22 +13,21 @@ final class Diagnosis {
     private static final int FULL_RATE_MEMBERS = 4;
 
     private final Map<Integer, ProbeSeries> series = new TreeMap<>(Integer::compareUnsigned);
-    private final Set<Integer> slow;
+    private final Map<Integer, Cause> sick = new TreeMap<>(Integer::compareUnsigned);
     private final Prober prober;
-    private int roundsLeft;
+    private final int rounds;
+    private int round;
 
-    /** Begins to probe. A node counts as slow only after so many rounds in a row, because a burst of load passes by itself. */
+    /** Begins to probe. A slow node is probed for so many rounds, because a burst of load passes by itself. */
     Diagnosis(List<Integer> others, Prober prober, int rounds) {
-        this.slow = new HashSet<>(others);
         this.prober = prober;
-        this.roundsLeft = rounds;
+        this.rounds = rounds;
         beginRound(others);
     }
 
     private void beginRound(List<Integer> others) {
         int rate = ProbeSeries.BYTES_PER_TICK * FULL_RATE_MEMBERS / Math.max(FULL_RATE_MEMBERS, others.size());
         others.forEach(node -> series.put(node, new ProbeSeries(node, prober, rate)));
-        roundsLeft--;
     }
 
     /** Sends the probes that are due, and returns whether the results are complete. */
@@ -38,8 +36,12 @@ final class Diagnosis {
         if (!series.values().stream().allMatch(ProbeSeries::isFinished)) {
             return false;
         }
-        slow.retainAll(nodesWith(Result.SLOW));
-        if (slow.isEmpty() || roundsLeft == 0) {
+        if (++round == 1) {
+            nodesWith(Result.SLOW).forEach(node -> sick.put(node, Cause.SLOW));
+            nodesWith(Result.LOSES_LARGE_PACKETS).forEach(node -> sick.put(node, Cause.LARGE_PACKETS));
+        }
+        nodesWith(Result.HEALTHY).forEach(sick::remove);
+        if (sick.isEmpty() || sick.containsValue(Cause.LARGE_PACKETS) || round == rounds) {
             return true;
         }
         beginRound(List.copyOf(series.keySet()));
@@ -53,11 +55,16 @@ final class Diagnosis {
         }
     }
 
+    /** Returns the nodes that were sick in the first round, and healthy in none. */
+    Map<Integer, Cause> sickNodes() {
+        return sick;
+    }
+
+    /** Returns the nodes with this result in the last round. */
     List<Integer> nodesWith(Result result) {
         return series.entrySet().stream()
                 .filter(entry -> entry.getValue().result() == result)
                 .map(Map.Entry::getKey)
-                .filter(node -> result != Result.SLOW || slow.contains(node))
                 .toList();
     }
 }

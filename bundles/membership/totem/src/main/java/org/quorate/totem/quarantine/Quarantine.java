@@ -29,7 +29,7 @@ public final class Quarantine {
 
     private static final long SLOW_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** The rounds of probes that must find a member slow if the ring is stalled, and if it is only slow. */
+    /** The rounds of probes that a slow member must fail if the ring is stalled, and if it is only slow. */
     private static final int STALLED_ROUNDS = 2;
 
     private static final int SLOW_ROUNDS = 3;
@@ -257,8 +257,7 @@ public final class Quarantine {
         healthy.retainAll(surroundings.members());
         healthy.add(self);
         if (mayEvict(healthy, now)) {
-            finished.nodesWith(Result.LOSES_LARGE_PACKETS).forEach(node -> impose(node, Cause.LARGE_PACKETS, now));
-            finished.nodesWith(Result.SLOW).forEach(node -> impose(node, Cause.SLOW, now));
+            finished.sickNodes().forEach((node, cause) -> impose(node, cause, now));
         }
     }
 
