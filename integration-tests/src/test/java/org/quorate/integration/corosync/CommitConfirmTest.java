@@ -96,8 +96,11 @@ class CommitConfirmTest {
             cluster.network().heal();
             apply(first, file, "5m");
             assertThat(status(first)).contains("unconfirmed changes of version 2", "reverts in");
-            assertThat(first.shell("corosync-cmapctl -s totem.token u32 4000").output())
-                    .contains("awaits confirmation");
+            // The ring may still be forming on the new network.
+            Await.match(
+                    "awaits confirmation",
+                    () -> first.shell("corosync-cmapctl -s totem.token u32 4000")
+                            .output());
             assertThat(first.shell("config:confirm").output()).contains("version 2 is confirmed");
             awaitFiles(cluster, file);
             assertThat(first.shell("tree:cat corosync.conf").output())

@@ -48,7 +48,7 @@ public final class ReplicatedConfiguration {
     private final ClusterTree tree;
     private final ActiveConfiguration configuration;
     private final FatalErrors errors;
-    private final OwnRemoval ownRemoval;
+    private final OwnWrites ownWrites;
     private final TreeWatch watch;
     private final Report report = new Report();
     private final Rollout rollout;
@@ -71,13 +71,13 @@ public final class ReplicatedConfiguration {
             @Reference ActiveConfiguration configuration,
             @Reference FatalErrors errors,
             @Reference ClusterReload reload,
-            @Reference OwnRemoval ownRemoval) {
+            @Reference OwnWrites ownWrites) {
         this(
                 tree,
                 configuration,
                 errors,
                 reload,
-                ownRemoval,
+                ownWrites,
                 Supervised.executor(
                         Thread.ofVirtual().name("quorate-configuration").factory()));
     }
@@ -87,13 +87,13 @@ public final class ReplicatedConfiguration {
             ActiveConfiguration configuration,
             FatalErrors errors,
             ClusterReload reload,
-            OwnRemoval ownRemoval,
+            OwnWrites ownWrites,
             ScheduledExecutorService worker) {
         this.worker = worker;
         this.tree = tree;
         this.errors = errors;
         this.configuration = configuration;
-        this.ownRemoval = ownRemoval;
+        this.ownWrites = ownWrites;
         this.rollout = new Rollout(configuration, reload, this::schedule, report);
         this.watch = tree.watch(SharedFile.FILE, this::lookLater);
         lookLater();
@@ -136,10 +136,11 @@ public final class ReplicatedConfiguration {
             return; // there is none, or not yet
         }
         if (content.length > 0 && !Arrays.equals(content, seen)) {
+            ownWrites.awaitCompletion();
             boolean first = seen.length == 0;
             seen = content;
             var text = new String(content, StandardCharsets.UTF_8);
-            if (!ownRemoval.isExpected(text) && !stopIfRemoved(text, first)) {
+            if (!ownWrites.isExpectedRemoval(text) && !stopIfRemoved(text, first)) {
                 use(text, editedHere);
             }
         }

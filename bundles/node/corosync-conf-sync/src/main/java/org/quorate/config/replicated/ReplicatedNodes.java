@@ -82,15 +82,15 @@ public final class ReplicatedNodes implements ClusterNodes, SharedConfiguration,
             @Reference Arrivals arrivals,
             @Reference FatalErrors errors,
             @Reference ClusterReload reload,
-            @Reference OwnRemoval ownRemoval,
+            @Reference OwnWrites ownWrites,
             @Reference ServiceHosts hosts,
             Config config) {
         this.folders = new NodeFolders(tree);
-        this.file = new SharedFile(tree, folders, hosts, configuration);
+        this.file = new SharedFile(tree, folders, hosts, ownWrites, configuration);
         this.quorum = quorum;
         this.arrivals = arrivals;
         this.newcomers = new Newcomers(file, quorum, arrivals, this::takeBack, errors);
-        this.withdrawal = new Withdrawal(file, quorum, reload, ownRemoval, this::tidy);
+        this.withdrawal = new Withdrawal(file, quorum, reload, ownWrites, this::tidy);
         this.patience = Duration.ofSeconds(config.join_patience_seconds());
         arrivals.tell(this::counted);
         newcomers.lookLater();

@@ -56,12 +56,13 @@ public final class ReplicatedTrials implements ConfigurationTrials {
             @Reference ClusterReload reload,
             @Reference ClusterTree tree,
             @Reference TrialJournal journal,
-            @Reference ServiceHosts hosts) {
+            @Reference ServiceHosts hosts,
+            @Reference OwnWrites ownWrites) {
         this.configuration = configuration;
         this.ring = ring;
         this.reload = reload;
         this.tree = tree;
-        this.file = new SharedFile(tree, new NodeFolders(tree), hosts, configuration);
+        this.file = new SharedFile(tree, new NodeFolders(tree), hosts, ownWrites, configuration);
         this.runner = new TrialRunner(configuration, journal);
         this.confirmations = new Confirmations(tree);
         runner.join(groups);

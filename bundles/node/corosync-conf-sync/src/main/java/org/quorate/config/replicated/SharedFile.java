@@ -32,6 +32,7 @@ final class SharedFile {
     private final ClusterTree tree;
     private final NodeFolders folders;
     private final ServiceHosts hosts;
+    private final OwnWrites ownWrites;
     private volatile ActiveConfiguration configuration;
 
     /** What is to be done with the present file. */
@@ -40,10 +41,16 @@ final class SharedFile {
         CorosyncConf of(CorosyncConf file) throws ConfigurationException;
     }
 
-    SharedFile(ClusterTree tree, NodeFolders folders, ServiceHosts hosts, ActiveConfiguration configuration) {
+    SharedFile(
+            ClusterTree tree,
+            NodeFolders folders,
+            ServiceHosts hosts,
+            OwnWrites ownWrites,
+            ActiveConfiguration configuration) {
         this.tree = tree;
         this.folders = folders;
         this.hosts = hosts;
+        this.ownWrites = ownWrites;
         this.configuration = configuration;
     }
 
@@ -197,7 +204,7 @@ final class SharedFile {
             for (var node : ClusterConfig.of(file).nodes()) {
                 folders.make(node.name());
             }
-            ClusterTree.await(tree.put(FILE, file.text().getBytes(StandardCharsets.UTF_8)));
+            ownWrites.write(tree, file.text());
         } catch (TreeException e) {
             throw refused("cannot be written: " + e.getMessage(), "");
         }

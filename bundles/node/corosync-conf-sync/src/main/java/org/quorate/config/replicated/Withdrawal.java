@@ -22,7 +22,7 @@ final class Withdrawal implements ClusterDeparture {
     private final SharedFile file;
     private final Quorum quorum;
     private final ClusterReload reload;
-    private final OwnRemoval ownRemoval;
+    private final OwnWrites ownWrites;
     private final Cleanup cleanup;
 
     /** Deletes the keys and certificates of a removed node from the cluster file system. */
@@ -30,11 +30,11 @@ final class Withdrawal implements ClusterDeparture {
         void after(String node) throws InterruptedException;
     }
 
-    Withdrawal(SharedFile file, Quorum quorum, ClusterReload reload, OwnRemoval ownRemoval, Cleanup cleanup) {
+    Withdrawal(SharedFile file, Quorum quorum, ClusterReload reload, OwnWrites ownWrites, Cleanup cleanup) {
         this.file = file;
         this.quorum = quorum;
         this.reload = reload;
-        this.ownRemoval = ownRemoval;
+        this.ownWrites = ownWrites;
         this.cleanup = cleanup;
     }
 
@@ -90,7 +90,7 @@ final class Withdrawal implements ClusterDeparture {
                 file.awaitWritable();
                 check(callerObstacles);
                 var next = NodelistEdit.without(file.present(), self());
-                ownRemoval.expect(next.text());
+                ownWrites.expectRemoval(next.text());
                 file.write(next);
             }
         }

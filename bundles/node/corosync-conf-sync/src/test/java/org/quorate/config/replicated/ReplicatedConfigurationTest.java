@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -38,7 +39,7 @@ class ReplicatedConfigurationTest {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
     private static final long INODE = 77;
 
-    private final OwnRemoval ownRemoval = new OwnRemoval();
+    private final OwnWrites ownWrites = new OwnWrites();
     private volatile Runnable onChange = () -> {};
     private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
     private final Logger logger = Logger.getLogger(ReplicatedConfiguration.class.getName());
@@ -132,10 +133,29 @@ class ReplicatedConfigurationTest {
     @Test
     void aLeavingNodeIsNotStoppedByItsOwnFile() throws Exception {
         var component = runningWithSecondNode();
-        ownRemoval.expect(withoutThisNode(3));
+        ownWrites.expectRemoval(withoutThisNode(3));
         show(withoutThisNode(3));
         letTimePass();
         assertThat(heard).isEmpty();
+        component.close();
+    }
+
+    @Test
+    void anOwnFileIsActivatedOnlyAfterItsWriteIsAcknowledged() throws Exception {
+        var component = component();
+        show(text(2));
+        var activator = worker.submit(Thread::currentThread).get();
+        var slowDisk = proxy(ClusterTree.class, (_, _, _) -> {
+            file = text(3);
+            onChange.run();
+            while (!worker.getQueue().isEmpty() || activator.getState() != Thread.State.WAITING) {
+                Thread.onSpinWait();
+            }
+            heard.add("acknowledged");
+            return CompletableFuture.completedFuture(1L);
+        });
+        ownWrites.write(slowDisk, text(3));
+        assertThat(List.of(next(), next())).containsExactly("acknowledged", "used " + text(3));
         component.close();
     }
 
@@ -259,7 +279,7 @@ class ReplicatedConfigurationTest {
                 }),
                 (message, _) -> heard.add("fatal " + message),
                 proxy(ClusterReload.class, (_, _, _) -> false),
-                ownRemoval,
+                ownWrites,
                 worker);
     }
 
