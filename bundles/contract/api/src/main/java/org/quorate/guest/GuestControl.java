@@ -8,12 +8,23 @@ import org.osgi.annotation.versioning.ProviderType;
 @ProviderType
 public interface GuestControl {
     /**
-     * Waits until no other operation of this node uses a guest, and reserves it. The guest may belong to any node.
+     * Waits until no other operation of this node uses a guest, and reserves it. The guest may belong to any node. A forced stop
+     * interrupts the thread that acquired or last used the handle, which then refuses to start or move the guest.
      *
      * @param operation names the holder in the messages that other callers get
      * @throws GuestException if the guest does not exist, or is still in use after the timeout
      */
     GuestHandle acquire(long id, String operation, Duration timeout) throws GuestException, InterruptedException;
+
+    /**
+     * Explains an interrupt of this thread, after it has closed its handle.
+     *
+     * @return the failure to report if a forced stop has cancelled the operation
+     * @throws InterruptedException the argument, if the interrupt has another cause
+     */
+    default GuestException cancellation(InterruptedException interrupt) throws InterruptedException {
+        throw interrupt;
+    }
 
     /** Returns the state of a guest's process on this node, whichever node owns the guest; empty if there is none. Reserves nothing. */
     Optional<GuestActivity> activity(String type, long id) throws GuestException, InterruptedException;

@@ -26,7 +26,7 @@ public interface Storages {
      */
     List<ListedVolume> content(String storage) throws StorageException, InterruptedException;
 
-    /** Throws unless a volume exists and the configuration of no guest refers to it. Needs quorum. */
+    /** Throws unless a volume exists and neither a guest's configuration nor a process uses it. Needs quorum. */
     void requireUnused(String volume) throws StorageException, InterruptedException;
 
     /** Performs the check of {@link #requireUnused}, and deletes the volume and its data. */

@@ -42,6 +42,24 @@ public interface Volumes {
     /** Releases a volume that this node no longer uses. Does nothing if it is inactive. */
     void deactivate(String volume) throws StorageException, InterruptedException;
 
-    /** Deletes a volume and its data. Does nothing if it does not exist. Refuses a host path. */
+    /**
+     * Names a guest's setting that leads to the same data as a volume, under any name. The default finds none.
+     *
+     * @param guest the guest that is about to give the volume up; its configuration is ignored
+     * @param kept the volumes and host paths that this guest goes on using
+     * @return empty also if the volume does not exist
+     */
+    default Optional<String> findUser(String volume, long guest, List<String> kept)
+            throws StorageException, InterruptedException {
+        return Optional.empty();
+    }
+
+    /**
+     * Throws if deleting, renaming or overwriting a volume would harm a user: a process of this machine, another guest, or its owner under
+     * another name. The caller answers for the owner's settings that have this ID. The default checks nothing.
+     */
+    default void requireDisposable(String volume) throws StorageException, InterruptedException {}
+
+    /** Checks {@link #requireDisposable}, and deletes a volume and its data. Does nothing if it does not exist. Refuses a host path. */
     void free(String volume) throws StorageException, InterruptedException;
 }

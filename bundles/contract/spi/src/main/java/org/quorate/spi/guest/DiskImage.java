@@ -16,6 +16,9 @@ public interface DiskImage extends Closeable {
     /** Writes at most 4 MiB. Data that consists of zeros may become a hole. */
     void write(long offset, byte[] data) throws IOException;
 
+    /** Reserves storage for a range of at most 4 MiB, and leaves its content as it is. The default does nothing. */
+    default void allocate(long offset, int length) throws IOException {}
+
     /** Returns when all writes are durable. */
     void flush() throws IOException;
 }

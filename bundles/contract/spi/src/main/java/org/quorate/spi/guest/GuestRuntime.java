@@ -36,6 +36,11 @@ public interface GuestRuntime {
      */
     Map<String, String> check(GuestSpec guest);
 
+    /** Returns the settings that a guest receives if it is created now and the request does not give them. The default has none. */
+    default Map<String, String> creationSettings() throws GuestException, InterruptedException {
+        return Map.of();
+    }
+
     /** Returns the IDs of the guests that have a process on this node. */
     Set<Long> running() throws GuestException, InterruptedException;
 
@@ -78,6 +83,17 @@ public interface GuestRuntime {
     default void reset(long id) throws GuestException, InterruptedException {
         throw new GuestException(
                 GuestException.Kind.UNSUPPORTED, "guest " + id + ": this type of guest cannot be reset; use reboot");
+    }
+
+    /**
+     * Ejects, inserts or replaces the medium of a running guest's CD drive, even if the guest has locked the tray. A failure can leave the
+     * drive empty.
+     *
+     * @param guest has at least the drive's new setting and, unless the drive is to be empty, its active volume
+     * @return false if nothing was changed, because the process has no such drive or the runtime cannot do this, which is the default
+     */
+    default boolean changeMedium(GuestSpec guest, String key) throws GuestException, InterruptedException {
+        return false;
     }
 
     /** Returns how to reach a running guest. The parameters are those of {@link org.quorate.guest.Guests#console}. */

@@ -24,6 +24,14 @@ public interface LiveMigration {
     Map<String, String> describe(long id) throws GuestException, InterruptedException;
 
     /**
+     * Returns the file or device that a running guest uses for each key, which can differ from its configuration. The default is empty,
+     * which means that the plugin cannot tell.
+     */
+    default Optional<Map<String, Path>> disks(long id) throws GuestException, InterruptedException {
+        return Optional.empty();
+    }
+
+    /**
      * Starts a process that waits for a guest. It must not execute the guest or write to shared disks until it is resumed.
      *
      * @param description the result of {@link #describe} on the source

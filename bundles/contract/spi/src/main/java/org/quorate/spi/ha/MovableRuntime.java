@@ -1,6 +1,7 @@
 package org.quorate.spi.ha;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.osgi.annotation.versioning.ConsumerType;
@@ -20,6 +21,14 @@ public interface MovableRuntime extends ResourceRuntime {
     /** Returns why a node could not run a resource after the failure of its present node; empty if it could. */
     default Optional<String> recoveryObstacle(String name, String node) {
         return Optional.empty();
+    }
+
+    /**
+     * Lists nodes for a recovery, the best first, such as those with copies of the data by age. HA takes the first that the rules permit,
+     * and otherwise chooses as usual. Must return within five seconds. The default is empty.
+     */
+    default List<String> recoveryOrder(String name) {
+        return List.of();
     }
 
     /**

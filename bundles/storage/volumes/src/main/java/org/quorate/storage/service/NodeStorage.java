@@ -227,25 +227,45 @@ public final class NodeStorage implements Volumes, Storages {
     }
 
     @Override
+    public Optional<String> findUser(String volume, long guest, List<String> kept)
+            throws StorageException, InterruptedException {
+        var found = find(volume);
+        return found.isEmpty() ? Optional.empty() : guard(found.get()).findUser(guest, kept);
+    }
+
+    @Override
+    public void requireDisposable(String volume) throws StorageException, InterruptedException {
+        var found = find(volume);
+        if (found.isPresent()) {
+            guard(found.get()).requireDisposable();
+        }
+    }
+
+    @Override
     public void free(String volume) throws StorageException, InterruptedException {
         var id = deletable(volume);
         var found = find(volume);
         if (found.isPresent()) {
+            guard(found.get()).requireDisposable();
             delete(id, found.get());
         }
     }
 
     @Override
     public void requireUnused(String volume) throws StorageException, InterruptedException {
-        new VolumeUsers(definitions).requireUnused(require(volume));
+        guard(require(volume)).requireUnused();
     }
 
     @Override
     public void freeUnused(String volume) throws StorageException, InterruptedException {
         var id = deletable(volume);
         var found = require(volume);
-        new VolumeUsers(definitions).requireUnused(found);
+        guard(found).requireUnused();
         delete(id, found);
+    }
+
+    private VolumeGuard guard(Volume volume) throws StorageException {
+        return new VolumeGuard(volume, this, definitions);
     }
 
     private void delete(VolumeId id, Volume volume) throws StorageException, InterruptedException {
