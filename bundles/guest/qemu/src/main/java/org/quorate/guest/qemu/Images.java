@@ -54,9 +54,9 @@ final class Images {
         return text.startsWith("QFI\u00fb") && !backingFile && !dataFile;
     }
 
-    /** Writes the initial UEFI variables into a new volume. */
-    static void writeVariables(Firmware firmware, Volume volume) throws IOException, InterruptedException {
-        requireFirmware(firmware.template());
+    /** Writes the initial UEFI variables into a new volume, and returns the file that they come from. */
+    static Path writeVariables(Firmware firmware, Volume volume) throws IOException, InterruptedException {
+        var template = FirmwareFiles.INSTALLED.find(firmware.template());
         requireSpace(firmware, volume);
         inspect(Firmware.KEY, volume);
         Program.QEMU_IMG.run(
@@ -69,22 +69,16 @@ final class Images {
                         "raw",
                         "-O",
                         VmConfig.format(volume),
-                        firmware.template().toString(),
+                        template.toString(),
                         volume.path().toAbsolutePath().toString()),
                 Duration.ofSeconds(60));
+        return template;
     }
 
     static void requireSpace(Firmware firmware, Volume volume) throws IOException {
         if (volume.bytes() < firmware.variableBytes()) {
             throw new IOException(Firmware.KEY + ": " + volume.id() + " is smaller than the "
                     + firmware.variableBytes() / 1024 + " KiB that its efitype needs; create a new EFI disk");
-        }
-    }
-
-    static void requireFirmware(Path file) throws IOException {
-        if (!Files.isReadable(file)) {
-            throw new IOException("the UEFI firmware " + file + " is missing; install the package ovmf"
-                    + (file.toString().contains("_4M") ? "" : ", or use an EFI disk with efitype=4m"));
         }
     }
 }

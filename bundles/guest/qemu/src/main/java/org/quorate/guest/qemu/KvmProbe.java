@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
+import java.util.function.LongSupplier;
 
 /** Finds out whether KVM can boot a guest. In some nested environments {@code /dev/kvm} opens, but guests hang. Thread safe. */
 final class KvmProbe {
@@ -22,10 +22,22 @@ final class KvmProbe {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private @Nullable Boolean boots;
+    /** A machine on which KVM never works must not spend {@link #CPU_LIMIT} on every start. */
+    private static final int ATTEMPTS = 3;
 
-    /** Returns why KVM cannot be used; empty if it works. Boots a guest at most once. */
+    private static final Duration PAUSE = Duration.ofMinutes(5);
+
+    /** Boots the test guest. */
+    interface Attempt {
+        boolean boots() throws IOException, InterruptedException;
+    }
+
+    private final ReentrantLock lock = new ReentrantLock();
+    private boolean works;
+    private int failures;
+    private long lastFailure;
+
+    /** Returns why KVM cannot be used; empty if it works. */
     Optional<String> problem() throws IOException, InterruptedException {
         if (!Files.isWritable(Path.of("/dev/kvm"))) {
             return Optional.of("/dev/kvm is missing or not writable");
@@ -35,12 +47,21 @@ final class KvmProbe {
                 return Optional.of("the processor offers neither VT-x nor AMD-V");
             }
         }
+        return works(() -> boots(Accelerator.KVM), System::nanoTime)
+                ? Optional.empty()
+                : Optional.of("a test guest did not boot with it");
+    }
+
+    /** Remembers a success permanently, and repeated failures only for {@link #PAUSE}. */
+    boolean works(Attempt attempt, LongSupplier nanos) throws IOException, InterruptedException {
         lock.lockInterruptibly();
         try {
-            if (boots == null) {
-                boots = boots(Accelerator.KVM);
+            if (!works && (failures < ATTEMPTS || nanos.getAsLong() - lastFailure >= PAUSE.toNanos())) {
+                works = attempt.boots();
+                failures++;
+                lastFailure = nanos.getAsLong();
             }
-            return boots ? Optional.empty() : Optional.of("a test guest did not boot with it");
+            return works;
         } finally {
             lock.unlock();
         }

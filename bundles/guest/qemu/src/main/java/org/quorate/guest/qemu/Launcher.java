@@ -11,11 +11,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.quorate.guest.GuestSpec;
 import org.quorate.guest.qemu.config.CommandLine;
 import org.quorate.guest.qemu.config.Firmware;
 import org.quorate.guest.qemu.config.Host;
+import org.quorate.guest.qemu.config.Layout;
+import org.quorate.guest.qemu.config.Version;
 import org.quorate.guest.qemu.config.VmConfig;
 
 /** Performs one launch in an empty directory. The guest executes nothing until its NICs are connected. The caller cleans up. */
@@ -30,27 +34,27 @@ record Launcher(
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final int MAX_SOCKET_PATH_BYTES = 106;
 
-    void run(Accelerator accelerator) throws IOException, InterruptedException {
+    void run(Accelerator accelerator, Layout layout) throws IOException, InterruptedException {
         var longest = files.monitor(Monitor.REPLICATION);
         if (longest.toString().getBytes(UTF_8).length > MAX_SOCKET_PATH_BYTES) {
             throw new IOException(longest + " is too long for a Unix socket; give the node a shorter home directory");
         }
         var host = new Host(
                 files.directory(),
-                launch.hardware().map(Hardware::machine),
+                machine(layout),
+                layout,
+                config.uefi() ? Optional.of(prepareFirmware()) : Optional.empty(),
                 accelerator == Accelerator.KVM,
                 Files.isWritable(Path.of("/dev/vhost-net")),
                 inspectVolumes(),
                 taps.choose(guest.id(), config.nics()));
         firewall.attach(guest.id(), GuestFirewall.ports(config.nics(), host.taps()));
-        if (config.uefi()) {
-            prepareFirmware();
-        }
+        Files.writeString(files.layout(), layout.id() + "\n");
         Files.createFile(files.incomplete());
         try {
             Program.QEMU.run(arguments(host), TIMEOUT).lines().forEach(log);
         } catch (IOException e) {
-            throw new IOException((e.getMessage() + " " + files.lastMessages()).strip(), e);
+            throw new IOException((e.getMessage() + " " + files.lastMessages().replace("\n", "; ")).strip(), e);
         }
         files.lastMessages().lines().forEach(log);
         var process = MachineProcess.find(files.pid())
@@ -84,18 +88,35 @@ record Launcher(
         return backings;
     }
 
-    private void prepareFirmware() throws IOException {
-        Images.requireFirmware(config.firmwareCode());
+    private Optional<String> machine(Layout layout) throws IOException, InterruptedException {
+        var pinned = config.pinnedVersion();
+        if (launch.hardware().isPresent() || layout != Layout.PROXMOX || pinned.isEmpty()) {
+            return launch.hardware().map(Hardware::machine);
+        }
+        if (Version.parse(Machines.qemuVersion()).orElseThrow().isBefore(pinned.get())) {
+            log.accept("the VM was created with QEMU " + pinned.get()
+                    + ", which is newer than this node's; Windows may detect its devices again");
+            return Optional.empty();
+        }
+        return pinned.map(config::machine);
+    }
+
+    /** Prepares the variables, and returns the file with the code. */
+    private Path prepareFirmware() throws IOException {
+        var code = FirmwareFiles.INSTALLED.find(
+                config.firmwareCode(),
+                launch.hardware().map(Hardware::firmwareBytes).orElse(OptionalLong.empty()));
         var disk = guest.volumes().get(Firmware.KEY);
         if (disk != null) {
             Images.requireSpace(config.firmware(), disk);
-            return;
+        } else {
+            log.accept("the VM has no efidisk0, so its UEFI variables are lost when it stops");
+            Files.write(
+                    files.directory().resolve(Host.VARIABLES),
+                    Files.readAllBytes(
+                            FirmwareFiles.INSTALLED.find(config.firmware().template())));
         }
-        log.accept("the VM has no efidisk0, so its UEFI variables are lost when it stops");
-        Images.requireFirmware(config.firmware().template());
-        Files.write(
-                files.directory().resolve(Host.VARIABLES),
-                Files.readAllBytes(config.firmware().template()));
+        return code;
     }
 
     private List<String> arguments(Host host) {

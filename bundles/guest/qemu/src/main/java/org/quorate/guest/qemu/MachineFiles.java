@@ -61,6 +61,11 @@ public record MachineFiles(Path directory) {
         }
     }
 
+    /** Returns the file that names the process's layout. Release 0.2.0 does not write it. */
+    Path layout() {
+        return directory.resolve("layout");
+    }
+
     /** Returns the file that exists until a launch has connected the VM. */
     Path incomplete() {
         return directory.resolve("incomplete");

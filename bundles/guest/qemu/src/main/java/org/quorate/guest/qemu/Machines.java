@@ -1,5 +1,6 @@
 package org.quorate.guest.qemu;
 
+import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -24,12 +26,15 @@ import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 import org.osgi.service.metatype.annotations.Option;
+import org.quorate.events.EventLog;
 import org.quorate.filter.Firewall;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.guest.GuestSpec;
 import org.quorate.guest.qemu.config.CommandLine;
+import org.quorate.guest.qemu.config.Layout;
 import org.quorate.guest.qemu.config.VmConfig;
+import org.quorate.guest.qemu.layout.Layouts;
 import org.quorate.node.NodeHome;
 import org.quorate.tree.ClusterTree;
 
@@ -40,6 +45,7 @@ public final class Machines {
     static final String PID = "org.quorate.guest.qemu";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Pattern VERSION = Pattern.compile("version ([0-9]+\\.[0-9]+\\.[0-9]+)");
     private static final Path PROXMOX_FILES = Path.of("/run/qemu-server");
 
     @ObjectClassDefinition(name = "Virtual machines")
@@ -55,6 +61,7 @@ public final class Machines {
     private final Path directory;
     private final Taps taps;
     private final KvmProbe probe = new KvmProbe();
+    private final boolean inNode;
     private volatile String setting;
 
     /** Optional, so that running VMs stay reachable while the cluster file system restarts. */
@@ -64,19 +71,27 @@ public final class Machines {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL)
     volatile @Nullable Firewall firewall;
 
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL)
+    private volatile @Nullable EventLog events;
+
     /** Creates the component. */
     @Activate
     public Machines(@Reference NodeHome home, Config config) {
-        this(home.run(), Optional.empty());
+        this(home.run(), Optional.empty(), true);
         configure(config);
     }
 
     /**
-     * Creates an instance outside a node.
+     * Creates an instance outside a node. It records no layouts, and boots each VM with that of Proxmox VE.
      *
      * @param accelerator if empty, KVM is used where it works
      */
-    public Machines(Path run, Optional<Accelerator> accelerator) {
+    public static Machines standalone(Path run, Optional<Accelerator> accelerator) {
+        return new Machines(run, accelerator, false);
+    }
+
+    private Machines(Path run, Optional<Accelerator> accelerator, boolean inNode) {
+        this.inNode = inNode;
         directory = run.toAbsolutePath().resolve("qemu");
         taps = new Taps(directory.toString().hashCode());
         setting = accelerator
@@ -121,9 +136,43 @@ public final class Machines {
         try (var qmp = monitor(id)) {
             var type = (JsonString) qmp.execute("qom-get", Map.of("path", "/machine", "property", "type"));
             boolean kvm = qmp.execute("query-kvm").asJsonObject().getBoolean("enabled");
+            var firmware = qmp
+                    .execute("query-named-block-nodes", Map.of("flat", true))
+                    .asJsonArray()
+                    .getValuesAs(JsonObject.class)
+                    .stream()
+                    .filter(node -> node.getString("node-name").equals("flash-code"))
+                    .mapToLong(node -> node.getJsonObject("image")
+                            .getJsonNumber("virtual-size")
+                            .longValue())
+                    .findFirst();
             return new Hardware(
-                    type.getString().replaceFirst("-machine$", ""), kvm ? Accelerator.KVM : Accelerator.TCG);
+                    type.getString().replaceFirst("-machine$", ""),
+                    kvm ? Accelerator.KVM : Accelerator.TCG,
+                    layout(id).orElseThrow(() -> new IOException("its hardware layout is unknown; stop and start it")),
+                    firmware);
         }
+    }
+
+    /** Returns the layout of a VM's process; empty if it has none, or if a later release has started it with an unknown layout. */
+    public Optional<Layout> layout(long id) throws IOException {
+        Optional<Layout> layout;
+        try {
+            layout = Layout.of(Files.readString(files(id).layout()).strip());
+        } catch (NoSuchFileException _) {
+            layout = Optional.of(Layout.RELEASE_0_2);
+        }
+        return pid(id).isPresent() ? layout : Optional.empty();
+    }
+
+    /** Returns the version of the installed QEMU, such as {@code 10.0.2}. */
+    static String qemuVersion() throws IOException, InterruptedException {
+        var output = Program.QEMU.run(List.of("--version"), TIMEOUT);
+        return VERSION.matcher(output)
+                .results()
+                .map(result -> result.group(1))
+                .findFirst()
+                .orElseThrow(() -> new IOException("QEMU reports no version: " + output));
     }
 
     /**
@@ -148,11 +197,12 @@ public final class Machines {
         try {
             requireStopped(id);
             var chosen = accelerator(config, launch, log);
+            var layout = chooseLayout(guest, launch, log);
             stop(id);
             try {
                 files(id).create();
                 new Launcher(guest, config, launch, files(id), taps, new GuestFirewall(firewall, tree), log)
-                        .run(chosen);
+                        .run(chosen, layout);
             } catch (IOException | InterruptedException | RuntimeException e) {
                 discard(id, e);
                 throw e;
@@ -160,6 +210,19 @@ public final class Machines {
         } catch (IOException e) {
             throw failed(id, "cannot start", e);
         }
+    }
+
+    private Layout chooseLayout(GuestSpec guest, Launch launch, Consumer<String> log)
+            throws IOException, InterruptedException {
+        var incoming = launch.hardware().map(Hardware::layout);
+        if (!inNode) {
+            return incoming.orElse(Layout.PROXMOX);
+        }
+        var files = tree;
+        if (files == null) {
+            throw new IOException("the cluster file system is not available; try again");
+        }
+        return new Layouts(files, events).forLaunch(guest, incoming, log);
     }
 
     private void requireStopped(long id) throws GuestException, IOException {

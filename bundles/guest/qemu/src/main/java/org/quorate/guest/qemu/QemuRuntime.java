@@ -3,6 +3,7 @@ package org.quorate.guest.qemu;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +48,16 @@ public final class QemuRuntime implements GuestRuntime {
     }
 
     @Override
+    public Map<String, String> creationSettings() throws GuestException, InterruptedException {
+        try {
+            var version = unavailable().isEmpty() ? "creation-qemu=" + Machines.qemuVersion() + "," : "";
+            return Map.of("meta", version + "ctime=" + Instant.now().getEpochSecond());
+        } catch (IOException e) {
+            throw new GuestException(Kind.FAILED, "cannot find the version of QEMU: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
     public Set<Long> running() throws GuestException {
         try {
             var running = new TreeSet<Long>();
@@ -83,9 +94,7 @@ public final class QemuRuntime implements GuestRuntime {
                     "VM " + guest.id() + ": " + key + ": " + config.problems().get(key));
         }
         try {
-            Images.writeVariables(config.firmware(), volume);
-            log.accept(key + ": copied the UEFI variables from "
-                    + config.firmware().template());
+            log.accept(key + ": copied the UEFI variables from " + Images.writeVariables(config.firmware(), volume));
         } catch (IOException e) {
             throw Machines.failed(guest.id(), "cannot initialize the EFI disk", e);
         }
@@ -146,6 +155,19 @@ public final class QemuRuntime implements GuestRuntime {
             qmp.execute("system_reset");
         } catch (IOException e) {
             throw Machines.failed(id, "cannot reset", e);
+        }
+    }
+
+    @Override
+    public boolean changeMedium(GuestSpec guest, String key) throws GuestException, InterruptedException {
+        var process = process(guest.id());
+        if (process.isEmpty() || new VmConfig(guest).problems().containsKey(key)) {
+            return false;
+        }
+        try (var qmp = machines.monitor(guest.id())) {
+            return Media.change(qmp, process.get().pid(), guest, key);
+        } catch (IOException e) {
+            throw Machines.failed(guest.id(), "cannot change the medium of " + key, e);
         }
     }
 

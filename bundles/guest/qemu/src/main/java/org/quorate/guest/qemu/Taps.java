@@ -11,6 +11,7 @@ import org.quorate.guest.qemu.config.Nic;
 
 /** Connects VMs to bridges. QEMU creates the taps, so the kernel removes them when it exits for any reason. Thread safe. */
 final class Taps {
+    private static final int LIST_ATTEMPTS = 20;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final int node;
@@ -60,6 +61,12 @@ final class Taps {
     }
 
     private static Links links() throws IOException, InterruptedException {
-        return Links.parse(Program.IP.run(List.of("-json", "-details", "link", "show"), TIMEOUT));
+        for (int attempt = 1; ; attempt++) {
+            var output = Program.IP.run(List.of("-json", "-details", "link", "show"), TIMEOUT);
+            // ip adds this warning if an interface changes meanwhile, as when another VM starts.
+            if (!output.contains("Dump was interrupted") || attempt == LIST_ATTEMPTS) {
+                return Links.parse(output);
+            }
+        }
     }
 }

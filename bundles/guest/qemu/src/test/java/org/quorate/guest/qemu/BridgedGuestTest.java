@@ -58,7 +58,7 @@ class BridgedGuestTest {
         private Scenario() {}
 
         static Machines machines(Path directory, String node) {
-            return new Machines(directory.resolve(node), Optional.of(Accelerator.TCG));
+            return Machines.standalone(directory.resolve(node), Optional.of(Accelerator.TCG));
         }
 
         public static void main(String[] arguments) throws Exception {

@@ -24,7 +24,7 @@ class MachinesTest {
     private final QemuRuntime runtime;
 
     MachinesTest(@TempDir Path run) {
-        machines = new Machines(run, Optional.empty());
+        machines = Machines.standalone(run, Optional.empty());
         runtime = new QemuRuntime(machines);
     }
 

@@ -15,6 +15,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.guest.GuestConsole;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestSpec;
+import org.quorate.guest.qemu.config.Layout;
 import org.quorate.storage.Volume;
 
 /** Runs the real QEMU with TCG. */
@@ -44,7 +47,7 @@ class QemuRuntimeTest {
     }
 
     private Machines machines(String node) {
-        return new Machines(directory.resolve(node), Optional.of(Accelerator.TCG));
+        return Machines.standalone(directory.resolve(node), Optional.of(Accelerator.TCG));
     }
 
     @BeforeAll
@@ -96,7 +99,8 @@ class QemuRuntimeTest {
         var guest = counter("machine: pc-i440fx-6.2+pve0\ncpu: x86-64-v2-AES\nvmgenid: 1");
         runtime.start(guest, log::add);
         TinyGuest.awaitTick(machines);
-        assertThat(machines.hardware(ID)).isEqualTo(new Hardware("pc-i440fx-6.2", Accelerator.TCG));
+        assertThat(machines.hardware(ID))
+                .isEqualTo(new Hardware("pc-i440fx-6.2", Accelerator.TCG, Layout.PROXMOX, OptionalLong.empty()));
         var unversioned = new HashMap<>(guest.settings());
         unversioned.remove("machine");
         other.launch(
@@ -170,10 +174,73 @@ class QemuRuntimeTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"pc,ide2", "q35,sata1", "pc,scsi1"})
+    void changesTheMediumOfARunningVm(String machine, String key) throws Exception {
+        runtime.start(
+                counter("machine: " + machine + "\nscsihw: virtio-scsi-single\n" + key + ": none,media=cdrom"),
+                log::add);
+        for (var name : List.of("first", "second", "second", "none", "none", "first")) {
+            var file = directory.resolve(name);
+            boolean empty = name.equals("none");
+            var volumes = empty
+                    ? Map.<String, Volume>of()
+                    : Map.of(key, TinyGuest.volume(Files.write(file, new byte[4096]), "iso"));
+            assertThat(runtime.changeMedium(
+                            spec(key + ": " + (empty ? "none" : "test:cd") + ",media=cdrom", volumes), key))
+                    .isTrue();
+            try (var qmp = machines.monitor(ID)) {
+                assertThat(OpenDisks.of(qmp, machines.pid(ID).orElseThrow()).get(key))
+                        .isEqualTo(empty ? null : file);
+            }
+            assertThat(TinyGuest.human(machines, "info block").contains(file.toString()))
+                    .isEqualTo(!empty);
+        }
+        assertThat(runtime.changeMedium(spec("ide0: none,media=cdrom", Map.of()), "ide0"))
+                .as("a disk")
+                .isFalse();
+        assertThat(runtime.changeMedium(spec("ide1: none,media=cdrom", Map.of()), "ide1"))
+                .as("no drive")
+                .isFalse();
+        TinyGuest.awaitTick(machines);
+    }
+
+    /** A guest closes the tray when it resets the controller, and when it opens the drive. */
+    @ParameterizedTest
+    @CsvSource({"blockdev-remove-medium", "blockdev-insert-medium"})
+    void changesTheMediumIfTheTrayClosesBefore(String command) throws Exception {
+        var first = Files.write(directory.resolve("first"), new byte[4096]);
+        var second = Files.write(directory.resolve("second"), new byte[4096]);
+        machines.launch(withMedium(first), Launch.paused(), log::add);
+        var closings = new AtomicInteger();
+        try (var guest = machines.monitor(ID, Monitor.REPLICATION);
+                var relay =
+                        new Relay(directory.resolve("relay"), machines.files(ID).monitor(Monitor.CONTROL), bytes -> {
+                            if (ISO_8859_1.decode(bytes).toString().contains(command)
+                                    && closings.getAndIncrement() < 2) {
+                                guest.execute("blockdev-close-tray", Map.of("id", "scsi1"));
+                            }
+                        });
+                var qmp = Qmp.connect(relay.path(), TIMEOUT)) {
+            assertThat(Media.change(qmp, machines.pid(ID).orElseThrow(), withMedium(second), "scsi1"))
+                    .isTrue();
+        }
+        assertThat(closings).hasValue(3);
+        assertThat(TinyGuest.human(machines, "info block")).contains(second.toString(), "tray closed");
+    }
+
+    private static GuestSpec withMedium(Path file) {
+        return spec(
+                "scsihw: virtio-scsi-single\nscsi1: test:cd,media=cdrom",
+                Map.of("scsi1", TinyGuest.volume(file, "iso")));
+    }
+
     @Test
     void startsUefiWithAnInitializedDisk() throws Exception {
         var guest = uefi("pc", "qcow2", "");
         runtime.start(guest, log::add);
+        assertThat(machines.hardware(ID).firmwareBytes())
+                .hasValue(Files.size(Path.of("/usr/share/OVMF/OVMF_CODE_4M.fd")));
         assertThat(TinyGuest.human(machines, "info mtree -f")).containsPattern("ffc00000-0*ffc83fff.*flash1");
     }
 

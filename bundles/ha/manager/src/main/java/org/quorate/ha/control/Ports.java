@@ -3,6 +3,7 @@ package org.quorate.ha.control;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -108,6 +109,11 @@ public record Ports(Host host, HaStore store, Agents agents, Devices devices, Op
 
         /** Returns why a node could not run a guest without the help of the guest's present node. */
         Optional<String> recoveryObstacle(String service, String node);
+
+        /** Lists the nodes that a guest prefers for its recovery, the best first. */
+        default List<String> recoveryOrder(String service) {
+            return List.of();
+        }
 
         /** Moves a guest of this node. Unless it moves live, it is stopped first and not started again. */
         void move(String service, String target, boolean live, Consumer<String> done);

@@ -55,7 +55,8 @@ record SiteSurvey(Ports ports, Fences fences) {
                 ports.agents().guests().recoveryObstacle(id, name).ifPresent(reason -> obstacles.put(name, reason));
             }
         }
-        return new Site(node, standing, obstacles, outcomes);
+        var order = standing == Standing.VACATED ? ports.agents().guests().recoveryOrder(id) : List.<String>of();
+        return new Site(node, standing, obstacles, outcomes, order);
     }
 
     private Standing standing(

@@ -80,7 +80,7 @@ final class GuestManager {
         var wish = wish(last);
         at = at.ordered(
                 at.order().withRestart(!wish.equals(here) && last.order().restart()));
-        return starts ? start(at, wish) : stop(at, wish, last.order().stopSeconds());
+        return starts ? start(at, wish) : stop(at, wish, before.order().stopSeconds());
     }
 
     private boolean isUnderWay(Order order) {
@@ -160,12 +160,26 @@ final class GuestManager {
         }
         var next = at.order().kind() == Kind.BACK_OFF ? at : fresh(at);
         var again = next.afterTrying(Set.of(), next.problem());
-        return choose(at.home(), "", with(next.tried(), here))
+        return chooseForRecovery(at.home(), with(next.tried(), here))
                 .map(node -> order(Kind.RECOVER, ServiceState.RECOVERY, next, node))
-                .or(() -> choose(at.home(), "", Set.of(here))
+                .or(() -> chooseForRecovery(at.home(), Set.of(here))
                         .map(node -> order(Kind.RECOVER, ServiceState.RECOVERY, again, node)))
                 .orElseGet(() ->
                         next.to(ServiceState.RECOVERY, here).because(nowhere("there is no node that may run it")));
+    }
+
+    /** The age of the data counts more than load and priorities. */
+    private Optional<String> chooseForRecovery(String home, Set<String> excluded) {
+        for (var node : site.recoveryOrder()) {
+            var others = new TreeSet<>(world.nodes().keySet());
+            others.remove(node);
+            others.addAll(excluded);
+            var chosen = choose(home, "", others);
+            if (chosen.isPresent()) {
+                return chosen;
+            }
+        }
+        return choose(home, "", excluded);
     }
 
     // ---- the node is present

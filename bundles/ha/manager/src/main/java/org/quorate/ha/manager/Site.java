@@ -1,5 +1,6 @@
 package org.quorate.ha.manager;
 
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -8,12 +9,19 @@ import java.util.Map;
  * @param node the node that has its configuration; empty if the guest does not exist
  * @param obstacles by node: why the guest cannot go there, or why its own node cannot manage it
  * @param outcomes by node: the last order that the node has completed
+ * @param recoveryOrder the nodes that have copies of its disks, the newest first
  */
-public record Site(String node, Standing standing, Map<String, String> obstacles, Map<String, Outcome> outcomes) {
-    /** Copies the maps. */
+public record Site(
+        String node,
+        Standing standing,
+        Map<String, String> obstacles,
+        Map<String, Outcome> outcomes,
+        List<String> recoveryOrder) {
+    /** Copies the collections. */
     public Site {
         obstacles = Map.copyOf(obstacles);
         outcomes = Map.copyOf(outcomes);
+        recoveryOrder = List.copyOf(recoveryOrder);
     }
 
     /** Whether the guest may be taken from its node. */

@@ -244,6 +244,14 @@ final class GuardedRuntime {
                 () -> movable().recoveryObstacle(name, node));
     }
 
+    List<String> recoveryOrder(String name) throws PluginFaultException, InterruptedException {
+        return PluginCalls.call(
+                origin,
+                "MovableRuntime.recoveryOrder",
+                QUERY_TIMEOUT,
+                () -> List.copyOf(movable().recoveryOrder(name)));
+    }
+
     /** Returns why the move failed; empty if it succeeded. */
     String move(String service, String target, boolean live, Duration fallback) throws InterruptedException {
         var timeout = timeout(service, Operation.MOVE, fallback);

@@ -1,6 +1,7 @@
 package org.quorate.ha.service;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -106,6 +107,19 @@ final class GuestRuntimes implements Ports.Guests {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return Optional.of(Calls.ABORTED);
+        }
+    }
+
+    @Override
+    public List<String> recoveryOrder(String service) {
+        var known = snapshot(service);
+        try {
+            return known.isEmpty() ? List.of() : known.get().runtime().recoveryOrder(Runtimes.name(service));
+        } catch (PluginFaultException _) {
+            return List.of(); // it has been reported
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return List.of();
         }
     }
 

@@ -31,6 +31,7 @@ class GuestManagerTest {
     private final List<Claim> claims = List.of(new Claim("n2", "boot", 1, Map.of()));
     private RequestedState requested = RequestedState.STARTED;
     private Standing standing = Standing.HELD;
+    private List<String> recoveryOrder = List.of();
     private Plan plan = Plan.NONE;
     private long stamp;
 
@@ -47,7 +48,7 @@ class GuestManagerTest {
     }
 
     private Site site() {
-        return new Site("n2", standing, obstacles, outcomes);
+        return new Site("n2", standing, obstacles, outcomes, recoveryOrder);
     }
 
     private Assignment assertNext(ServiceState state, String node, Kind kind) {
@@ -82,6 +83,20 @@ class GuestManagerTest {
     }
 
     @Test
+    void aStopDuringAMoveKeepsItsTimeout() {
+        plan = new Request.Relocate(VM, "n3", true).in(plan);
+        assertNext(ServiceState.RELOCATE, "n3", Kind.MOVE);
+        requested = RequestedState.STOPPED;
+        plan = new Request.Stop(VM, 0).in(plan);
+        assertNext(ServiceState.RELOCATE, "n3", Kind.MOVE);
+        fail("n2", "cancelled");
+        assertThat(assertNext(ServiceState.REQUEST_STOP, "n2", Kind.BACK_OFF)
+                        .order()
+                        .stopSeconds())
+                .isZero();
+    }
+
+    @Test
     void aSourceThatIsLostDuringAMoveIsFencedFirst() {
         plan = new Request.Relocate(VM, "n3", true).in(plan);
         assertThat(assertNext(ServiceState.RELOCATE, "n3", Kind.MOVE).order().restart())
@@ -97,6 +112,15 @@ class GuestManagerTest {
         assertThat(assertNext(ServiceState.RECOVERY, "n2", Kind.STAY).problem()).endsWith("n1, n3: scsi0 is local");
         obstacles.remove("n3");
         assertNext(ServiceState.RECOVERY, "n3", Kind.RECOVER);
+    }
+
+    @Test
+    void theNodeWithTheNewestCopyRecoversTheGuest() {
+        recoveryOrder = List.of("n9", "n3", "n1");
+        fence();
+        assertNext(ServiceState.RECOVERY, "n3", Kind.RECOVER);
+        fail("n3", "no copy");
+        assertNext(ServiceState.RECOVERY, "n1", Kind.RECOVER);
     }
 
     @Test

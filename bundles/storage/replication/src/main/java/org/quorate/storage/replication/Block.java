@@ -19,6 +19,7 @@ import org.quorate.spi.guest.DiskSnapshot;
 record Block(String volume, long offset, ByteBuffer data) {
     static final int BYTES = DiskSnapshot.BLOCK_BYTES;
 
+    private static final int PAGE_BYTES = 4096;
     private static final byte[] ZEROS = new byte[BYTES];
 
     /** Reports data that does not match its checksum. */
@@ -87,7 +88,18 @@ record Block(String volume, long offset, ByteBuffer data) {
         }
     }
 
-    private boolean isZeros() {
+    /** Returns whether data has a page of zeros, for which a storage may have no space allocated. */
+    static boolean mayHaveHole(byte[] data) {
+        for (int start = 0; start < data.length; start += PAGE_BYTES) {
+            int end = Math.min(data.length, start + PAGE_BYTES);
+            if (Arrays.equals(data, start, end, ZEROS, 0, end - start)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    boolean isZeros() {
         return Arrays.equals(bytes(), 0, bytes().length, ZEROS, 0, bytes().length);
     }
 

@@ -8,7 +8,7 @@ import org.quorate.storage.Volume;
  *
  * @param mark the source's name for the state of the data; empty text if it is unknown
  * @param identity the file's {@link VolumeFiles#identity}
- * @param stamp the file's {@link VolumeFiles#stamp} after the last update
+ * @param stamp the file's {@link VolumeFiles#stamp} after the last update; empty text if it is unknown
  */
 record Copy(Role role, String mark, String identity, String stamp) {
     enum Role {
@@ -16,10 +16,12 @@ record Copy(Role role, String mark, String identity, String stamp) {
         INCOMPLETE,
         /** A complete copy of a disk on another node. */
         REPLICA,
-        /** The disk with which the guest last ran on this node. It serves as the replica once the guest is elsewhere. */
+        /** The disk with which the guest last ran on this node. Only a migration turns it into a replica. */
         ORIGINAL,
         /** A migration has moved the file away, and uses its name. */
-        SET_ASIDE
+        SET_ASIDE,
+        /** May have writes that exist nowhere else. Only the operator deletes it. */
+        DIVERGED
     }
 
     /** Describes a volume as it is now. */
@@ -34,6 +36,11 @@ record Copy(Role role, String mark, String identity, String stamp) {
     /** Returns false if the volume was deleted, and another one has its name. */
     boolean describes(Volume volume) throws IOException {
         return identity.isEmpty() || identity.equals(VolumeFiles.identity(volume.path()));
+    }
+
+    /** Returns whether another program has written to the volume. */
+    boolean wasChanged(Volume volume) throws IOException {
+        return !stamp.isEmpty() && !stamp.equals(VolumeFiles.stamp(volume.path()));
     }
 
     /** Returns the mark, unless something else has written to the volume. */

@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -54,8 +55,9 @@ final class IncomingRun implements Closeable {
             case Wire.REMOVE -> remove();
             case Wire.BEGIN -> {
                 var file = begin();
+                var time = store.now(); // The source takes its snapshot now.
                 receive(file);
-                commit(file);
+                commit(file, time);
             }
             default -> throw new IOException("unknown request " + request);
         }
@@ -83,14 +85,16 @@ final class IncomingRun implements Closeable {
     private void remove() throws IOException, GuestException, StorageException, TreeException, InterruptedException {
         try (var handle = site.reserve(guest)) {
             var ledger = admit(handle);
-            for (var id : List.copyOf(ledger.copies.keySet())) {
+            for (var id : ledger.copies.keySet()) {
                 var volume = store.find(ledger, id);
                 if (volume.isPresent()) {
                     Files.deleteIfExists(stagingPath(volume.get()));
                 }
-                store.free(ledger, id);
             }
+            Divergence.of(store, ledger).preserve();
+            store.retainOnly(ledger, List.of());
             ledger.save();
+            store.report(ledger, source);
         }
     }
 
@@ -104,7 +108,16 @@ final class IncomingRun implements Closeable {
         try (var handle = site.reserve(guest)) {
             var ledger = admit(handle);
             uses = store.uses(guest);
+            var diverged = Divergence.of(store, ledger).preserve();
             for (var offer : offers) {
+                if (diverged.contains(offer.id())
+                        || (ledger.has(offer.id(), Role.DIVERGED)
+                                && store.find(ledger, offer.id()).isPresent())) {
+                    throw new StorageException(offer.id()
+                            + " has diverged: it may have writes that the guest's disk lacks;"
+                            + " copy what you need, and delete it on node " + site.self() + " with 'pvesm free "
+                            + offer.id() + "'");
+                }
                 var volume = replica(ledger, offer);
                 volumes.add(volume);
                 marks.add(Objects.requireNonNull(ledger.copies.get(offer.id())).trustedMark(volume));
@@ -116,6 +129,7 @@ final class IncomingRun implements Closeable {
                 }
                 images.add(offer.id(), store.images().open(volume, direct.contains(offer.id())));
             }
+            store.report(ledger, source);
         }
         var file = new StagingFile(stagingPath(volumes.getFirst()));
         staging = file;
@@ -134,14 +148,12 @@ final class IncomingRun implements Closeable {
                 .orElseThrow(() -> new StorageException(offer.id() + " is not a volume of guest " + guest));
         var existing = store.volumes().find(offer.id());
         if (existing.isPresent()) {
-            boolean fits = fits(existing.get(), offer);
-            if (existing.get().shared()
-                    || store.find(ledger, offer.id()).isEmpty()
-                    || (!fits && ledger.has(offer.id(), Role.ORIGINAL))) {
+            if (existing.get().shared() || store.find(ledger, offer.id()).isEmpty()) {
                 throw new StorageException(id + " exists and is not a replica of this disk; if its data is not needed,"
-                        + " delete it on this node with 'pvesm free " + id + "'");
+                        + " delete it on node " + site.self() + " with 'pvesm free " + id + "'");
             }
-            if (fits) {
+            if (fits(existing.get(), offer)) {
+                store.volumes().requireDisposable(offer.id());
                 return store.volumes().activate(offer.id());
             }
             store.free(ledger, offer.id());
@@ -200,7 +212,7 @@ final class IncomingRun implements Closeable {
         }
     }
 
-    private void commit(StagingFile file)
+    private void commit(StagingFile file, Instant time)
             throws IOException, GuestException, StorageException, TreeException, InterruptedException {
         var marks = new LinkedHashMap<String, String>();
         for (var volume : volumes) {
@@ -220,8 +232,12 @@ final class IncomingRun implements Closeable {
                         || (stamp != null && !stamp.equals(VolumeFiles.stamp(volume.path())))) {
                     throw new StorageException(volume.id() + " was changed during the run; the next run compares it");
                 }
+                store.volumes().requireDisposable(volume.id());
             }
+            allocate(ledger, file);
             store.retainOnly(ledger, marks.keySet());
+            var ids = marks.keySet().stream().sorted().toList();
+            ledger.origin = store.lineages().change(guest, source, lineage -> lineage.copied(site.self(), time, ids));
             for (var volume : volumes) {
                 ledger.copies.put(volume.id(), Copy.of(Role.REPLICA, marks.getOrDefault(volume.id(), ""), volume));
             }
@@ -229,6 +245,34 @@ final class IncomingRun implements Closeable {
             staging = null; // From here on, the record may need the file.
             ledger.save();
             store.settled(guest);
+        }
+    }
+
+    /** Fills the holes that the staged blocks will need, so that a full storage fails the run while the last copy is still whole. */
+    private void allocate(Ledger ledger, StagingFile file) throws IOException, StorageException, InterruptedException {
+        if (file.isEmpty()) {
+            return;
+        }
+        var scratch = new HashMap<String, Path>();
+        for (var volume : volumes) {
+            ledger.copies.computeIfPresent(volume.id(), (_, copy) -> new Copy(copy.role(), "", copy.identity(), ""));
+            scratch.put(volume.id(), store.scratch(volume));
+        }
+        ledger.save(); // The stamps are about to change.
+        try (var open = new OpenImages()) {
+            for (var volume : volumes) {
+                open.add(volume.id(), store.images().open(volume, true));
+            }
+            StagingFile.replay(file.path(), block -> {
+                var image = open.get(block.volume());
+                if (!block.isZeros() && Block.mayHaveHole(image.read(block.offset(), block.bytes().length))) {
+                    VolumeFiles.requireSpace(Objects.requireNonNull(scratch.get(block.volume())));
+                    image.allocate(block.offset(), block.bytes().length);
+                }
+            });
+            for (var volume : volumes) {
+                open.get(volume.id()).flush();
+            }
         }
     }
 

@@ -2,6 +2,7 @@ package org.quorate.storage.replication;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,14 +21,26 @@ final class Ledger {
     /** A committed staging file that has not been applied completely. */
     Optional<Path> staged;
 
+    final long guest;
+
+    /** Applies to the replicas and the originals. */
+    Origin origin;
+
     private final StateFile file;
     private final StateFile unsettled;
 
     Ledger(Path state, long guest) throws IOException {
+        this.guest = guest;
         file = new StateFile(state.resolve(GUESTS).resolve(Long.toString(guest)));
         unsettled = new StateFile(state.resolve(ReplicaGuard.UNSETTLED).resolve(Long.toString(guest)));
         var values = file.read();
         try {
+            var time = values.getProperty("time");
+            origin = new Origin(
+                    values.getProperty("lineage", ""),
+                    History.parse(values.getProperty("history", History.FIRST.text())),
+                    Long.parseLong(values.getProperty("number", "0")),
+                    time != null ? Instant.ofEpochSecond(Long.parseLong(time)) : file.modified());
             staged = Optional.ofNullable(values.getProperty("staged")).map(Path::of);
             for (var key : values.stringPropertyNames()) {
                 if (key.startsWith(ROLE)) {
@@ -78,6 +91,11 @@ final class Ledger {
         if (values.isEmpty()) {
             file.delete();
         } else {
+            values.putAll(Map.of(
+                    "lineage", origin.lineage(),
+                    "history", origin.history().text(),
+                    "number", Long.toString(origin.number()),
+                    "time", Long.toString(origin.time().getEpochSecond())));
             file.write(values);
         }
         if (settled) {

@@ -91,7 +91,7 @@ final class OutgoingRun implements Closeable {
             var ledger = store.settled(job.guest());
             if (!ledger.copies.isEmpty()) { // The target may have the only complete data.
                 requireOwner(handle);
-                store.promote(ledger, handle.settings(), List.of());
+                new Promotion(store, ledger).run(handle.settings(), List.of());
             }
         }
         try (var wire = connect(Wire.REMOVE)) {
@@ -115,9 +115,10 @@ final class OutgoingRun implements Closeable {
         }
         var ledger = store.settled(job.guest());
         store.requireNoMigration(ledger, job.guest());
-        store.promote(ledger, settings, List.of());
+        new Promotion(store, ledger).run(settings, List.of());
         var disks = ReplicatedDisks.activate(job.guest(), settings, store.volumes());
-        store.promote(ledger, settings, disks.stream().map(Disk::volume).toList());
+        new Promotion(store, ledger)
+                .run(settings, disks.stream().map(Disk::volume).toList());
         return disks;
     }
 

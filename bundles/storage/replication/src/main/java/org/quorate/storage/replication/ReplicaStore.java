@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -26,6 +29,8 @@ import org.quorate.storage.StorageException;
 import org.quorate.storage.Volume;
 import org.quorate.storage.Volumes;
 import org.quorate.storage.replication.Copy.Role;
+import org.quorate.support.DurableFiles;
+import org.quorate.tree.ClusterTree;
 
 /** Keeps the copies of this node usable, and turns them into disks and back. The caller of each change has reserved the guest. */
 @Component(service = {ReplicaStore.class, ReplicaGuard.class, Replicas.class})
@@ -33,6 +38,8 @@ public final class ReplicaStore implements ReplicaGuard, Replicas {
     private final String self;
     private final Path state;
     private final Volumes volumes;
+    private final Lineages lineages;
+    private final InstantSource clock;
     private final Map<Long, Long> uses = new ConcurrentHashMap<>();
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
@@ -45,14 +52,32 @@ public final class ReplicaStore implements ReplicaGuard, Replicas {
 
     /** Creates the component. */
     @Activate
-    public ReplicaStore(@Reference NodeIdentity self, @Reference NodeHome home, @Reference Volumes volumes) {
-        this(self.name(), home.state(), volumes);
+    public ReplicaStore(
+            @Reference NodeIdentity self,
+            @Reference NodeHome home,
+            @Reference Volumes volumes,
+            @Reference ClusterTree tree) {
+        this(self.name(), home.state(), volumes, tree, InstantSource.system());
     }
 
-    ReplicaStore(String self, Path state, Volumes volumes) {
+    ReplicaStore(String self, Path state, Volumes volumes, ClusterTree tree, InstantSource clock) {
         this.self = self;
         this.state = state.toAbsolutePath();
         this.volumes = volumes;
+        this.clock = clock;
+        lineages = new Lineages(tree);
+    }
+
+    String self() {
+        return self;
+    }
+
+    Lineages lineages() {
+        return lineages;
+    }
+
+    Instant now() {
+        return clock.instant().truncatedTo(ChronoUnit.SECONDS);
     }
 
     Path state() {
@@ -123,8 +148,14 @@ public final class ReplicaStore implements ReplicaGuard, Replicas {
             for (var volume : replicas) {
                 open.get(volume.id()).flush();
             }
-            return true;
         }
+        for (var volume : replicas) {
+            if (Files.isRegularFile(volume.path())) {
+                DurableFiles.sync(
+                        volume.path()); // A stamp that a power failure reverts would look like a foreign write.
+            }
+        }
+        return true;
     }
 
     /** Returns a volume if it exists and is the one in the record. */
@@ -142,12 +173,17 @@ public final class ReplicaStore implements ReplicaGuard, Replicas {
         ledger.copies.remove(id);
     }
 
-    /** Removes the volumes that no longer take part. Deletes those that are only copies. */
+    /** Removes the volumes that no longer take part. Deletes those that are only copies, unless they have diverged. */
     void retainOnly(Ledger ledger, Collection<String> ids) throws IOException, StorageException, InterruptedException {
+        var divergence = Divergence.of(this, ledger);
         for (var id : List.copyOf(ledger.copies.keySet())) {
-            if (!ids.contains(id) && ledger.has(id, Role.ORIGINAL)) {
-                ledger.copies.remove(id);
-            } else if (!ids.contains(id) && !ledger.has(id, Role.SET_ASIDE)) {
+            if (ids.contains(id) || ledger.has(id, Role.SET_ASIDE)) {
+                continue;
+            }
+            var volume = find(ledger, id);
+            if (volume.isPresent() && divergence.affects(volume.get())) {
+                ledger.copies.computeIfPresent(id, (_, copy) -> divergence.kept(copy));
+            } else {
                 free(ledger, id);
             }
         }
@@ -161,11 +197,51 @@ public final class ReplicaStore implements ReplicaGuard, Replicas {
     }
 
     @Override
+    public List<Replica> replicas(long guest) throws StorageException {
+        try {
+            return lineages.read(guest).map(Lineage::replicas).orElse(List.of());
+        } catch (IOException e) {
+            throw new StorageException(Failures.text(e), e);
+        }
+    }
+
+    /** Lists the volumes from which the guest could start. */
+    List<String> complete(Ledger ledger) throws IOException, StorageException, InterruptedException {
+        var complete = new ArrayList<String>();
+        for (var id : ledger.copies.keySet()) {
+            if ((ledger.has(id, Role.REPLICA) || ledger.has(id, Role.ORIGINAL))
+                    && find(ledger, id).isPresent()) {
+                complete.add(id);
+            }
+        }
+        return complete;
+    }
+
+    /** Reports to the cluster which complete copies this node has of a guest that {@code owner} has. Writes only if that has changed. */
+    void report(Ledger ledger, String owner) throws IOException, StorageException, InterruptedException {
+        var complete = complete(ledger);
+        if (Divergence.of(this, ledger).isForeign()) {
+            return;
+        }
+        var id = lineages.change(ledger.guest, owner, lineage -> {
+            if (lineage.describes(ledger.origin)) {
+                lineage.report(self, ledger.origin, complete);
+            }
+            return lineage.id;
+        });
+        if (ledger.origin.lineage().isEmpty()) {
+            ledger.origin = ledger.origin.of(id);
+            ledger.save();
+        }
+    }
+
+    @Override
     public void requireCopies(long guest, List<String> ids) throws StorageException, InterruptedException {
         change(guest, ledger -> {
+            boolean foreign = Divergence.of(this, ledger).isForeign();
             for (var id : ids) {
                 requireNoMigration(ledger, guest);
-                if (find(ledger, id).isEmpty()) {
+                if (find(ledger, id).isEmpty() || foreign || ledger.has(id, Role.DIVERGED)) {
                     throw new StorageException(
                             "node " + self + " has no replica of " + id + "; the disk has not been replicated yet");
                 }
@@ -176,7 +252,7 @@ public final class ReplicaStore implements ReplicaGuard, Replicas {
         });
     }
 
-    private StorageException incomplete(String id) {
+    StorageException incomplete(String id) {
         return new StorageException("the replica of " + id + " on node " + self
                 + " is incomplete; run the guest on the node that has the original");
     }
@@ -186,43 +262,9 @@ public final class ReplicaStore implements ReplicaGuard, Replicas {
         uses.merge(guest, 1L, Long::sum);
         change(guest, ledger -> {
             if (!ledger.copies.isEmpty()) {
-                promote(ledger, settings, List.of());
+                new Promotion(this, ledger).run(settings, List.of());
             }
         });
-    }
-
-    /** Records that the guest's owner is this node, whose volumes are therefore the originals. {@code sent} are about to be copied. */
-    void promote(Ledger ledger, Map<String, String> settings, List<Volume> sent)
-            throws IOException, StorageException, InterruptedException {
-        var before = Map.copyOf(ledger.copies);
-        var used = new ArrayList<String>();
-        for (var disk : ReplicatedDisks.all(settings)) {
-            if (!ledger.has(disk.volume(), Role.INCOMPLETE)) {
-                used.add(disk.volume());
-            } else if (!disk.isUnused() && find(ledger, disk.volume()).isPresent()) {
-                throw incomplete(disk.volume());
-            }
-        }
-        retainOnly(ledger, used);
-        ledger.copies.replaceAll((_, copy) -> copy.role() == Role.REPLICA ? copy.as(Role.ORIGINAL, "") : copy);
-        for (var volume : sent) {
-            ledger.copies.put(volume.id(), new Copy(Role.ORIGINAL, "", VolumeFiles.identity(volume.path()), ""));
-        }
-        if (!ledger.copies.equals(before)) {
-            ledger.save();
-        }
-    }
-
-    /** Forgets the copies of a guest that no longer exists, so that a new guest with its ID cannot use them. Complete ones stay as volumes. */
-    void forget(long guest) throws IOException, StorageException, InterruptedException {
-        var ledger = settled(guest);
-        for (var id : List.copyOf(ledger.copies.keySet())) {
-            if (ledger.has(id, Role.INCOMPLETE)) {
-                free(ledger, id);
-            }
-        }
-        ledger.copies.keySet().removeIf(id -> !ledger.has(id, Role.SET_ASIDE));
-        ledger.save();
     }
 
     @Override
@@ -249,10 +291,20 @@ public final class ReplicaStore implements ReplicaGuard, Replicas {
     public void retained(long guest, String id) throws StorageException, InterruptedException {
         change(guest, ledger -> {
             var volume = volumes.find(id);
-            if (volume.isPresent() && !ledger.has(id, Role.SET_ASIDE) && !ledger.has(id, Role.INCOMPLETE)) {
-                ledger.copies.put(id, Copy.of(Role.REPLICA, "", volume.get()));
-                ledger.save();
+            var owner = lineages.node(guest);
+            boolean free = !ledger.copies.containsKey(id)
+                    || ledger.has(id, Role.ORIGINAL)
+                    || find(ledger, id).isEmpty();
+            if (volume.isEmpty() || owner.isEmpty() || !free || ledger.has(id, Role.SET_ASIDE)) {
+                return;
             }
+            if (!ledger.any(Role.REPLICA)) {
+                ledger.origin =
+                        lineages.change(guest, owner.get(), lineage -> lineage.handOver(self, ledger.origin, now()));
+            }
+            ledger.copies.put(id, Copy.of(Role.REPLICA, "", volume.get()));
+            ledger.save();
+            report(ledger, owner.get());
         });
     }
 

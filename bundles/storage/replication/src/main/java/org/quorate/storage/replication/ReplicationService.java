@@ -45,6 +45,7 @@ public final class ReplicationService implements Replications, HealthCheck, Metr
     private static final System.Logger LOG = System.getLogger(ReplicationService.class.getName());
     private static final long START_DELAY_SECONDS = 10;
     private static final long TICK_SECONDS = 3;
+    private static final long SURVEY_SECONDS = 10;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
     volatile @Nullable EventLog events;
@@ -54,6 +55,12 @@ public final class ReplicationService implements Replications, HealthCheck, Metr
     private final ServiceRegistration<PeerService> registration;
     private final ScheduledExecutorService timer =
             Supervised.executor(Thread.ofVirtual().name("quorate-replication").factory());
+
+    /** A storage that hangs must not hold up the jobs of other storages. */
+    private final ScheduledExecutorService surveyor = Supervised.executor(
+            Thread.ofVirtual().name("quorate-replica-survey").factory());
+
+    private volatile List<Finding> surveyed = List.of();
 
     /** Starts the scheduler, whose first round waits for the other nodes and for the guests that start at boot. */
     @Activate
@@ -76,11 +83,13 @@ public final class ReplicationService implements Replications, HealthCheck, Metr
                 new Receiver(site),
                 FrameworkUtil.asDictionary(Map.of(PeerService.NAME, Wire.SERVICE)));
         var _ = timer.scheduleWithFixedDelay(this::tick, START_DELAY_SECONDS, TICK_SECONDS, TimeUnit.SECONDS);
+        var _ = surveyor.scheduleWithFixedDelay(this::survey, START_DELAY_SECONDS, SURVEY_SECONDS, TimeUnit.SECONDS);
     }
 
     @Deactivate
     void close() throws InterruptedException {
         timer.shutdownNow();
+        surveyor.shutdownNow();
         registration.unregister();
         timer.awaitTermination(TICK_SECONDS, TimeUnit.SECONDS);
         scheduler.stop();
@@ -89,9 +98,18 @@ public final class ReplicationService implements Replications, HealthCheck, Metr
     private void tick() {
         try {
             scheduler.tick();
-            new Orphans(site).forget();
         } catch (IOException | TreeException | StorageException e) {
             LOG.log(System.Logger.Level.DEBUG, "replication: the next round tries again", e);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void survey() {
+        try {
+            surveyed = new ReplicaSurvey(site).run();
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "replication: the next survey tries again", e);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -129,7 +147,7 @@ public final class ReplicationService implements Replications, HealthCheck, Metr
 
     @Override
     public List<Finding> check() {
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<>(surveyed);
         for (var job : scheduler.jobs()) {
             var id = job.definition().id();
             job.problem()

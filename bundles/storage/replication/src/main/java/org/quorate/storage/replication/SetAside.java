@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.Volume;
 import org.quorate.storage.replication.Copy.Role;
@@ -14,19 +15,26 @@ record SetAside(ReplicaStore store, Ledger ledger, String id) {
     /** Returns false for a volume that is no replica, and for a block device, which cannot be renamed. */
     boolean begin() throws IOException, StorageException, InterruptedException {
         var copy = ledger.copies.get(id);
-        if (copy == null) {
+        if (copy == null || copy.role() == Role.DIVERGED) {
             return false;
         }
         if (copy.role() != Role.SET_ASIDE) {
             var file = store.find(ledger, id).map(Volume::path).filter(Files::isRegularFile);
+            var divergence = Divergence.of(store, ledger);
+            for (var device : divergence.preserve()) {
+                ledger.copies.computeIfPresent(device, (_, diverged) -> divergence.kept(diverged));
+                ledger.save();
+            }
             if (file.isEmpty()) {
                 return false;
             }
+            store.volumes().requireDisposable(id);
             copy = copy.as(Role.SET_ASIDE, copy.role() + " " + file.get());
             ledger.copies.put(id, copy);
             ledger.save();
         }
-        if (Files.notExists(hidden(copy))) {
+        // A diverged file already has another name.
+        if (Files.notExists(hidden(copy)) && Files.exists(path(copy))) {
             rename(path(copy), hidden(copy));
         }
         return true;
@@ -36,6 +44,10 @@ record SetAside(ReplicaStore store, Ledger ledger, String id) {
         var copy = ledger.copies.get(id);
         if (copy != null && copy.role() == Role.SET_ASIDE) {
             var volume = store.volumes().find(id); // This also mounts the storage.
+            var self = store.self();
+            if (store.lineages().node(ledger.guest).equals(Optional.of(self))) {
+                ledger.origin = store.lineages().change(ledger.guest, self, lineage -> lineage.own(self, store.now()));
+            }
             Files.deleteIfExists(hidden(copy));
             ledger.copies.remove(id);
             if (volume.isPresent()) {
@@ -56,7 +68,11 @@ record SetAside(ReplicaStore store, Ledger ledger, String id) {
                 }
                 rename(hidden(copy), path(copy));
             }
-            ledger.copies.put(id, copy.as(Role.valueOf(copy.mark().split(" ", 2)[0]), ""));
+            // The renames have changed the file's stamp.
+            ledger.copies.put(id, new Copy(Role.valueOf(copy.mark().split(" ", 2)[0]), "", copy.identity(), ""));
+            if (Files.notExists(path(copy))) {
+                ledger.copies.remove(id);
+            }
             ledger.save();
         }
     }

@@ -10,6 +10,7 @@ import org.quorate.peer.Peers;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.pve.formats.ReplicationConfig;
 import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 
 /** The services of this node that a run uses. */
@@ -20,11 +21,24 @@ record Site(String self, ClusterTree tree, GuestControl guests, Peers peers, Rep
     GuestHandle reserve(long guest) throws GuestException, TreeException, InterruptedException {
         var handle = guests.acquire(guest, "replication", BUSY_TIMEOUT);
         try {
-            ClusterTree.await(tree.sync());
+            sync();
             return handle;
         } catch (TreeException | InterruptedException | RuntimeException e) {
             handle.close();
             throw e;
+        }
+    }
+
+    /** Catches up with the cluster. */
+    void sync() throws TreeException, InterruptedException {
+        try {
+            ClusterTree.await(tree.sync());
+        } catch (TreeException e) {
+            throw e.error() == TreeError.EBUSY
+                    ? new TreeException(
+                            e.error(),
+                            "the cluster file system is unavailable while the membership changes; see 'pvecm status'")
+                    : e;
         }
     }
 

@@ -36,6 +36,10 @@ final class StagingFile implements Closeable {
         return path;
     }
 
+    boolean isEmpty() {
+        return out.size() <= 1; // the end mark
+    }
+
     void add(Block block) throws IOException {
         out.writeBoolean(true);
         block.write(out);

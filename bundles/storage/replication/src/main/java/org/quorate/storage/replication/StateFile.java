@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -30,12 +32,21 @@ record StateFile(Path path) {
         DurableFiles.write(path, out -> properties.store(out, null));
     }
 
+    /** Returns the time of the last write, in whole seconds; the epoch if the file does not exist. */
+    Instant modified() throws IOException {
+        return Files.exists(path)
+                ? Files.getLastModifiedTime(path).toInstant().truncatedTo(ChronoUnit.SECONDS)
+                : Instant.EPOCH;
+    }
+
     void delete() throws IOException {
         DurableFiles.delete(path);
     }
 
     IOException corrupt(RuntimeException cause) {
-        return new IOException(path + " is corrupt; delete it, and the replicas of its guest on this node", cause);
+        return new IOException(
+                path + " is corrupt; delete it. The replicas of its guest on this node then count as ordinary volumes",
+                cause);
     }
 
     /** Lists the names in a directory, which need not exist. */

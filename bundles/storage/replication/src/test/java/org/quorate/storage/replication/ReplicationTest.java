@@ -123,7 +123,7 @@ class ReplicationTest {
     }
 
     @Test
-    void aLostBitmapOrAChangedReplicaLeadsToAComparison() throws Exception {
+    void aLostBitmapLeadsToAComparisonAndAChangedReplicaIsKept() throws Exception {
         var id = replicatedDisk();
         assertThat(a.replicate()).isZero();
         assertThat(a.job().log().toString()).doesNotContain("comparing");
@@ -136,6 +136,7 @@ class ReplicationTest {
         b.fill(id, 7, 4 * MIB, 512);
         a.replicate();
         assertThat(b.content(id)).isEqualTo("2*512 1*" + (MIB - 512));
+        assertThat(b.content(id.replace("-disk", "-diverged-1-disk"))).endsWith("7*512");
     }
 
     @Test
@@ -153,9 +154,10 @@ class ReplicationTest {
     private String halfApplied() throws Exception {
         var id = replicatedDisk();
         a.fill(id, 2, 0, MIB);
+        var unsettled = b.root.resolve("state").resolve(ReplicaGuard.UNSETTLED).resolve("100");
         b.site.store().images = TestCluster.fake(DiskImages.class, (_, arguments) -> {
             var image = b.qemu.open((Volume) arguments[0], (Boolean) arguments[1]);
-            if ((Boolean) arguments[1]) {
+            if ((Boolean) arguments[1] && Files.exists(unsettled)) {
                 try (image) {
                     image.write(0, new byte[512]);
                 }
@@ -164,8 +166,7 @@ class ReplicationTest {
             return image;
         });
         assertThat(a.run().error().orElseThrow()).contains("crash");
-        assertThat(b.root.resolve("state").resolve(ReplicaGuard.UNSETTLED).resolve("100"))
-                .exists();
+        assertThat(unsettled).exists();
         b.restart();
         return id;
     }
@@ -177,7 +178,7 @@ class ReplicationTest {
         b.start();
         b.write("scsi0", 3, 0, 512);
         a.fill(id, 8, 2 * MIB, 512);
-        assertThat(b.replicate()).isEqualTo(Block.BYTES);
+        assertThat(b.replicate()).isEqualTo(MIB);
         assertThat(cluster.files.get("replication.cfg")).contains("source b", "target a");
         assertThat(a.content(id)).isEqualTo("3*512 2*" + (MIB - 512));
         assertThat(cluster.events).contains("replication.reversed");

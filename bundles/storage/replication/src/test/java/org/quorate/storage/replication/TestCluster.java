@@ -41,15 +41,18 @@ import org.quorate.guest.qemu.ImagePrograms;
 import org.quorate.guest.qemu.Launch;
 import org.quorate.guest.qemu.Machines;
 import org.quorate.guest.qemu.replication.QemuImages;
+import org.quorate.health.Finding;
 import org.quorate.peer.PeerConnection;
 import org.quorate.peer.Peers;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.spi.guest.DiskImages;
 import org.quorate.storage.ReplicationStatus;
+import org.quorate.storage.StorageException;
 import org.quorate.storage.Volume;
 import org.quorate.storage.Volumes;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.FileEdit;
+import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeStatus;
 
 /** Nodes in one process, with real files and sockets, one shared cluster file system, and VM 100. */
@@ -84,7 +87,7 @@ final class TestCluster {
 
     TestCluster(Path root) {
         files.put("replication.cfg", "local: 100-0\n\tsource a\n\ttarget b\n");
-        List.of("a", "b").forEach(name -> nodes.put(name, new Node(name, root.resolve(name))));
+        List.of("a", "b", "c").forEach(name -> nodes.put(name, new Node(name, root.resolve(name))));
     }
 
     Node node(String name) {
@@ -102,6 +105,9 @@ final class TestCluster {
         return switch (method) {
             case "has" -> text((String) arguments[0]).isPresent();
             case "content" -> text((String) arguments[0]).orElseThrow().getBytes(UTF_8);
+            case "entry" -> entry("nodes");
+            case "list" -> nodes.keySet().stream().map(TestCluster::entry).toList();
+            case "delete" -> CompletableFuture.completedFuture(files.remove((String) arguments[0]) == null ? 0L : 1L);
             case "sync" -> CompletableFuture.completedFuture(1L);
             case "status" -> new TreeStatus(1, 1, 1, 1, 1, true, "synced", List.of(1), "");
             case "update" -> {
@@ -111,6 +117,10 @@ final class TestCluster {
             }
             default -> throw new UnsupportedOperationException(method);
         };
+    }
+
+    private static TreeEntry entry(String name) {
+        return new TreeEntry(1, 0, name, TreeEntry.Kind.DIRECTORY, 0, 0, 0, 0);
     }
 
     private Optional<String> text(String path) {
@@ -137,12 +147,13 @@ final class TestCluster {
         final ReentrantLock reservation = new ReentrantLock();
         volatile DiskImages images;
         volatile Site site;
+        volatile boolean busy;
         Scheduler scheduler;
 
         Node(String name, Path root) {
             this.name = name;
             this.root = root;
-            machines = new Machines(root.resolve("run"), Optional.of(Accelerator.TCG));
+            machines = Machines.standalone(root.resolve("run"), Optional.of(Accelerator.TCG));
             qemu = new QemuImages(machines);
             images = qemu;
             restart();
@@ -150,7 +161,8 @@ final class TestCluster {
 
         /** Forgets everything that is not on disk. */
         void restart() {
-            var store = new ReplicaStore(name, root.resolve("state"), fake(Volumes.class, this::volumes));
+            var store =
+                    new ReplicaStore(name, root.resolve("state"), fake(Volumes.class, this::volumes), tree, () -> now);
             store.images = images;
             var guests = fake(
                     GuestControl.class,
@@ -210,6 +222,12 @@ final class TestCluster {
                 case "find" -> Files.exists(path(id)) ? Optional.of(volume(id)) : Optional.empty();
                 case "activate" -> volume(id);
                 case "allocate" -> allocate((String) ((Optional<?>) arguments[2]).orElseThrow(), (Long) arguments[4]);
+                case "requireDisposable" -> {
+                    if (busy) {
+                        throw new StorageException(id + " is in use");
+                    }
+                    yield true;
+                }
                 case "free" -> Files.deleteIfExists(path(id));
                 default -> throw new UnsupportedOperationException(method);
             };
@@ -307,6 +325,10 @@ final class TestCluster {
             }
             runs.set(runs.size() - 1, runs.getLast().replaceFirst("^0\\*.*", ""));
             return String.join(" ", runs).strip();
+        }
+
+        List<String> findings() throws Exception {
+            return new ReplicaSurvey(site).run().stream().map(Finding::message).toList();
         }
 
         List<String> fileNames() throws IOException {

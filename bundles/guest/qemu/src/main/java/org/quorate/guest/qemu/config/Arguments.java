@@ -10,7 +10,7 @@ import java.util.TreeSet;
  * changes to other devices. Changing an address breaks live migration between releases.
  */
 final class Arguments {
-    /** A slot on bus 0, or on one of the bridges 1 to 3. */
+    /** A slot on bus 0, or on one of the bridges 1 to 4. */
     record Slot(int bus, int number) {
         static final Slot BALLOON = new Slot(0, 0x03);
         static final Slot SATA = new Slot(0, 0x07);
@@ -24,8 +24,11 @@ final class Arguments {
             return index < 6 ? new Slot(0, 0x0a + index) : new Slot(2, index - 5);
         }
 
-        static Slot scsiController(int index) {
-            return index < 2 ? new Slot(0, 0x05 + index) : new Slot(2, 0x10 + index);
+        static Slot scsiController(int index, Layout layout) {
+            if (index < 2) {
+                return new Slot(0, 0x05 + index);
+            }
+            return layout == Layout.PROXMOX ? new Slot(4, index - 1) : new Slot(2, 0x10 + index);
         }
 
         /** Bridge 3 takes the slot of the first shared SCSI controller, which a VM with these controllers lacks. */
@@ -34,13 +37,13 @@ final class Arguments {
         }
     }
 
-    private static final List<Integer> BRIDGE_SLOTS = List.of(0x1e, 0x1f, 0x05);
-
+    private final Layout layout;
     private final boolean q35;
     private final List<String> words = new ArrayList<>();
     private final Set<Integer> bridges = new TreeSet<>();
 
-    Arguments(boolean q35) {
+    Arguments(Layout layout, boolean q35) {
+        this.layout = layout;
         this.q35 = q35;
     }
 
@@ -61,39 +64,18 @@ final class Arguments {
         if (slot.bus() > 0) {
             bridges.add(slot.bus());
         }
-        device(at(device, "pci." + slot.bus(), slot.number()));
+        device(device.at("pci." + slot.bus(), slot.number()));
     }
 
     void display(Option device) {
-        device(q35 ? at(device, "pcie.0", 0x01) : at(device, "pci.0", 0x02));
-    }
-
-    private static Option at(Option device, String bus, int slot) {
-        return device.with("bus", bus).with("addr", "0x" + Integer.toHexString(slot));
+        device(q35 ? device.at("pcie.0", 0x01) : device.at("pci.0", 0x02));
     }
 
     /** Returns the options, preceded by the buses that they use. */
     List<String> toList() {
-        var all = new Arguments(q35);
-        if (q35) {
-            // The four empty ports make pci.0 the sixth bus, so that Linux names net0 enp6s18, as on Proxmox VE.
-            for (int port = 0; port < 4; port++) {
-                all.device(new Option("pcie-root-port")
-                        .with("id", "port" + port)
-                        .with("chassis", 0x10 + port)
-                        .with("multifunction", true)
-                        .with("bus", "pcie.0")
-                        .with("addr", "0x1c." + port));
-            }
-            all.device(at(new Option("i82801b11-bridge").with("id", "legacy"), "pcie.0", 0x1e));
-            all.device(at(bridge(0), "legacy", 0x01));
-        }
-        bridges.forEach(bus -> all.device(at(bridge(bus), "pci.0", BRIDGE_SLOTS.get(bus - 1))));
+        var all = new Arguments(layout, q35);
+        Buses.of(layout, q35, bridges).forEach(all::device);
         all.words.addAll(words);
         return all.words;
-    }
-
-    private static Option bridge(int bus) {
-        return new Option("pci-bridge").with("id", "pci." + bus).with("chassis_nr", bus + 1);
     }
 }

@@ -1,12 +1,15 @@
 package org.quorate.guest.qemu.config;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The chipset, the memory and the clock.
  *
  * @param machine QEMU's name of the machine type, with or without a version
  * @param memory in MiB
+ * @param system the value of {@code ostype}
+ * @param creation the version of QEMU with which the VM was created
  */
 record Board(
         String machine,
@@ -16,7 +19,8 @@ record Board(
         boolean mergePages,
         boolean acpi,
         boolean reboot,
-        boolean windows,
+        String system,
+        Optional<Version> creation,
         String clockBase) {
     private static final int MAX_MEMORY = 64 << 20;
 
@@ -25,12 +29,11 @@ record Board(
                         "memory",
                         text -> Fields.integer("the size in MiB", text.replaceFirst("^current=", ""), 16, MAX_MEMORY))
                 .orElse(512);
-        boolean windows = settings.choice(
+        var system = settings.choice(
                         "ostype", "other", "l24", "l26", "solaris", "wxp", "w2k", "w2k3", "w2k8", "wvista", "win7",
                         "win8", "win10", "win11")
-                .orElse("other")
-                .startsWith("w");
-        var clock = settings.flag("localtime", windows) ? "localtime" : "utc";
+                .orElse("other");
+        var clock = settings.flag("localtime", system.startsWith("w")) ? "localtime" : "utc";
         var start = settings.matching(
                 "startdate",
                 "now|[0-9]{4}-[0-9]{2}-[0-9]{2}(T[0-9]{2}:[0-9]{2}:[0-9]{2})?",
@@ -44,7 +47,8 @@ record Board(
                 settings.flag("allow-ksm", true),
                 settings.flag("acpi", true),
                 settings.flag("reboot", true),
-                windows,
+                system,
+                settings.read("meta", Board::creation).flatMap(version -> version),
                 start.filter(date -> !date.equals("now")).orElse(clock));
     }
 
@@ -56,6 +60,39 @@ record Board(
                 "pc, q35, or a version such as pc-q35-7.2");
         fields.finish();
         return type.orElse("pc").replaceFirst("\\+pve.*", "").replaceFirst("^pc-(?=[0-9])", "pc-i440fx-");
+    }
+
+    /** Ignores what it does not understand, because {@code meta} is only a record. */
+    private static Optional<Version> creation(String meta) {
+        return Stream.of(meta.split(",", -1))
+                .map(String::strip)
+                .filter(part -> part.startsWith("creation-qemu="))
+                .findFirst()
+                .flatMap(part -> Version.parse(part.substring(part.indexOf('=') + 1)));
+    }
+
+    boolean windows() {
+        return system.startsWith("w");
+    }
+
+    /** Returns the machine version for Windows, which treats the devices of another version as new ones. */
+    Optional<Version> pinnedVersion() {
+        return windows() && !isVersioned()
+                ? Optional.of(creation.filter(version -> !version.isBefore(new Version(9, 1)))
+                        .orElse(new Version(5, 1)))
+                : Optional.empty();
+    }
+
+    /** Returns whether Linux was installed before QEMU 6.1 switched Q35 to ACPI hot plugging, which renames ens18 to enp6s18. */
+    boolean hasNativeHotplug() {
+        return q35()
+                && system.equals("l26")
+                && !isVersioned()
+                && creation.map(version -> version.isBefore(new Version(6, 1))).orElse(true);
+    }
+
+    private boolean isVersioned() {
+        return machine.contains("-");
     }
 
     boolean q35() {

@@ -1,12 +1,13 @@
 package org.quorate.guest.qemu.config;
 
+import jakarta.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.quorate.guest.qemu.config.Arguments.Slot;
 
-/** Builds the arguments that describe a VM to QEMU. The same configuration and machine type give the same devices on each node. */
+/** Builds the arguments that describe a VM to QEMU. The same configuration, layout and machine type give the same devices on each node. */
 public final class CommandLine {
     private final VmConfig config;
     private final Host host;
@@ -15,7 +16,7 @@ public final class CommandLine {
     private CommandLine(VmConfig config, Host host) {
         this.config = config;
         this.host = host;
-        arguments = new Arguments(config.board.q35());
+        arguments = new Arguments(host.layout(), config.board.q35());
     }
 
     /**
@@ -30,6 +31,15 @@ public final class CommandLine {
     /** Returns the name of the block node that has a volume's format. */
     public static String blockNode(String key) {
         return "drive-" + key;
+    }
+
+    /** Returns the arguments of {@code blockdev-add} for the volume of a drive, which must have one. */
+    public static JsonObject medium(VmConfig config, String key, Host.Backing backing) {
+        var drive = config.drives.stream()
+                .filter(other -> other.key().equals(key))
+                .findFirst()
+                .orElseThrow();
+        return Disks.volume(config, key, drive.access(), drive.cdrom(), backing);
     }
 
     /** Returns the value of {@code -chardev} for a listening Unix socket. */
@@ -65,7 +75,7 @@ public final class CommandLine {
                 "-machine",
                 new Option("")
                         .with("type", host.machine().orElse(board.machine()))
-                        .with("usb", hasTablet())
+                        .with("usb", isProxmox() ? !board.q35() : hasTablet())
                         .withIf(!board.acpi(), "acpi", false)
                         .withIf(!board.mergePages(), "mem-merge", false)
                         .withIf(config.consoles.display().type().startsWith("serial"), "graphics", false)
@@ -75,15 +85,42 @@ public final class CommandLine {
         if (secure) {
             arguments.add("-global", "driver=cfi.pflash01,property=secure,value=on");
         }
+        if (isProxmox() && board.hasNativeHotplug()) {
+            arguments.add("-global", "ICH9-LPC.acpi-pci-hotplug-with-bridge-support=off");
+        }
         arguments.add("-accel", host.kvm() ? "kvm" : "tcg");
         arguments.add("-smp", config.processors.topology());
-        arguments.add("-cpu", config.processors.cpu(host.kvm(), board.windows()));
+        arguments.add("-cpu", config.processors.cpu(host.kvm(), enlightenments()));
         arguments.add(
                 "-rtc", new Option("").with("base", board.clockBase()).withIf(board.windows(), "driftfix", "slew"));
         arguments.add("-boot", "strict=on,reboot-timeout=1000");
         if (!board.reboot()) {
             arguments.add("-no-reboot");
         }
+    }
+
+    private boolean isProxmox() {
+        return host.layout() == Layout.PROXMOX;
+    }
+
+    private List<String> enlightenments() {
+        var system = config.board.system();
+        if (!isProxmox() || !system.startsWith("win")) {
+            return config.board.windows() ? List.of("relaxed", "vapic", "time", "spinlocks") : List.of();
+        }
+        return system.equals("win7") && config.uefi()
+                ? List.of()
+                : List.of(
+                        "relaxed",
+                        "vapic",
+                        "time",
+                        "spinlocks",
+                        "reset",
+                        "vpindex",
+                        "runtime",
+                        "synic",
+                        "stimer",
+                        "ipi");
     }
 
     private void addMemory() {
@@ -140,7 +177,10 @@ public final class CommandLine {
             config.consoles.keyboard().ifPresent(layout -> arguments.add("-k", layout));
         });
         if (hasTablet()) {
-            arguments.device(new Option("usb-tablet").with("id", "tablet").with("port", 1));
+            arguments.device(new Option("usb-tablet")
+                    .with("id", "tablet")
+                    .withIf(isProxmox() && config.board.q35(), "bus", "ehci.0")
+                    .with("port", 1));
         }
     }
 

@@ -5,6 +5,7 @@ import jakarta.json.JsonObjectBuilder;
 import jakarta.json.spi.JsonProvider;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +16,7 @@ import org.quorate.guest.qemu.config.Host.Backing;
 final class Disks {
     private static final JsonProvider JSON = JsonProvider.provider();
     private static final int LSI_TARGETS = 7;
+    private static final List<Integer> Q35_IDE_PORTS = List.of(0, 2, 1, 3);
 
     private final VmConfig config;
     private final Host host;
@@ -49,8 +51,11 @@ final class Disks {
 
     private Option ide(Drive drive) {
         int units = config.board.q35() ? 1 : 2;
+        int port = config.board.q35() && host.layout() == Layout.PROXMOX
+                ? Q35_IDE_PORTS.get(drive.index())
+                : drive.index() / units;
         return new Option(drive.cdrom() ? "ide-cd" : "ide-hd")
-                .with("bus", "ide." + drive.index() / units)
+                .with("bus", "ide." + port)
                 .with("unit", drive.index() % units);
     }
 
@@ -73,10 +78,14 @@ final class Disks {
                     Slot.singleScsiController(number));
         } else if (controllers.add(id)) {
             arguments.device(
-                    new Option(type.equals("lsi") ? "lsi53c895a" : type).with("id", id), Slot.scsiController(number));
+                    new Option(type.equals("lsi") ? "lsi53c895a" : type).with("id", id),
+                    Slot.scsiController(number, host.layout()));
         }
         var device = new Option(drive.cdrom() ? "scsi-cd" : "scsi-hd").with("bus", id + ".0");
-        return type.startsWith("virtio")
+        boolean proxmox = host.layout() == Layout.PROXMOX;
+        // Without device_id, QEMU identifies a drive by its serial number, or not at all.
+        device.withIf(proxmox && !drive.properties().containsKey("serial"), "device_id", "drive-" + drive.key());
+        return type.startsWith("virtio") || (proxmox && type.equals("megasas"))
                 ? device.with("scsi-id", 0).with("lun", drive.index())
                 : device.with("scsi-id", lsi ? drive.index() % LSI_TARGETS : drive.index());
     }
@@ -102,7 +111,9 @@ final class Disks {
         if (!config.uefi()) {
             return;
         }
-        addNode(node("raw", "flash-code").add("read-only", true).add("file", file(config.firmwareCode())));
+        addNode(node("raw", "flash-code")
+                .add("read-only", true)
+                .add("file", file(host.firmware().orElseThrow())));
         // Storage rounds sizes up, but the size of the flash determines its address.
         var variables = node("raw", "flash-vars").add("size", config.firmware().variableBytes());
         addNode(
@@ -112,8 +123,12 @@ final class Disks {
     }
 
     private void addVolume(String key, Drive.Access access, boolean cdrom) {
+        arguments.add(
+                "-blockdev", volume(config, key, access, cdrom, host.backings().getOrDefault(key, Backing.FILE)));
+    }
+
+    static JsonObject volume(VmConfig config, String key, Drive.Access access, boolean cdrom, Backing backing) {
         var volume = Objects.requireNonNull(config.guest.volumes().get(key), key);
-        var backing = host.backings().getOrDefault(key, Backing.FILE);
         boolean preferCache =
                 (cdrom || backing == Backing.MEMORY_FILE) && !access.aio().equals(Optional.of("native"));
         var mode = access.cache().orElse(preferCache ? "writeback" : "none");
@@ -136,7 +151,7 @@ final class Disks {
         if (access.detectZeroes() && !access.readOnly()) {
             node.add("detect-zeroes", access.discard() ? "unmap" : "on");
         }
-        addNode(format.equals("raw") ? node : node.addNull("backing"));
+        return (format.equals("raw") ? node : node.addNull("backing")).build();
     }
 
     private static JsonObject file(Path path) {

@@ -1,6 +1,5 @@
 package org.quorate.guest.qemu.config;
 
-import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -15,8 +14,6 @@ public record Firmware(boolean large, boolean enrolled, Optional<String> format)
 
     static final Firmware WITHOUT_DISK = new Firmware(true, false, Optional.empty());
 
-    private static final Path DIRECTORY = Path.of("/usr/share/OVMF");
-
     static Firmware parse(String text) throws InvalidSetting {
         var fields = new Fields(text, "file");
         Drive.volume(fields);
@@ -29,9 +26,9 @@ public record Firmware(boolean large, boolean enrolled, Optional<String> format)
         return firmware;
     }
 
-    /** Returns the file with the initial variables. */
-    public Path template() {
-        return DIRECTORY.resolve("OVMF_VARS" + (large ? "_4M" : "") + (enrolled ? ".ms" : "") + ".fd");
+    /** Returns the name of the file with the initial variables. */
+    public String template() {
+        return "OVMF_VARS" + (large ? "_4M" : "") + (enrolled ? ".ms" : "") + ".fd";
     }
 
     /** Returns the size of the store. Its volume can be larger. */
@@ -44,7 +41,7 @@ public record Firmware(boolean large, boolean enrolled, Optional<String> format)
         return enrolled && q35;
     }
 
-    Path code(boolean q35) {
-        return DIRECTORY.resolve("OVMF_CODE" + (large ? "_4M" : "") + (secure(q35) ? ".secboot" : "") + ".fd");
+    String code(boolean q35) {
+        return "OVMF_CODE" + (large ? "_4M" : "") + (secure(q35) ? ".secboot" : "") + ".fd";
     }
 }

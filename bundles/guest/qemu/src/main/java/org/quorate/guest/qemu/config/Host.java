@@ -9,6 +9,7 @@ import java.util.Optional;
  *
  * @param directory receives the sockets of the consoles
  * @param machine a versioned machine type that replaces that of the configuration
+ * @param firmware the file with OVMF's code; present if the VM boots with UEFI
  * @param vhost whether the kernel can process the queues of virtio NICs
  * @param backings by the key of each volume
  * @param taps by the key of each NIC
@@ -16,6 +17,8 @@ import java.util.Optional;
 public record Host(
         Path directory,
         Optional<String> machine,
+        Layout layout,
+        Optional<Path> firmware,
         boolean kvm,
         boolean vhost,
         Map<String, Backing> backings,

@@ -26,6 +26,11 @@ final class Option {
         return condition ? with(key, value) : this;
     }
 
+    /** Places a PCI device. */
+    Option at(String bus, int slot) {
+        return with("bus", bus).with("addr", "0x" + Integer.toHexString(slot));
+    }
+
     @Override
     public String toString() {
         return text.toString();

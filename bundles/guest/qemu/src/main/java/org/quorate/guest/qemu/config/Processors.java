@@ -66,7 +66,7 @@ record Processors(int sockets, int cores, int online, Model model) {
                 .with("maxcpus", sockets * cores);
     }
 
-    Option cpu(boolean kvm, boolean windows) {
+    Option cpu(boolean kvm, List<String> enlightenments) {
         var name = model.name().orElse(kvm ? "kvm64" : "qemu64");
         var cpu = new Option(LEVELS.containsKey(name) ? "qemu64" : name.equals("host") && !kvm ? "max" : name);
         if (LEVELS.containsKey(name)) {
@@ -76,9 +76,8 @@ record Processors(int sockets, int cores, int online, Model model) {
         model.flags().forEach(flag -> cpu.with(flag.substring(1), flag.startsWith("+")));
         // A feature that is dropped silently would crash the guest after a migration.
         cpu.withIf(kvm && !name.matches("host|max"), "enforce", true).withIf(kvm && model.hidden(), "kvm", false);
-        if (kvm && windows) {
-            cpu.with("hv-relaxed", true).with("hv-vapic", true).with("hv-time", true);
-            cpu.with("hv-spinlocks", "0x1fff");
+        if (kvm) {
+            enlightenments.forEach(feature -> cpu.with("hv-" + feature, feature.equals("spinlocks") ? "0x1fff" : "on"));
         }
         return cpu;
     }

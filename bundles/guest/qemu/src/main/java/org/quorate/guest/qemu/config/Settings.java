@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /** The keys of a configuration. Reading a key consumes it, so that {@link #finish} can refuse every key without a reader. */
 final class Settings {
     /** Keys that the guest manager uses, or that control features without an effect on a running guest. */
-    private static final String WITHOUT_EFFECT = "description|digest|tags|onboot|startup|protection|template|lock|meta"
+    private static final String WITHOUT_EFFECT = "description|digest|tags|onboot|startup|protection|template|lock"
             + "|parent|snaptime|unused[0-9]+|vmstatestorage|hotplug|shares|migrate_speed|migrate_downtime|autostart"
             + "|keephugepages|tdf";
 

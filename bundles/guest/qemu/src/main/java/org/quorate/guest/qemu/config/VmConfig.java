@@ -1,6 +1,5 @@
 package org.quorate.guest.qemu.config;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -119,9 +118,19 @@ public final class VmConfig {
         return efiDisk.orElse(Firmware.WITHOUT_DISK);
     }
 
-    /** Returns the file with OVMF's code. */
-    public Path firmwareCode() {
+    /** Returns the name of the file with OVMF's code. */
+    public String firmwareCode() {
         return firmware().code(board.q35());
+    }
+
+    /** Returns the version that {@link Layout#PROXMOX} gives to an unversioned machine; empty for the newest. */
+    public Optional<Version> pinnedVersion() {
+        return board.pinnedVersion();
+    }
+
+    /** Returns the VM's machine type in a version. */
+    public String machine(Version version) {
+        return (board.q35() ? "pc-q35-" : "pc-i440fx-") + version;
     }
 
     /** Returns whether the configuration allows KVM. */

@@ -16,28 +16,30 @@ import org.quorate.guest.qemu.Monitor;
 import org.quorate.guest.qemu.Qmp;
 import org.quorate.spi.guest.LiveMigration;
 
-/** A QEMU process that receives a VM. It exports the disks to fill over NBD. */
+/**
+ * A QEMU process that receives a VM. It opens each disk to fill a second time, and exports that node over NBD. The guest's own nodes stay
+ * inactive, as on shared storage. They may have an I/O thread, with which QEMU 7.2 aborts when a client leaves, and may ignore discards.
+ */
 final class IncomingMachine implements LiveMigration.Incoming {
     private static final int MAX_LOG_BYTES = 1000;
 
     private final long id;
     private final MachineFiles files;
     private final Qmp qmp;
-    private final boolean exports;
+    private final Set<String> disks;
 
-    private IncomingMachine(long id, MachineFiles files, Qmp qmp, boolean exports) {
+    private IncomingMachine(long id, MachineFiles files, Qmp qmp, Set<String> disks) {
         this.id = id;
         this.files = files;
         this.qmp = qmp;
-        this.exports = exports;
+        this.disks = disks;
     }
 
     static IncomingMachine listen(long id, Machines machines, Set<String> disks)
             throws IOException, InterruptedException {
-        var machine =
-                new IncomingMachine(id, machines.files(id), machines.monitor(id, Monitor.MIGRATION), !disks.isEmpty());
+        var machine = new IncomingMachine(id, machines.files(id), machines.monitor(id, Monitor.MIGRATION), disks);
         try {
-            machine.listen(disks);
+            machine.listen();
             return machine;
         } catch (IOException | InterruptedException | RuntimeException e) {
             machine.close();
@@ -45,29 +47,21 @@ final class IncomingMachine implements LiveMigration.Incoming {
         }
     }
 
-    private void listen(Set<String> disks) throws IOException, InterruptedException {
+    private void listen() throws IOException, InterruptedException {
         // With late activation, the source can take its shared disks back for as long as this process is paused.
         QemuMigration.setCapabilities(qmp, Map.of("events", true, "late-block-activate", true));
         QemuMigration.omitDescription(qmp);
-        if (exports) {
+        if (!disks.isEmpty()) {
             var address =
                     Map.of("type", "unix", "data", Map.of("path", disksSocket().toString()));
             qmp.execute("nbd-server-start", Map.of("addr", address));
         }
         for (var key : disks) {
+            var name = Mirrors.name(key);
+            qmp.execute("blockdev-add", BlockNode.reopen(qmp, key, name));
             qmp.execute(
                     "block-export-add",
-                    Map.of(
-                            "type",
-                            "nbd",
-                            "id",
-                            Mirrors.name(key),
-                            "name",
-                            key,
-                            "node-name",
-                            Machines.blockNode(key),
-                            "writable",
-                            true));
+                    Map.of("type", "nbd", "id", name, "name", key, "node-name", name, "writable", true));
         }
         qmp.execute("migrate-incoming", Map.of("uri", "unix:" + socket(LiveMigration.MEMORY)));
     }
@@ -95,8 +89,11 @@ final class IncomingMachine implements LiveMigration.Incoming {
             if (end.get().getJsonObject("data").getString("status").equals("failed")) {
                 throw new IOException("QEMU cannot load the state");
             }
-            if (exports) {
+            if (!disks.isEmpty()) {
                 qmp.execute("nbd-server-stop");
+            }
+            for (var key : disks) {
+                qmp.execute("blockdev-del", Map.of("node-name", Mirrors.name(key)));
             }
             return true;
         } catch (IOException e) {

@@ -5,10 +5,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.quorate.guest.qemu.Machines;
 import org.quorate.guest.qemu.Qmp;
 import org.quorate.guest.qemu.QmpException;
 import org.quorate.guest.qemu.replication.Overlays;
@@ -34,40 +34,37 @@ final class Mirrors {
         return names.isEmpty();
     }
 
-    /** Starts to mirror a disk, and waits until the copy has caught up. */
-    void add(String key, Path socket, long bytesPerSecond, Consumer<String> log)
+    /** Mirrors the disks one after another, and waits until the copies have caught up. */
+    void start(Map<String, Path> sockets, long bytesPerSecond, Consumer<String> log)
             throws IOException, InterruptedException {
+        // The tunnels are open, and the target drops a connection that has not finished its handshake after 10 s.
+        for (var disk : sockets.entrySet()) {
+            connect(disk.getKey(), disk.getValue());
+        }
+        for (var key : sockets.keySet()) {
+            copy(key, bytesPerSecond, log);
+        }
+    }
+
+    /** A mirror needs a target of the same size, but a storage may have rounded the size up. */
+    private void connect(String key, Path socket) throws IOException, InterruptedException {
+        var export =
+                Map.of("driver", "nbd", "server", Map.of("type", "unix", "path", socket.toString()), "export", key);
+        long size = BlockNode.ofDevice(qmp, key).bytes();
+        var node = new HashMap<String, Object>(
+                Map.of("driver", "raw", "node-name", name(key), "size", size, "file", export));
+        node.putAll(Map.of("discard", "unmap", "detect-zeroes", "unmap"));
+        qmp.execute("blockdev-add", node);
+    }
+
+    private void copy(String key, long bytesPerSecond, Consumer<String> log) throws IOException, InterruptedException {
         Overlays.remove(qmp);
         var name = name(key);
-        var server = Map.of("type", "unix", "path", socket.toString());
-        qmp.execute(
-                "blockdev-add",
-                Map.of(
-                        "driver",
-                        "nbd",
-                        "node-name",
-                        name,
-                        "server",
-                        server,
-                        "export",
-                        key,
-                        "discard",
-                        "unmap",
-                        "detect-zeroes",
-                        "unmap"));
+        var device = BlockNode.ofDevice(qmp, key).name();
         qmp.execute(
                 "blockdev-mirror",
-                Map.of(
-                        "job-id",
-                        name,
-                        "device",
-                        Machines.blockNode(key),
-                        "target",
-                        name,
-                        "sync",
-                        "full",
-                        "speed",
-                        bytesPerSecond));
+                Map.of("job-id", name, "device", device, "target", name, "sync", "full", "speed", bytesPerSecond));
+        var backlog = new Backlog();
         names.add(name);
         while (true) {
             qmp.awaitEvent(
@@ -78,6 +75,13 @@ final class Mirrors {
                     + OutgoingMachine.mebibytes(job, "len"));
             if (job.getBoolean("ready")) {
                 return;
+            }
+            if (!backlog.shrinks(
+                    job.getJsonNumber("offset").longValue(),
+                    job.getJsonNumber("len").longValue())) {
+                throw failed(
+                        name,
+                        "the guest writes faster than the disk can be copied; raise bwlimit, or suspend the VM first");
             }
         }
     }
@@ -98,7 +102,10 @@ final class Mirrors {
         return ours;
     }
 
-    /** Writes the last changes of the paused VM, and flushes the copies. The VM keeps its own disks. */
+    /**
+     * Writes the last changes of the paused VM, and flushes the copies. The VM keeps its own disks. The connections stay open until the target
+     * closes them, because a target with release 0.2.0 and QEMU 7.2 can abort when a client leaves.
+     */
     void complete() throws IOException, InterruptedException {
         for (var name : names) {
             qmp.execute("block-job-set-speed", Map.of("device", name, "speed", 0));
@@ -109,7 +116,6 @@ final class Mirrors {
             if (!problem.isEmpty()) {
                 throw failed(name, problem);
             }
-            qmp.execute("blockdev-del", Map.of("node-name", name));
         }
         names.clear();
     }
@@ -144,9 +150,8 @@ final class Mirrors {
             }
             qmp.awaitEvent("BLOCK_JOB_CANCELLED", Duration.ofMillis(50));
         }
-        for (var node :
-                qmp.execute("query-named-block-nodes", Map.of("flat", true)).asJsonArray()) {
-            var name = node.asJsonObject().getString("node-name");
+        for (var node : Overlays.nodes(qmp)) {
+            var name = node.getString("node-name");
             if (name.startsWith(PREFIX)) {
                 qmp.execute("blockdev-del", Map.of("node-name", name));
             }

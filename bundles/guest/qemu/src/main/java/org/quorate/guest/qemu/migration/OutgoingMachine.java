@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.quorate.guest.GuestException;
+import org.quorate.guest.qemu.MachineFiles;
 import org.quorate.guest.qemu.Qmp;
+import org.quorate.guest.qemu.replication.Exports;
 import org.quorate.spi.guest.LiveMigration;
 
 /** A QEMU process that sends its VM. */
@@ -22,27 +24,40 @@ final class OutgoingMachine implements LiveMigration.Outgoing {
     /** QEMU's default limit is 128 MiB/s, so "no limit" needs a number. */
     private static final long UNLIMITED_BYTES_PER_SECOND = 16L << 30;
 
+    /** The largest value that QEMU accepts. */
     private static final long MAX_DOWNTIME_MILLIS = 2_000_000;
-    private static final int PASSES_PER_DOUBLING = 5;
+
+    private static final int THROTTLE_STEP_PERCENT = 20;
+
+    /** Under TCG, earlier versions miss writes of the guest to pages that they have already sent. */
+    private static final int FIRST_VERSION_THAT_TRACKS_TCG = 9;
 
     private final long id;
     private final Qmp qmp;
+    private final MachineFiles files;
     private final long diskBytesPerSecond;
     private final long memoryBytesPerSecond;
     private final Consumer<String> log;
     private final Mirrors mirrors;
-    private long downtimeMillis;
-    private long passOfLastDoubling;
+    private final Convergence convergence;
 
-    OutgoingMachine(long id, Qmp qmp, Map<String, String> settings, long bytesPerSecond, Consumer<String> log) {
+    OutgoingMachine(
+            long id,
+            Qmp qmp,
+            MachineFiles files,
+            Map<String, String> settings,
+            long bytesPerSecond,
+            Consumer<String> log) {
         this.id = id;
         this.qmp = qmp;
+        this.files = files;
         this.log = log;
         mirrors = new Mirrors(qmp);
         diskBytesPerSecond = bytesPerSecond;
         long ofGuest = (long) (number(settings, "migrate_speed", 0) * (1 << 20));
         memoryBytesPerSecond = Math.min(limit(bytesPerSecond), limit(ofGuest));
-        downtimeMillis = Math.clamp((long) (1000 * number(settings, "migrate_downtime", 0.1)), 1, MAX_DOWNTIME_MILLIS);
+        convergence = new Convergence(
+                Math.clamp((long) (1000 * number(settings, "migrate_downtime", 0.1)), 1, MAX_DOWNTIME_MILLIS));
     }
 
     private static long limit(long bytesPerSecond) {
@@ -58,9 +73,8 @@ final class OutgoingMachine implements LiveMigration.Outgoing {
     @Override
     public void mirror(Map<String, Path> sockets) throws GuestException, InterruptedException {
         try {
-            for (var disk : sockets.entrySet()) {
-                mirrors.add(disk.getKey(), disk.getValue(), diskBytesPerSecond, log);
-            }
+            Exports.activateDisks(qmp, files);
+            mirrors.start(sockets, diskBytesPerSecond, log);
         } catch (IOException e) {
             throw QemuMigration.failure(id, e);
         }
@@ -69,17 +83,37 @@ final class OutgoingMachine implements LiveMigration.Outgoing {
     @Override
     public Optional<Instant> transfer(Path socket) throws GuestException, InterruptedException {
         try {
-            QemuMigration.setCapabilities(qmp, Map.of("events", true, "pause-before-switchover", !mirrors.isEmpty()));
+            QemuMigration.setCapabilities(
+                    qmp, Map.of("events", true, "auto-converge", true, "pause-before-switchover", !mirrors.isEmpty()));
             qmp.execute(
                     "migrate-set-parameters",
-                    Map.of("max-bandwidth", memoryBytesPerSecond, "downtime-limit", downtimeMillis));
+                    Map.of(
+                            "max-bandwidth",
+                            memoryBytesPerSecond,
+                            "downtime-limit",
+                            convergence.downtimeMillis(),
+                            "cpu-throttle-increment",
+                            THROTTLE_STEP_PERCENT));
             QemuMigration.omitDescription(qmp);
-            log.accept("sending the memory; the downtime limit is " + downtimeMillis + " ms");
+            pauseIfUnsafe();
+            log.accept("sending the memory; the downtime limit is " + convergence.downtimeMillis() + " ms");
             qmp.execute("migrate", Map.of("uri", "unix:" + socket));
             while (!advance()) {}
             return qmp.awaitEvent("STOP", Duration.ZERO).map(QemuMigration::time);
         } catch (IOException e) {
             throw QemuMigration.failure(id, e);
+        }
+    }
+
+    private void pauseIfUnsafe() throws IOException, InterruptedException {
+        var version = qmp.execute("query-version").asJsonObject().getJsonObject("qemu");
+        if (version.getInt("major") < FIRST_VERSION_THAT_TRACKS_TCG
+                && !qmp.execute("query-kvm").asJsonObject().getBoolean("enabled")) {
+            log.accept(
+                    "pausing the VM for the whole transfer of its memory, because QEMU " + version.getInt("major") + "."
+                            + version.getInt("minor") + " would lose changes of an emulated guest; use KVM or QEMU "
+                            + FIRST_VERSION_THAT_TRACKS_TCG + " to avoid the pause");
+            qmp.execute("stop");
         }
     }
 
@@ -109,17 +143,18 @@ final class OutgoingMachine implements LiveMigration.Outgoing {
 
     private void progress() throws IOException, InterruptedException {
         mirrors.check();
-        if (!(query().get("ram") instanceof JsonObject ram)) {
+        var state = query();
+        if (!(state.get("ram") instanceof JsonObject ram)) {
             return;
         }
+        int throttle = state.getInt("cpu-throttle-percentage", 0);
         log.accept("memory: sent " + mebibytes(ram, "transferred") + ", " + mebibytes(ram, "remaining") + " of "
-                + mebibytes(ram, "total") + " remain");
-        long pass = ram.getInt("dirty-sync-count", 0);
-        if (pass - passOfLastDoubling > PASSES_PER_DOUBLING && downtimeMillis < MAX_DOWNTIME_MILLIS) {
-            passOfLastDoubling = pass;
-            downtimeMillis = Math.min(2 * downtimeMillis, MAX_DOWNTIME_MILLIS);
-            qmp.execute("migrate-set-parameters", Map.of("downtime-limit", downtimeMillis));
-            log.accept("the guest changes its memory too fast; the downtime limit is now " + downtimeMillis + " ms");
+                + mebibytes(ram, "total") + " remain"
+                + (throttle > 0 ? "; the guest is throttled by " + throttle + "%" : ""));
+        if (convergence.advance(ram.getInt("dirty-sync-count", 0))) {
+            long millis = convergence.downtimeMillis();
+            qmp.execute("migrate-set-parameters", Map.of("downtime-limit", millis));
+            log.accept("the guest changes its memory too fast; the downtime limit is now " + millis + " ms");
         }
     }
 

@@ -2,10 +2,11 @@ package org.quorate.guest.qemu.migration;
 
 import jakarta.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.osgi.service.component.annotations.Activate;
@@ -13,11 +14,11 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestSpec;
-import org.quorate.guest.qemu.Accelerator;
 import org.quorate.guest.qemu.Hardware;
 import org.quorate.guest.qemu.Launch;
 import org.quorate.guest.qemu.Machines;
 import org.quorate.guest.qemu.Monitor;
+import org.quorate.guest.qemu.OpenDisks;
 import org.quorate.guest.qemu.Qmp;
 import org.quorate.spi.guest.GuestRuntime;
 import org.quorate.spi.guest.LiveMigration;
@@ -40,12 +41,16 @@ public final class QemuMigration implements LiveMigration {
     @Override
     public Map<String, String> describe(long id) throws GuestException, InterruptedException {
         try {
-            var hardware = machines.hardware(id);
-            return Map.of(
-                    "machine",
-                    hardware.machine(),
-                    "accelerator",
-                    hardware.accelerator().name());
+            return machines.hardware(id).describe();
+        } catch (IOException e) {
+            throw failure(id, e);
+        }
+    }
+
+    @Override
+    public Optional<Map<String, Path>> disks(long id) throws GuestException, InterruptedException {
+        try (var qmp = machines.monitor(id)) {
+            return Optional.of(OpenDisks.of(qmp, machines.pid(id).orElse(0)));
         } catch (IOException e) {
             throw failure(id, e);
         }
@@ -54,15 +59,8 @@ public final class QemuMigration implements LiveMigration {
     @Override
     public Incoming receive(GuestSpec guest, Map<String, String> description, Set<String> disks, Consumer<String> log)
             throws GuestException, InterruptedException {
-        var machine = description.getOrDefault("machine", "");
-        var accelerator = Arrays.stream(Accelerator.values())
-                .filter(value -> value.name().equals(description.get("accelerator")))
-                .findFirst();
-        if (!machine.matches("[a-z][a-z0-9.+_-]*") || accelerator.isEmpty()) {
-            throw failure(guest.id(), new IOException("the source's machine type or accelerator is not supported"));
-        }
-        machines.launch(guest, Launch.incoming(new Hardware(machine, accelerator.get())), log);
         try {
+            machines.launch(guest, Launch.incoming(Hardware.parse(description)), log);
             return IncomingMachine.listen(guest.id(), machines, disks);
         } catch (IOException e) {
             throw failure(guest.id(), e);
@@ -73,7 +71,8 @@ public final class QemuMigration implements LiveMigration {
     public Outgoing send(long id, Map<String, String> settings, long bytesPerSecond, Consumer<String> log)
             throws GuestException, InterruptedException {
         try {
-            return new OutgoingMachine(id, machines.monitor(id, Monitor.MIGRATION), settings, bytesPerSecond, log);
+            return new OutgoingMachine(
+                    id, machines.monitor(id, Monitor.MIGRATION), machines.files(id), settings, bytesPerSecond, log);
         } catch (IOException e) {
             throw failure(id, e);
         }

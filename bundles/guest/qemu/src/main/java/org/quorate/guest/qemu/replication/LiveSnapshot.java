@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -17,7 +16,9 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.quorate.guest.qemu.ImagePrograms;
+import org.quorate.guest.qemu.MachineFiles;
 import org.quorate.guest.qemu.Machines;
+import org.quorate.guest.qemu.Monitor;
 import org.quorate.guest.qemu.Qmp;
 import org.quorate.spi.guest.DiskImages;
 import org.quorate.spi.guest.DiskSnapshot;
@@ -38,8 +39,9 @@ final class LiveSnapshot implements DiskSnapshot {
         this.qmp = qmp;
     }
 
-    void take(String job, List<DiskImages.Source> disks, Path socket) throws IOException, InterruptedException {
+    void take(String job, List<DiskImages.Source> disks, MachineFiles files) throws IOException, InterruptedException {
         Overlays.remove(qmp);
+        Exports.activateDisks(qmp, files);
         var valid = removeBitmaps(
                 qmp, job, disks.stream().map(DiskImages.Source::mark).toList());
         var jobs = new ArrayList<Map<String, ?>>();
@@ -65,26 +67,17 @@ final class LiveSnapshot implements DiskSnapshot {
         qmp.execute(
                 "transaction",
                 Map.of("actions", Stream.concat(jobs.stream(), bitmaps.stream()).toList()));
-        qmp.execute(
-                "nbd-server-start", Map.of("addr", Map.of("type", "unix", "data", Map.of("path", socket.toString()))));
+        var socket = Exports.listen(qmp, files);
+        for (var disk : disks) {
+            var channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
+            images.put(disk.key(), new NbdClient(disk.volume().id(), channel, () -> {}));
+        }
+        HeldSockets.hold(qmp, files.monitor(Monitor.REPLICATION), socket);
         for (var disk : disks) {
             var overlay = Overlays.name(disk.key());
             var bitmap = Optional.of(CHANGES).filter(_ -> incremental.contains(disk.key()));
-            qmp.execute(
-                    "block-export-add",
-                    Map.of(
-                            "type",
-                            "nbd",
-                            "id",
-                            overlay,
-                            "node-name",
-                            overlay,
-                            "bitmaps",
-                            bitmap.stream().toList()));
-            var client =
-                    new NbdClient(disk.volume().id(), SocketChannel.open(UnixDomainSocketAddress.of(socket)), () -> {});
-            images.put(disk.key(), client);
-            client.negotiate(overlay, bitmap);
+            Exports.add(qmp, overlay, overlay, bitmap.stream().toList());
+            image(disk.key()).negotiate(overlay, bitmap);
         }
     }
 

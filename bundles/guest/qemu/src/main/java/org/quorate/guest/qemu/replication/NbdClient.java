@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.quorate.spi.guest.DiskImage;
+import org.quorate.spi.guest.DiskSnapshot;
 
 /** A client of the Network Block Device protocol on a Unix socket, with one request at a time. An interrupt closes it. */
 final class NbdClient implements DiskImage {
@@ -41,7 +42,9 @@ final class NbdClient implements DiskImage {
     private static final int CHUNK_STATUS = 5;
     private static final int CHUNK_ERROR = 0x8000;
     private static final int ENOSPC = 28;
-    private static final int MAX_STATUS_BYTES = 1 << 30;
+
+    /** The reply has eight bytes for each extent. */
+    private static final int MAX_STATUS_BYTES = HeldSockets.MAX_REPLY_BYTES / 8 * DiskSnapshot.BLOCK_BYTES;
 
     private record Chunk(int type, ByteBuffer payload) {}
 
@@ -111,10 +114,13 @@ final class NbdClient implements DiskImage {
     @Override
     public byte[] read(long offset, int length) throws IOException {
         var data = new byte[length];
-        for (var chunk : request(READ, offset, length, new byte[0])) {
-            if (chunk.type() == CHUNK_DATA) { // The other chunks are holes.
-                int start = Math.toIntExact(chunk.payload().getLong() - offset);
-                chunk.payload().get(data, start, chunk.payload().remaining());
+        for (int done = 0; done < length; done += HeldSockets.MAX_REPLY_BYTES) {
+            int part = Math.min(HeldSockets.MAX_REPLY_BYTES, length - done);
+            for (var chunk : request(READ, offset + done, part, new byte[0])) {
+                if (chunk.type() == CHUNK_DATA) { // The other chunks are holes.
+                    int start = Math.toIntExact(chunk.payload().getLong() - offset);
+                    chunk.payload().get(data, start, chunk.payload().remaining());
+                }
             }
         }
         return data;
@@ -124,6 +130,11 @@ final class NbdClient implements DiskImage {
     public void write(long offset, byte[] data) throws IOException {
         boolean zeros = Arrays.equals(data, new byte[data.length]);
         request(zeros ? WRITE_ZEROES : WRITE, offset, data.length, zeros ? new byte[0] : data);
+    }
+
+    @Override
+    public void allocate(long offset, int length) throws IOException {
+        request(WRITE, offset, length, read(offset, length));
     }
 
     @Override

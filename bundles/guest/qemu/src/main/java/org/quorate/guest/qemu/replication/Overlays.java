@@ -22,7 +22,8 @@ public final class Overlays {
         return PREFIX + key;
     }
 
-    static List<JsonObject> nodes(Qmp qmp) throws IOException, InterruptedException {
+    /** Returns all block nodes of a VM. */
+    public static List<JsonObject> nodes(Qmp qmp) throws IOException, InterruptedException {
         return qmp.execute("query-named-block-nodes", Map.of("flat", true))
                 .asJsonArray()
                 .getValuesAs(JsonObject.class);
@@ -38,10 +39,9 @@ public final class Overlays {
     /** Removes the snapshot of a VM, if it has one, because it blocks other jobs on the disks. A run that is reading it fails. */
     public static void remove(Qmp qmp) throws IOException, InterruptedException {
         var overlays = overlays(qmp);
-        if (overlays.isEmpty()) {
-            return;
+        for (var name : overlays) {
+            Exports.remove(qmp, name);
         }
-        attempt(qmp, "nbd-server-stop", Map.of());
         long start = System.nanoTime();
         for (; !overlays.isEmpty(); overlays = overlays(qmp)) {
             if (System.nanoTime() - start > CANCEL_TIMEOUT.toNanos()) {
@@ -64,8 +64,7 @@ public final class Overlays {
     }
 
     /** Returns false if QEMU refuses, because the object is in use or already gone. */
-    private static boolean attempt(Qmp qmp, String command, Map<String, ?> arguments)
-            throws IOException, InterruptedException {
+    static boolean attempt(Qmp qmp, String command, Map<String, ?> arguments) throws IOException, InterruptedException {
         try {
             qmp.execute(command, arguments);
             return true;

@@ -35,7 +35,7 @@ public final class QemuImages implements DiskImages {
         }
         var snapshot = new LiveSnapshot(machines.monitor(guest, Monitor.REPLICATION));
         try {
-            snapshot.take(job, disks, machines.files(guest).directory().resolve("snapshot"));
+            snapshot.take(job, disks, machines.files(guest));
             return snapshot;
         } catch (IOException | InterruptedException | RuntimeException e) {
             try (snapshot) {

@@ -45,6 +45,10 @@ class CommandLineTest {
     }
 
     private static List<String> arguments(String lines) {
+        return arguments(lines, Layout.PROXMOX);
+    }
+
+    private static List<String> arguments(String lines, Layout layout) {
         var volumes = new HashMap<String, Volume>();
         config(lines, Map.of()).volumeKeys().forEach(key -> volumes.put(key, volume("/" + key, "raw")));
         var config = config(lines, volumes);
@@ -54,6 +58,8 @@ class CommandLineTest {
                 new Host(
                         Path.of("/run/100"),
                         Optional.empty(),
+                        layout,
+                        Optional.of(Path.of("/code")),
                         true,
                         true,
                         Map.of("scsi0", Host.Backing.DEVICE),
@@ -68,10 +74,64 @@ class CommandLineTest {
                 .contains(
                         "qemu64,cx16=on,lahf-lm=on,popcnt=on,pni=on,sse4.1=on,sse4.2=on,ssse3=on,aes=on,enforce=on",
                         "virtio-scsi-pci,id=scsihw0,iothread=iothread-scsi0,bus=pci.3,addr=0x1",
-                        "scsi-hd,bus=scsihw0.0,scsi-id=0,lun=0,id=scsi0,bootindex=100,drive=drive-scsi0",
+                        "scsi-hd,bus=scsihw0.0,device_id=drive-scsi0,scsi-id=0,lun=0,id=scsi0,bootindex=100,drive=drive-scsi0",
                         "ide-cd,bus=ide.1,unit=0,id=ide2,bootindex=101,drive=drive-ide2",
                         "virtio-net-pci,id=net0,netdev=tap-net0,mac=bc:24:11:2a:3b:4c,bootindex=102,bus=pci.0,addr=0x12")
                 .anyMatch(word -> word.contains("\"driver\":\"host_device\"") && word.contains("\"direct\":true"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            scsihw: megasas;scsi3: s:v   | device_id=drive-scsi3,scsi-id=0,lun=3 | scsihw0.0,scsi-id=3,
+            scsihw: pvscsi;scsi9: s:v    | drive-scsi9,scsi-id=9,                | scsihw0.0,scsi-id=9,
+            scsi15: s:v                  | id=scsihw2,bus=pci.4,addr=0x1         | id=scsihw2,bus=pci.2,addr=0x12
+            machine: q35;ide1: s:v       | bus=ide.2,unit=0                      | bus=ide.1,unit=0
+            machine: q35;virtio6: s:v    | id=pci.2,chassis_nr=3,bus=legacy      | id=pci.2,chassis_nr=3,bus=pci.0
+            virtio6: s:v                 | id=pci.1,chassis_nr=1,bus=pci.0       | id=pci.2,chassis_nr=3,bus=pci.0
+            machine: q35                 | id=tablet,bus=ehci.0,port=1           | id=tablet,port=1
+            ostype: win11                | hv-synic=on,hv-stimer=on,hv-ipi=on    | hv-time=on,hv-spinlocks=0x1fff
+            """)
+    void eachLayoutHasItsOwnAddresses(String lines, String proxmox, String released) {
+        var text = lines.replace(';', '\n');
+        assertThat(arguments(text, Layout.PROXMOX)).anyMatch(word -> word.contains(proxmox));
+        assertThat(arguments(text, Layout.RELEASE_0_2))
+                .anyMatch(word -> word.contains(released))
+                .noneMatch(word -> word.contains(proxmox));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            machine: q35;ostype: l26                                   | true
+            machine: q35;ostype: l26;meta: creation-qemu=6.0.0,ctime=1 | true
+            machine: q35;ostype: l26;meta: creation-qemu=6.1.0,ctime=1 | false
+            machine: q35;ostype: l26;meta: creation-qemu=10.0.2        | false
+            machine: pc-q35-7.2;ostype: l26                            | false
+            machine: q35                                               | false
+            ostype: l26                                                | false
+            """)
+    void oldLinuxOnQ35KeepsNativeHotplug(String lines, boolean kept) {
+        var text = lines.replace(';', '\n');
+        var option = "ICH9-LPC.acpi-pci-hotplug-with-bridge-support=off";
+        assertThat(arguments(text).contains(option)).isEqualTo(kept);
+        assertThat(arguments(text, Layout.RELEASE_0_2)).doesNotContain(option);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ostype: win10                                       | pc-i440fx-5.1
+            ostype: win10;meta: creation-qemu=9.0.2             | pc-i440fx-5.1
+            ostype: win11;machine: q35;meta: creation-qemu=9.1.0 | pc-q35-9.1
+            ostype: win11;machine: pc-q35-7.2                   | none
+            ostype: l26;meta: creation-qemu=10.0.2              | none
+            """)
+    void windowsKeepsItsMachineVersion(String lines, String machine) {
+        var config = config(lines.replace(';', '\n'), Map.of());
+        assertThat(config.pinnedVersion().map(config::machine).orElse("none")).isEqualTo(machine);
+    }
+
+    @Test
+    void windows7HasNoEnlightenmentsUnderUefi() {
+        assertThat(arguments("ostype: win7\nbios: ovmf")).noneMatch(word -> word.contains("hv-"));
     }
 
     @Test

@@ -1,0 +1,47 @@
+package org.quorate.guest.qemu;
+
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Asks a QEMU process which volumes it uses. */
+public final class OpenDisks {
+    private static final String PREFIX = "file-";
+
+    private OpenDisks() {}
+
+    /**
+     * Returns the file or device of each drive that has a volume, by key. A file that has lost its name to another file gets the suffix
+     * {@code (deleted)}, as in {@code /proc}.
+     */
+    public static Map<String, Path> of(Qmp qmp, long pid) throws IOException, InterruptedException {
+        List<Path> descriptors;
+        try (var entries = Files.list(Path.of("/proc", Long.toString(pid), "fd"))) {
+            descriptors = entries.toList();
+        }
+        var disks = new TreeMap<String, Path>();
+        var nodes = qmp.execute("query-named-block-nodes", Map.of("flat", true)).asJsonArray();
+        for (var node : nodes.getValuesAs(JsonObject.class)) {
+            var name = node.getString("node-name");
+            if (name.startsWith(PREFIX)) {
+                var path = Path.of(node.getJsonObject("image").getString("filename"));
+                boolean open = descriptors.stream().anyMatch(descriptor -> isSameFile(descriptor, path));
+                disks.put(name.substring(PREFIX.length()), open ? path : Path.of(path + " (deleted)"));
+            }
+        }
+        return disks;
+    }
+
+    /** Returns whether two paths lead to one existing file. */
+    public static boolean isSameFile(Path one, Path other) {
+        try {
+            return Files.exists(one) && Files.isSameFile(one, other);
+        } catch (IOException _) {
+            return false;
+        }
+    }
+}
