@@ -1,5 +1,6 @@
 package org.quorate.guest.ha;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.pve.formats.FormatException;
@@ -8,11 +9,55 @@ import org.quorate.pve.formats.GuestDisk;
 import org.quorate.pve.formats.ReplicationConfig;
 import org.quorate.pve.formats.StorageConfig;
 import org.quorate.pve.formats.StorageDefinition;
+import org.quorate.spi.guest.ReplicaGuard.Replica;
 
 /** Decides from the configuration files which nodes reach the disks of a guest whose node has failed. */
-record DiskAccess(long id, GuestConfig guest, StorageConfig storages, ReplicationConfig replication) {
-    /** Returns why a node cannot reach all disks; empty if it can. */
+record DiskAccess(
+        long id, GuestConfig guest, StorageConfig storages, ReplicationConfig replication, List<Replica> replicas) {
+    /** HA rather waits for the node with the newest copy than loses this much more. */
+    private static final Duration MAX_LAG = Duration.ofHours(1);
+
+    /** Returns why a node cannot reach all disks, or has only outdated copies; empty if it can. */
     Optional<String> obstacle(String node) {
+        return unreachable(node).or(() -> replica(node).flatMap(this::outdated));
+    }
+
+    /** As {@link #obstacle}, and also objects if the node has reported no copy. HA tries such a node, which may run release 0.2. */
+    Optional<String> doubt(String node) {
+        return obstacle(node)
+                .or(() -> Optional.of("it has not reported a complete copy; see 'pvesr status'")
+                        .filter(_ -> needsCopies() && replica(node).isEmpty()));
+    }
+
+    /** Lists the nodes with copies, the newest first. */
+    List<String> recoveryOrder() {
+        return needsCopies() ? replicas.stream().map(Replica::node).toList() : List.of();
+    }
+
+    private boolean needsCopies() {
+        try {
+            return unshared().stream().anyMatch(disk -> !disk.flag("shared", false));
+        } catch (FormatException _) {
+            return false; // This is an obstacle.
+        }
+    }
+
+    private Optional<Replica> replica(String node) {
+        return replicas.stream().filter(replica -> replica.node().equals(node)).findFirst();
+    }
+
+    private Optional<String> outdated(Replica own) {
+        return replicas.stream()
+                .filter(other -> needsCopies()
+                        && !other.diverged()
+                        && unreachable(other.node()).isEmpty())
+                .findFirst()
+                .filter(newest -> newest.time().isAfter(own.time().plus(MAX_LAG)))
+                .map(newest -> "its copy is from " + own.time() + ", but node " + newest.node() + " has one from "
+                        + newest.time() + "; to give that up, delete its job with 'pvesr delete ID --force'");
+    }
+
+    private Optional<String> unreachable(String node) {
         try {
             return disks().stream()
                     .flatMap(disk -> obstacle(disk, node).stream())
@@ -61,8 +106,13 @@ record DiskAccess(long id, GuestConfig guest, StorageConfig storages, Replicatio
                         .find(id, node)
                         .filter(job -> !job.values().containsKey("remove_job"))
                         .isPresent();
-        return replicated
-                ? Optional.empty()
-                : Optional.of(name + " is neither on shared storage nor replicated there by replication.cfg");
+        if (!replicated) {
+            return Optional.of(name + " is neither on shared storage nor replicated there by replication.cfg");
+        }
+        return replica(node)
+                .filter(replica -> !replica.volumes().contains(disk.volume()))
+                .map(
+                        _ -> name
+                                + " has not been copied there; let the job run, or give the disk up by removing its line from the guest's file");
     }
 }

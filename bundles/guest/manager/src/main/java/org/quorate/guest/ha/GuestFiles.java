@@ -9,6 +9,8 @@ import org.quorate.pve.formats.GuestConfig;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.pve.formats.ReplicationConfig;
 import org.quorate.pve.formats.StorageConfig;
+import org.quorate.spi.guest.ReplicaGuard;
+import org.quorate.storage.StorageException;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeError;
@@ -49,19 +51,20 @@ record GuestFiles(GuestType type, ClusterTree tree) {
     }
 
     /** Returns the disks of a guest; empty if it does not exist. */
-    Optional<DiskAccess> disks(long id) throws TreeException {
+    Optional<DiskAccess> disks(long id, Optional<ReplicaGuard> guard) throws TreeException, StorageException {
         var node = locations().get(Long.toString(id));
-        return node == null ? Optional.empty() : Optional.of(disks(id, node));
+        return node == null ? Optional.empty() : Optional.of(disks(id, node, guard));
     }
 
     /** Returns the disks of a guest whose node is known. */
-    DiskAccess disks(long id, String node) throws TreeException {
+    DiskAccess disks(long id, String node, Optional<ReplicaGuard> guard) throws TreeException, StorageException {
         var path = type.path(node, id);
         return new DiskAccess(
                 id,
                 GuestConfig.parse(path, type, tree.content(path)),
                 StorageConfig.parse(optional(StorageConfig.FILE)),
-                ReplicationConfig.parse(optional(ReplicationConfig.FILE)));
+                ReplicationConfig.parse(optional(ReplicationConfig.FILE)),
+                guard.isPresent() ? guard.get().replicas(id) : List.of());
     }
 
     private byte[] optional(String path) throws TreeException {

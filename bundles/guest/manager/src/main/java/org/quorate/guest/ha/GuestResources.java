@@ -113,9 +113,22 @@ abstract class GuestResources implements MovableRuntime {
     public Optional<String> recoveryObstacle(String name, String node) {
         try {
             var conflict = new GuestConflicts(files.tree()).find(id(name));
-            return conflict.isPresent() ? conflict : files.disks(id(name)).flatMap(disks -> disks.obstacle(node));
-        } catch (GuestException | TreeException e) {
+            return conflict.isPresent()
+                    ? conflict
+                    : files.disks(id(name), replicas()).flatMap(disks -> disks.obstacle(node));
+        } catch (GuestException | TreeException | StorageException e) {
             return Optional.of("its configuration cannot be read: " + e.getMessage());
+        }
+    }
+
+    @Override
+    public List<String> recoveryOrder(String name) {
+        try {
+            return files.disks(id(name), replicas())
+                    .map(DiskAccess::recoveryOrder)
+                    .orElse(List.of());
+        } catch (GuestException | TreeException | StorageException _) {
+            return List.of(); // This is an obstacle.
         }
     }
 
@@ -180,6 +193,8 @@ abstract class GuestResources implements MovableRuntime {
             return state(id(resource.name()));
         } catch (GuestException e) {
             return failed(e);
+        } catch (InterruptedException e) {
+            return failed(control.cancellation(e));
         }
     }
 
@@ -262,12 +277,14 @@ abstract class GuestResources implements MovableRuntime {
             return Optional.empty();
         } catch (GuestException | TreeException | FormatException | StorageException e) {
             return Optional.of(String.valueOf(e.getMessage()));
+        } catch (InterruptedException e) {
+            return Optional.of(String.valueOf(control.cancellation(e).getMessage()));
         }
     }
 
     /** A replication job that has never run must not take the configuration away from the only disks. */
     private void requireCopies(long id) throws TreeException, FormatException, StorageException, InterruptedException {
-        var disks = files.disks(id);
+        var disks = files.disks(id, replicas());
         var unshared = disks.isPresent() ? disks.get().unshared() : List.<GuestDisk>of();
         var guard = replicas();
         if (guard.isPresent()) {

@@ -1,20 +1,26 @@
 package org.quorate.guest.ha;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.ha.HighAvailability;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
 import org.quorate.inventory.ClusterNode;
 import org.quorate.inventory.NodeDirectory;
 import org.quorate.pve.formats.GuestType;
+import org.quorate.spi.guest.ReplicaGuard;
 import org.quorate.spi.health.HealthCheck;
+import org.quorate.storage.StorageException;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
@@ -22,6 +28,9 @@ import org.quorate.tree.TreeException;
 @Component(property = HealthCheck.NAME + "=ha-storage")
 public final class RecoveryCheck implements HealthCheck {
     private static final Set<String> NEVER_RECOVERED = Set.of("disabled", "ignored");
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable ReplicaGuard replicas;
 
     private final ClusterTree tree;
     private final NodeDirectory nodes;
@@ -50,9 +59,10 @@ public final class RecoveryCheck implements HealthCheck {
                 var keys = services.get(type.haId(id));
                 if (keys != null && !NEVER_RECOVERED.contains(keys.getOrDefault("state", ""))) {
                     try {
-                        finding(files.disks(id, node), node, names).ifPresent(findings::add);
-                    } catch (TreeException _) {
-                        // The guest has just moved or been destroyed.
+                        finding(files.disks(id, node, Optional.ofNullable(replicas)), node, names)
+                                .ifPresent(findings::add);
+                    } catch (TreeException | StorageException _) {
+                        // The guest has just moved or been destroyed, or the replication check reports the problem.
                     }
                 }
             });
@@ -62,16 +72,28 @@ public final class RecoveryCheck implements HealthCheck {
 
     /** Returns a warning if the cluster has other nodes than the guest's, and none of them reaches its disks. */
     static Optional<Finding> finding(DiskAccess disks, String node, List<String> nodes) {
-        var obstacles = nodes.stream()
-                .filter(other -> !other.equals(node))
-                .map(disks::obstacle)
-                .toList();
-        if (obstacles.isEmpty() || obstacles.contains(Optional.<String>empty())) {
+        var obstacles = new LinkedHashMap<String, List<String>>();
+        for (var other : nodes) {
+            if (!other.equals(node)) {
+                var doubt = disks.doubt(other);
+                if (doubt.isEmpty()) {
+                    return Optional.empty();
+                }
+                obstacles.computeIfAbsent(doubt.get(), _ -> new ArrayList<>()).add(other);
+            }
+        }
+        if (obstacles.isEmpty()) {
             return Optional.empty();
         }
         var type = disks.guest().type();
-        var reasons = obstacles.stream().flatMap(Optional::stream).distinct().collect(Collectors.joining("; "));
-        var replication = ", or replicate them with 'pvesr create-local-job " + disks.id() + "-0 NODE'";
+        var reasons = obstacles.entrySet().stream()
+                .map(obstacle -> String.join(", ", obstacle.getValue()) + ": " + obstacle.getKey())
+                .collect(Collectors.joining(". "));
+        var replication = nodes.stream()
+                        .anyMatch(other ->
+                                disks.replication().find(disks.id(), other).isPresent())
+                ? ", or let its replication job copy all of them ('pvesr schedule-now ID')"
+                : ", or replicate them with 'pvesr create-local-job " + disks.id() + "-0 NODE'";
         return Optional.of(Finding.ofCluster(
                 Severity.WARNING,
                 "service " + type.haId(disks.id()) + " cannot be recovered on any other node: " + reasons,

@@ -81,11 +81,23 @@ final class ConfigEdit {
 
     /** Makes the pending changes current. The guest must be stopped. A volume that may no longer be deleted is kept as unused. */
     void applyPending() throws GuestException, InterruptedException {
+        applyPending(_ -> {});
+    }
+
+    /** As {@link #applyPending()}. A disk that is not on this node, as after a recovery from a replica, stays pending and is logged. */
+    void applyPending(Consumer<String> log) throws GuestException, InterruptedException {
         var config = editor.config();
         var next = config.next().asText();
+        var missing = new TreeSet<String>();
+        for (var disk : Disks.valid(guest.type(), config.pending())) {
+            if (isMissing(disk)) {
+                missing.add(disk.key());
+                log.accept(disk.key() + " stays pending, because " + disk.volume() + " does not exist on this node");
+            }
+        }
         for (var key : config.pending().keySet()) {
             var value = next.get(key);
-            if (value != null && !config.dropped().containsKey(key)) {
+            if (value != null && !config.dropped().containsKey(key) && !missing.contains(key)) {
                 set(key, value, false);
             }
         }
@@ -97,11 +109,19 @@ final class ConfigEdit {
             var volume = ownedVolume(deletion.getKey())
                     .filter(_ -> deletion.getValue() && !protect && !file.isSet("protection"));
             if (volume.isPresent()
-                    && new VolumeUsers(host, guest)
-                            .find(volume.get(), Disks.all(editor.config()))
+                    && Disks.user(host, guest, volume.get(), Disks.all(editor.config()))
                             .isEmpty()) {
                 discarded.add(volume.get());
             }
+        }
+    }
+
+    private boolean isMissing(GuestDisk disk) throws InterruptedException {
+        try {
+            return disk.volumeId().isPresent()
+                    && host.volumes().find(disk.volume()).isEmpty();
+        } catch (StorageException _) {
+            return true; // Its storage is not available here.
         }
     }
 
@@ -143,12 +163,12 @@ final class ConfigEdit {
 
     private void requireUnused(Set<String> volumes, List<GuestDisk> kept) throws GuestException, InterruptedException {
         for (var volume : volumes) {
-            var user = new VolumeUsers(host, guest).find(volume, kept);
+            var user = Disks.user(host, guest, volume, kept);
             if (user.isPresent()) {
                 throw guest.error(
                         Kind.CONFLICT,
                         "cannot delete " + volume + ", because " + user.get()
-                                + " uses it; remove that reference first");
+                                + " uses it; to drop only this name, remove its line from " + file.path());
             }
         }
     }

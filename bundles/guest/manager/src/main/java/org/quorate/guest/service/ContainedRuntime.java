@@ -32,6 +32,10 @@ record ContainedRuntime(GuestRuntime plugin) {
         return call("check", QUERY, () -> new TreeMap<>(plugin.check(guest)));
     }
 
+    Map<String, String> creationSettings() throws GuestException, InterruptedException {
+        return call("creationSettings", CHANGE, () -> Map.copyOf(plugin.creationSettings()));
+    }
+
     Set<Long> running() throws GuestException, InterruptedException {
         return call("running", QUERY, () -> Set.copyOf(plugin.running()));
     }
@@ -66,6 +70,10 @@ record ContainedRuntime(GuestRuntime plugin) {
 
     void reset(long id) throws GuestException, InterruptedException {
         run("reset", CHANGE, () -> plugin.reset(id));
+    }
+
+    boolean changeMedium(GuestSpec guest, String key) throws GuestException, InterruptedException {
+        return call("changeMedium", CHANGE, () -> plugin.changeMedium(guest, key));
     }
 
     GuestConsole console(long id, String kind, List<String> arguments) throws GuestException, InterruptedException {

@@ -90,7 +90,8 @@ final class Creation {
         }
     }
 
-    private void addDefaults() {
+    private void addDefaults() throws GuestException, InterruptedException {
+        host.runtime(guest.type()).creationSettings().forEach(settings::putIfAbsent);
         if (!guest.isVm()) {
             settings.putIfAbsent("hostname", "CT" + guest.id());
             return;
@@ -164,6 +165,7 @@ final class Creation {
             }
             var claim = host.files().create(guest);
             try {
+                host.reservations().passTo(guest, null);
                 var upid = tasks.run(guest.taskType("create"), guest, caller, log -> perform(reserved, claim, log));
                 submitted = true;
                 return upid;
@@ -181,6 +183,7 @@ final class Creation {
     private void perform(ReservedGuest reserved, GuestFile claim, Consumer<String> log)
             throws GuestException, InterruptedException {
         try (reserved) {
+            host.reservations().passTo(guest, Thread.currentThread());
             build(claim, log);
             host.record(guest, "created", Severity.INFO, guest + " was created");
             if (start) {

@@ -72,7 +72,7 @@ final class Destruction {
             var file = check();
             var volumes = ownedVolumes(file, log);
             for (var volume : volumes) {
-                var user = new VolumeUsers(host, guest).find(volume, List.of());
+                var user = Disks.user(host, guest, volume, List.of());
                 if (user.isPresent()) {
                     throw guest.error(
                             Kind.CONFLICT,

@@ -87,6 +87,20 @@ final class Disks {
         return disk.volumeId().filter(id -> !id.name().startsWith("backup/")).flatMap(VolumeId::owner);
     }
 
+    /** Names what would still use a volume if the guest had only the {@code kept} disks. */
+    static Optional<String> user(GuestHost host, GuestId guest, String volume, List<GuestDisk> kept)
+            throws GuestException, InterruptedException {
+        try {
+            return host.volumes()
+                    .findUser(
+                            volume,
+                            guest.id(),
+                            kept.stream().map(GuestDisk::volume).toList());
+        } catch (StorageException e) {
+            throw guest.error(Kind.CONFLICT, "cannot delete " + volume + ": " + e.getMessage());
+        }
+    }
+
     static Volume requireExisting(Volumes volumes, GuestId guest, GuestDisk disk)
             throws GuestException, StorageException, InterruptedException {
         if (disk.volume().matches("[^/:]+:[0-9.]+[KMGT]i?B?")) {

@@ -14,6 +14,7 @@ import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.pve.formats.GuestEditor;
 import org.quorate.pve.formats.GuestType;
+import org.quorate.spi.guest.ReplicaGuard;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeError;
@@ -142,6 +143,7 @@ record GuestFiles(ClusterTree tree, String node) {
         var content = "lock: create\n".getBytes(UTF_8);
         var file = new GuestFile(guest, node, content);
         try {
+            delete(guest, ReplicaGuard.LINEAGE + "/" + guest.id()); // Any replica belongs to an earlier guest.
             createDirectory(file.path());
             ClusterTree.await(tree.put(file.path(), content));
             return file;

@@ -62,7 +62,7 @@ public final class GuestManager implements Guests {
 
     GuestManager(GuestHost host, Tasks tasks, BootRecord boot, BulkRequests.Pause pause) {
         this.host = host;
-        this.tasks = new GuestTasks(tasks);
+        this.tasks = new GuestTasks(tasks, host.reservations());
         memberships = new Memberships(host.files(), () -> Optional.ofNullable(accounts), () -> Optional.ofNullable(ha));
         power = new PowerRequests(host, memberships, this.tasks, boot);
         bulk = new BulkRequests(host, memberships, this.tasks, boot, pause);
@@ -95,7 +95,11 @@ public final class GuestManager implements Guests {
     public void configure(Caller caller, String type, long id, Map<String, String> parameters, Consumer<String> log)
             throws GuestException, InterruptedException {
         var change = new Reconfiguration(host, caller, GuestId.of(type, id), parameters);
-        GuestTasks.inNameOf(Author.current().orElse(new Author(caller.getName(), "")), change::perform, log);
+        try {
+            GuestTasks.inNameOf(Author.current().orElse(new Author(caller.getName(), "")), change::perform, log);
+        } catch (InterruptedException e) {
+            throw host.reservations().cancellation(e);
+        }
     }
 
     @Override

@@ -25,10 +25,12 @@ final class GuestTasks {
     private record Running(String type, String subject) {}
 
     private final Tasks tasks;
+    private final Reservations reservations;
     private final Map<Thread, Running> running = new HashMap<>();
     private final Map<Thread, String> aborted = new HashMap<>();
 
-    GuestTasks(Tasks tasks) {
+    GuestTasks(Tasks tasks, Reservations reservations) {
+        this.reservations = reservations;
         this.tasks = tasks;
     }
 
@@ -59,7 +61,7 @@ final class GuestTasks {
                     throw new GuestException(Kind.CONFLICT, "aborted by " + aborted.get(thread), e);
                 }
             }
-            throw e;
+            throw reservations.cancellation(e);
         } finally {
             synchronized (this) {
                 running.remove(thread);

@@ -71,7 +71,7 @@ public final class LocalGuests implements GuestControl {
                 new ProxmoxHost(Path.of("/")),
                 event -> Optional.ofNullable(events).ifPresent(log -> log.record(event)),
                 this::changed,
-                ReplicaCheck.of(() -> Optional.ofNullable(replicas), home.state()));
+                new ReplicaCheck(() -> Optional.ofNullable(replicas), home.state()));
         monitor = new GuestMonitor(
                 host,
                 new GuestMeasurements(() -> Optional.ofNullable(status), InstantSource.system()),
@@ -109,6 +109,11 @@ public final class LocalGuests implements GuestControl {
                 .orElseThrow(() -> new GuestException(Kind.NOT_FOUND, "guest " + id + " does not exist"))
                 .guest();
         return host.reserve(guest, operation, timeout);
+    }
+
+    @Override
+    public GuestException cancellation(InterruptedException interrupt) throws InterruptedException {
+        return host.reservations().cancellation(interrupt);
     }
 
     @Override

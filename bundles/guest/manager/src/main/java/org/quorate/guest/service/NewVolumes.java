@@ -29,12 +29,17 @@ final class NewVolumes {
         this.guest = guest;
     }
 
-    /** Checks the disks among some settings, and adds the size to each that exists. Changes no storage. */
+    /** Checks the disks among some settings, and adds the size to each that exists and the type to a new EFI disk. Changes no storage. */
     void check(Map<String, String> settings) throws GuestException, InterruptedException {
         for (var disk : Disks.valid(guest.type(), settings)) {
             try {
                 if (disk.requestedBytes().isPresent()) {
                     checkRequest(disk);
+                    if (disk.key().equals("efidisk0") && !disk.options().containsKey("efitype")) {
+                        // A missing efitype means 2m, for which Debian 13 has no firmware.
+                        settings.put(
+                                disk.key(), disk.withOption("efitype", "4m").format());
+                    }
                 } else if (!disk.isEmpty()) {
                     settings.put(disk.key(), checkExisting(disk).format());
                 }
@@ -98,7 +103,7 @@ final class NewVolumes {
             }
             try {
                 var storage = disk.volumeId().orElseThrow().storage();
-                var volume = host.volumes().allocate(storage, guest.id(), Optional.empty(), format(disk), bytes(disk));
+                var volume = allocate(storage, disk);
                 allocated.put(disk.key(), volume);
                 log.accept(disk.key() + ": allocated " + volume.id());
                 settings.put(
@@ -117,6 +122,23 @@ final class NewVolumes {
         all.putAll(settings);
         for (var key : allocated.keySet()) {
             host.runtime(guest.type()).initialize(new GuestSpec(guest.id(), all, base.raw(), allocated), key, log);
+        }
+    }
+
+    /** Skips the names that the configuration has. After a recovery, their volumes can exist only on the failed node. */
+    private Volume allocate(String storage, GuestDisk disk)
+            throws GuestException, StorageException, InterruptedException {
+        var taken = host.files().find(guest.id()).map(file -> Disks.all(file.config())).orElse(List.of()).stream()
+                .map(GuestDisk::volume)
+                .toList();
+        var volume = host.volumes().allocate(storage, guest.id(), Optional.empty(), format(disk), bytes(disk));
+        if (!taken.contains(volume.id())) {
+            return volume;
+        }
+        try {
+            return allocate(storage, disk); // The storage chooses the next name while this one exists.
+        } finally {
+            host.volumes().free(volume.id());
         }
     }
 

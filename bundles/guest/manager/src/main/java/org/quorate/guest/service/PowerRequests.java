@@ -26,7 +26,7 @@ record PowerRequests(GuestHost host, Memberships memberships, GuestTasks tasks, 
         var parameters = new Parameters(guest, request);
         boolean skipLock = parameters.skipLock(caller);
         boolean graceful = action.equals("shutdown") || action.equals("reboot");
-        // For start and stop, the timeout limits the wait for another operation.
+        // For a start, and a stop that does not overrule, the timeout limits the wait for another operation.
         var timeout = parameters.seconds("timeout", graceful ? SHUTDOWN_TIMEOUT : GuestHost.BUSY_TIMEOUT);
         boolean force = action.equals("stop") || (graceful && parameters.flag("forceStop", false));
         boolean overrule = action.equals("stop") && parameters.flag("overrule-shutdown", true);
@@ -52,7 +52,7 @@ record PowerRequests(GuestHost host, Memberships memberships, GuestTasks tasks, 
         if (!(stops && isStray(guest))) {
             host.files().local(guest);
             if ((stops || action.equals("start")) && memberships.isHaManaged(guest)) {
-                return requestFromHa(caller, guest, stops, grace, skipLock);
+                return requestFromHa(caller, guest, stops, overrule, grace, skipLock);
             }
         }
         if (action.equals("start")) {
@@ -60,10 +60,14 @@ record PowerRequests(GuestHost host, Memberships memberships, GuestTasks tasks, 
         }
         return tasks.run(guest.taskType(action), guest, caller, log -> {
             if (overrule) {
-                requireUnlocked(guest, skipLock);
+                var stop = new ForcedStop(host, guest);
+                requireUnlocked(guest, skipLock || stop.isMigrating());
                 for (var other : List.of("shutdown", "reboot")) {
                     tasks.abort(guest.taskType(other), Long.toString(guest.id()), "a stop request");
                 }
+                boot.settle(guest.id());
+                stop.perform(log);
+                return;
             }
             try (var reserved = host.reserve(guest, action, graceful ? GuestHost.BUSY_TIMEOUT : timeout)) {
                 requireUnlocked(guest, skipLock);
@@ -120,10 +124,12 @@ record PowerRequests(GuestHost host, Memberships memberships, GuestTasks tasks, 
         }
     }
 
-    private String requestFromHa(Caller caller, GuestId guest, boolean stop, Duration timeout, boolean skipLock)
+    private String requestFromHa(
+            Caller caller, GuestId guest, boolean stop, boolean overrule, Duration timeout, boolean skipLock)
             throws GuestException {
         var ha = memberships.requireHa(guest);
-        requireUnlocked(guest, skipLock);
+        var forced = new ForcedStop(host, guest);
+        requireUnlocked(guest, skipLock || (overrule && forced.isMigrating()));
         return tasks.run(stop ? "hastop" : "hastart", guest, caller, log -> {
             try {
                 if (stop) {
@@ -133,6 +139,9 @@ record PowerRequests(GuestHost host, Memberships memberships, GuestTasks tasks, 
                 }
             } catch (HaRefusedException e) {
                 throw guest.error(Kind.CONFLICT, e);
+            }
+            if (overrule) {
+                forced.cancel(log); // HA would wait for its migration to end.
             }
             log.accept("requested the HA state " + (stop ? "stopped" : "started") + " for " + guest.haId());
         });

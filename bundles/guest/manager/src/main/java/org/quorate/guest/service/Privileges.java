@@ -1,6 +1,7 @@
 package org.quorate.guest.service;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -168,7 +169,11 @@ record Privileges(Caller caller, GuestId guest, Optional<String> pool, GuestFile
     }
 
     private void requireBridge(String key, String value) throws GuestException {
-        for (var bridge : Settings.values(value, "bridge")) {
+        var bridges = Settings.values(value, "bridge");
+        if (bridges.size() > 1) {
+            throw guest.error(Kind.INVALID, key + ": bridge is given twice; remove one");
+        }
+        for (var bridge : bridges) {
             if (!bridge.matches("[A-Za-z0-9_][A-Za-z0-9_.-]*")) {
                 throw guest.error(Kind.INVALID, key + ": '" + bridge + "' is not the name of a bridge");
             }
@@ -178,6 +183,7 @@ record Privileges(Caller caller, GuestId guest, Optional<String> pool, GuestFile
                 require(caller, path, "SDN.Use");
             }
             Settings.values(value, "trunks").forEach(trunks -> vlans.addAll(Values.list(trunks)));
+            var used = new BitSet();
             for (var range : vlans) {
                 if (!range.matches("[1-9][0-9]{0,3}(-[1-9][0-9]{0,3})?")) {
                     throw guest.error(Kind.INVALID, key + ": '" + range + "' is not a VLAN from 1 to " + MAX_VLAN);
@@ -185,9 +191,10 @@ record Privileges(Caller caller, GuestId guest, Optional<String> pool, GuestFile
                 var ends = Stream.of(range.split("-", -1))
                         .mapToInt(Integer::parseInt)
                         .summaryStatistics();
-                for (int vlan = ends.getMin(); vlan <= ends.getMax(); vlan++) {
-                    require(caller, path + "/" + vlan, "SDN.Use");
-                }
+                used.set(ends.getMin(), ends.getMax() + 1);
+            }
+            for (int vlan : used.stream().toArray()) {
+                require(caller, path + "/" + vlan, "SDN.Use");
             }
         }
     }
@@ -225,13 +232,15 @@ record Privileges(Caller caller, GuestId guest, Optional<String> pool, GuestFile
                 allowed.addAll(Values.list(file.settings().getOrDefault("tags", "")));
             }
         }
-        var registered = Values.list(options.getOrDefault("registered-tags", ""));
+        var registered = new HashSet<>(Values.list(options.getOrDefault("registered-tags", "")));
+        var sets =
+                values.stream().map(value -> new HashSet<>(Values.list(value))).toList();
         for (var tag : Values.list(String.join(";", values))) {
-            boolean unchanged =
-                    values.stream().allMatch(value -> Values.list(value).contains(tag));
+            boolean unchanged = sets.stream().allMatch(tags -> tags.contains(tag));
             boolean open = mode.equals("free") || (!mode.equals("none") && allowed.contains(tag));
             if (!unchanged && (registered.contains(tag) || !open)) {
                 require(caller, "/", "Sys.Modify");
+                return;
             }
         }
     }

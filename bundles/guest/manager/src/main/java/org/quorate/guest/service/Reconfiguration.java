@@ -1,7 +1,7 @@
 package org.quorate.guest.service;
 
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +28,9 @@ final class Reconfiguration {
     private static final Pattern METADATA = Pattern.compile(
             "description|lock|migrate_downtime|migrate_speed|name|onboot|protection|startup|tags|unused[0-9]+");
 
+    /** Enough to name every key. */
+    private static final int MAX_LIST_CHARS = 8192;
+
     private final GuestHost host;
     private final GuestId guest;
     private final Privileges privileges;
@@ -44,8 +47,8 @@ final class Reconfiguration {
         privileges = new Privileges(caller, guest, Optional.empty(), host.files());
         privileges.requireSomeConfig();
         var parameters = new Parameters(guest, request);
-        deletions = new TreeSet<>(parameters.list("delete"));
-        reverts = new TreeSet<>(parameters.list("revert"));
+        deletions = keyList(parameters, "delete");
+        reverts = keyList(parameters, "revert");
         digest = parameters.text("digest");
         force = parameters.flag("force", false);
         skipLock = parameters.skipLock(caller);
@@ -57,9 +60,18 @@ final class Reconfiguration {
         requireDistinctKeys();
     }
 
+    private static Set<String> keyList(Parameters parameters, String name) throws GuestException {
+        var text = parameters.text(name).orElse("");
+        if (text.length() > MAX_LIST_CHARS) {
+            throw parameters.invalid(name + " must have at most " + MAX_LIST_CHARS + " characters; name fewer keys");
+        }
+        return new TreeSet<>(Values.list(text));
+    }
+
     private void requireDistinctKeys() throws GuestException {
+        var seen = new HashSet<String>();
         for (var key : keys()) {
-            if (Collections.frequency(keys(), key) > 1) {
+            if (!seen.add(key)) {
                 throw guest.error(
                         Kind.INVALID, key + " can be set, deleted or reverted, but only one of these at a time");
             }
@@ -103,16 +115,18 @@ final class Reconfiguration {
             var next = checkResult(file);
 
             var edit = new ConfigEdit(host, file);
+            var media = new MediumChanges(host, file);
             var changes = new ArrayList<String>();
             GuestFile written;
             boolean mayBeWritten = false;
             try {
                 volumes.allocate(values, next, log);
-                apply(edit, file, running, changes::add);
+                apply(edit, media, file, running, changes::add);
                 mayBeWritten = true;
                 written = edit.write(changes::add);
             } catch (GuestException | InterruptedException | RuntimeException e) {
                 if (!mayBeWritten || (e instanceof GuestException refused && refused.kind() != Kind.FAILED)) {
+                    media.rollBack(log);
                     volumes.rollBack(log);
                 }
                 throw e;
@@ -219,7 +233,7 @@ final class Reconfiguration {
         return result;
     }
 
-    private void apply(ConfigEdit edit, GuestFile file, boolean running, Consumer<String> log)
+    private void apply(ConfigEdit edit, MediumChanges media, GuestFile file, boolean running, Consumer<String> log)
             throws GuestException, InterruptedException {
         for (var key : reverts) {
             edit.revert(key);
@@ -233,6 +247,15 @@ final class Reconfiguration {
         for (var value : values.entrySet()) {
             var key = value.getKey();
             boolean pending = running && !METADATA.matcher(key).matches();
+            var loaded = pending ? media.apply(key, value.getValue()) : Optional.<String>empty();
+            if (loaded.isPresent()) {
+                edit.set(key, loaded.get(), false);
+                if (loaded.get().equals(value.getValue())) {
+                    pending = false;
+                } else {
+                    log.accept("set " + key + ": " + loaded.get());
+                }
+            }
             edit.set(key, value.getValue(), pending);
             var shown = key.equals("cipassword") || key.equals(GuestEditor.DESCRIPTION) ? "" : ": " + value.getValue();
             log.accept("set " + key + shown

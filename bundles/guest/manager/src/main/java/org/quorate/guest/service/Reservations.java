@@ -1,9 +1,14 @@
 package org.quorate.guest.service;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
@@ -11,33 +16,84 @@ import org.quorate.guest.GuestException.Kind;
 /** Lets one operation at a time use a guest on this node. Has no references, so it outlives the replacement of other bundles. */
 @Component(service = Reservations.class, immediate = true)
 public final class Reservations {
-    private final Map<Long, String> operations = new HashMap<>();
+    private final Map<Long, Holder> holders = new HashMap<>();
+
+    /** The threads whose last reservation was cancelled. */
+    private final Set<Thread> cancelled = Collections.newSetFromMap(new WeakHashMap<>());
+
+    /** An operation, and the thread that last used its reservation; null while the reservation is being passed to another thread. */
+    private record Holder(String operation, @Nullable Thread thread, boolean cancelled) {}
 
     synchronized void acquire(GuestId guest, String operation, Duration timeout)
             throws GuestException, InterruptedException {
+        if (!tryAcquire(guest, operation, timeout)) {
+            throw new GuestException(
+                    Kind.CONFLICT,
+                    guest + " is in use by another operation (" + holder(guest).orElse("")
+                            + "); try again when it has ended");
+        }
+    }
+
+    synchronized boolean tryAcquire(GuestId guest, String operation, Duration timeout) throws InterruptedException {
         long start = System.nanoTime();
         while (!tryAcquire(guest, operation)) {
             long remaining = TimeUnit.NANOSECONDS.convert(timeout) - (System.nanoTime() - start);
             if (remaining <= 0) {
-                throw new GuestException(
-                        Kind.CONFLICT,
-                        guest + " is in use by another operation (" + operations.get(guest.id())
-                                + "); try again when it has ended");
+                return false;
             }
             TimeUnit.NANOSECONDS.timedWait(this, remaining);
         }
+        return true;
     }
 
     synchronized boolean tryAcquire(GuestId guest, String operation) {
-        return operations.putIfAbsent(guest.id(), operation) == null;
+        cancelled.remove(Thread.currentThread());
+        return holders.putIfAbsent(guest.id(), new Holder(operation, Thread.currentThread(), false)) == null;
     }
 
     synchronized boolean isHeld(GuestId guest) {
-        return operations.containsKey(guest.id());
+        return holders.containsKey(guest.id());
+    }
+
+    synchronized Optional<String> holder(GuestId guest) {
+        return Optional.ofNullable(holders.get(guest.id())).map(Holder::operation);
+    }
+
+    /** Records which thread a cancellation interrupts. */
+    synchronized void passTo(GuestId guest, @Nullable Thread thread) {
+        holders.computeIfPresent(guest.id(), (_, held) -> new Holder(held.operation(), thread, held.cancelled()));
+    }
+
+    /** Interrupts the operation that holds a guest, unless it is exempt, and returns its name. */
+    synchronized Optional<String> cancel(GuestId guest, Set<String> exempt) {
+        var held = holders.get(guest.id());
+        if (held == null || exempt.contains(held.operation())) {
+            return Optional.empty();
+        }
+        holders.put(guest.id(), new Holder(held.operation(), held.thread(), true));
+        Optional.ofNullable(held.thread()).ifPresent(Thread::interrupt);
+        return Optional.of(held.operation());
+    }
+
+    synchronized boolean isCancelled(GuestId guest) {
+        var held = holders.get(guest.id());
+        return held != null && held.cancelled();
     }
 
     synchronized void release(GuestId guest) {
-        operations.remove(guest.id());
+        var held = holders.remove(guest.id());
+        if (held != null && held.cancelled() && Thread.currentThread().equals(held.thread())) {
+            Thread.interrupted(); // The cancellation must not reach the thread's next job.
+            cancelled.add(Thread.currentThread());
+        }
         notifyAll();
+    }
+
+    /** Implements {@link org.quorate.guest.GuestControl#cancellation}. */
+    synchronized GuestException cancellation(InterruptedException interrupt) throws InterruptedException {
+        if (!cancelled.remove(Thread.currentThread())) {
+            throw interrupt;
+        }
+        return new GuestException(Kind.CONFLICT, "cancelled by a stop request", interrupt);
     }
 }

@@ -73,6 +73,7 @@ final class ReservedGuest implements GuestHandle {
         if (!NODE.matcher(from).matches() || !NODE.matcher(to).matches()) {
             throw guest.error(Kind.CONFLICT, "cannot move from '" + from + "' to '" + to + "': invalid node name");
         }
+        requireNotCancelled();
         host.files().move(guest, from, to);
     }
 
@@ -154,7 +155,7 @@ final class ReservedGuest implements GuestHandle {
         }
         log.accept("applying the pending changes");
         var edit = new ConfigEdit(host, file);
-        edit.applyPending();
+        edit.applyPending(log);
         return edit.commit(log);
     }
 
@@ -162,7 +163,7 @@ final class ReservedGuest implements GuestHandle {
     private void launch(GuestFile file, Consumer<String> log) throws GuestException, InterruptedException {
         try {
             if (guest.type() == GuestType.QEMU) {
-                host.replicas().beforeStart(guest.id(), file.settings());
+                host.replicas().beforeStart(file, log);
             }
         } catch (StorageException e) {
             throw guest.error(Kind.CONFLICT, String.valueOf(e.getMessage()));
@@ -170,6 +171,7 @@ final class ReservedGuest implements GuestHandle {
         var spec = activate(file, file.settings());
         // Activation can block for minutes, during which the guest can be recovered on another node.
         host.files().committed(guest);
+        requireNotCancelled();
         host.runtime(guest.type()).start(spec, log);
     }
 
@@ -242,6 +244,14 @@ final class ReservedGuest implements GuestHandle {
     private void requireOpen() {
         if (closed.get()) {
             throw new IllegalStateException("the reservation of " + guest + " has ended");
+        }
+        host.reservations().passTo(guest, Thread.currentThread());
+    }
+
+    /** A forced stop does not wait for an operation that ignores the interrupt, so that operation must not undo the stop. */
+    private void requireNotCancelled() throws GuestException {
+        if (host.reservations().isCancelled(guest)) {
+            throw guest.error(Kind.CONFLICT, "the operation was cancelled by a stop request");
         }
     }
 

@@ -28,6 +28,8 @@ final class Settings {
     private static final Pattern MAC_PREFIX = Pattern.compile("\\p{XDigit}[02468aAcCeE](:\\p{XDigit}{2}){0,2}:?");
     private static final String DEFAULT_MAC_PREFIX = "BC:24:11";
     private static final int MAX_DESCRIPTION_CHARS = 8192;
+    private static final int MAX_KEY_CHARS = 100;
+    private static final int MAX_VALUE_CHARS = 65_536;
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final GuestId guest;
@@ -52,7 +54,7 @@ final class Settings {
     /** Splits a property string into its stripped parts. */
     static List<String> parts(String value) {
         return Stream.of(value.split(",", -1))
-                .map(part -> part.strip().replaceFirst("\\s*=\\s*", "="))
+                .map(part -> Stream.of(part.split("=", 2)).map(String::strip).collect(Collectors.joining("=")))
                 .filter(part -> !part.isEmpty())
                 .toList();
     }
@@ -72,8 +74,15 @@ final class Settings {
     /** Returns the values as the file will state them. */
     Map<String, String> normalize(Map<String, String> requested) throws GuestException {
         var settings = new TreeMap<String, String>();
+        require(
+                requested.values().stream().mapToLong(String::length).sum() <= 2 * MAX_VALUE_CHARS,
+                "the values of one request must have at most " + 2 * MAX_VALUE_CHARS + " characters in total");
         for (var setting : requested.entrySet()) {
             var key = setting.getKey();
+            require(key.length() <= MAX_KEY_CHARS, "a key must have at most " + MAX_KEY_CHARS + " characters");
+            require(
+                    setting.getValue().length() <= MAX_VALUE_CHARS,
+                    key + " must have at most " + MAX_VALUE_CHARS + " characters; shorten it");
             if (key.startsWith("lxc.") && !guest.isVm()) {
                 throw guest.error(
                         Kind.DENIED, key + " is a raw LXC key, which only root@pam may set, by editing the file");
@@ -145,7 +154,7 @@ final class Settings {
         if (models.size() != 1 || addresses.size() > 1 || hasAddress) {
             return value;
         }
-        parts.removeIf(part -> models.contains(part) || part.startsWith("macaddr="));
+        parts.removeIf(part -> part.equals(models.getFirst()) || part.startsWith("macaddr="));
         parts.addFirst(models.getFirst().replace("model=", "") + "="
                 + (addresses.isEmpty() ? newMac() : addresses.getFirst()));
         return String.join(",", parts);

@@ -137,7 +137,7 @@ class CreationTest {
         assertThatThrownBy(() -> node.destroy(101)).hasMessageContaining("HA resource");
         assertThatThrownBy(() -> node.destroy(102)).hasMessageContaining("replication job 102-0");
         assertThatThrownBy(() -> node.destroy(103)).hasMessageContaining("is running");
-        assertThat(node.destroy(104)).contains("VM 105 uses its volume");
+        assertThat(node.destroy(104)).contains("guest 105 uses its volume");
         assertThat(node.destroy(102, "purge=1")).isEqualTo("OK");
         assertThat(node.read("replication.cfg")).isEmpty();
     }

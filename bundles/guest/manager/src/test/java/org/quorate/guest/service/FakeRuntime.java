@@ -14,6 +14,7 @@ import org.quorate.guest.GuestActivity;
 import org.quorate.guest.GuestConsole;
 import org.quorate.guest.GuestSpec;
 import org.quorate.spi.guest.GuestRuntime;
+import org.quorate.storage.Volume;
 
 /** Runs guests in memory, and does not support the key {@code hostpci0}. */
 final class FakeRuntime implements GuestRuntime {
@@ -69,6 +70,12 @@ final class FakeRuntime implements GuestRuntime {
     @Override
     public void stop(long id) {
         guests.remove(id);
+    }
+
+    @Override
+    public boolean changeMedium(GuestSpec guest, String key) {
+        calls.add("medium " + key + " " + (guest.volumes().get(key) instanceof Volume volume ? volume.id() : "none"));
+        return true;
     }
 
     @Override

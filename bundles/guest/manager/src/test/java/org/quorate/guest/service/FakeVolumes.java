@@ -3,6 +3,7 @@ package org.quorate.guest.service;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -17,6 +18,24 @@ final class FakeVolumes implements Volumes {
     final Set<String> active = ConcurrentHashMap.newKeySet();
     final Set<String> undeletable = new HashSet<>();
     volatile Runnable onActivate = () -> {};
+
+    private final Map<String, String> files;
+
+    FakeVolumes(Map<String, String> files) {
+        this.files = files;
+    }
+
+    /** Compares only the text. */
+    @Override
+    public Optional<String> findUser(String volume, long guest, List<String> kept) {
+        return files.entrySet().stream()
+                .filter(file ->
+                        file.getKey().endsWith(".conf") && file.getValue().contains(volume))
+                .map(file -> "guest " + file.getKey().replaceAll(".*/|\\.conf", ""))
+                .filter(user -> !user.equals("guest " + guest))
+                .findFirst()
+                .or(() -> Optional.of("another setting or a snapshot").filter(_ -> kept.contains(volume)));
+    }
 
     private static Volume describe(String id) {
         var content = id.contains(":iso/") ? "iso" : id.contains(":vztmpl/") ? "vztmpl" : "images";

@@ -6,7 +6,10 @@ import static org.quorate.guest.service.TestNode.ROOT;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +32,58 @@ class ReconfigurationTest {
         assertThat(node.config(100)).isEqualTo("boot: order=net0\nmemory: 64\nname: web\nunused0: local:100/a.raw\n");
         assertThat(node.runtime.guests)
                 .hasEntrySatisfying(100L, spec -> assertThat(spec.settings()).containsEntry("memory", "64"));
+    }
+
+    @Test
+    void aMediumChangesAtOnceButItsDriveDoesNot() throws Exception {
+        node.vm(101, "ide0: local:101/a.raw", "ide2: local:iso/a.iso,media=cdrom,size=1M");
+        node.power(101, "start");
+        node.set(ROOT, 101, "delete=ide2");
+        node.set(ROOT, 101, "cdrom=none");
+        assertThat(node.config(101)).isEqualTo("ide0: local:101/a.raw\nide2: none,media=cdrom\n");
+
+        node.set(
+                ROOT,
+                101,
+                "ide0=none,media=cdrom",
+                "ide1=none,media=cdrom",
+                "ide2=local:iso/a.iso,media=cdrom,serial=x");
+        node.set(ROOT, 101, "ide1=local:iso/a.iso,media=cdrom");
+        assertThat(node.config(101).split("PENDING", 2))
+                .satisfiesExactly(
+                        current -> assertThat(current)
+                                .contains("ide0: local:101/a.raw", "ide2: local:iso/a.iso")
+                                .doesNotContain("ide1", "serial"),
+                        pending -> assertThat(pending).contains("ide0: none", "ide1: local:iso/a.iso", "serial=x"));
+        assertThat(node.runtime.calls).containsExactly("start 101", "medium ide2 none", "medium ide2 local:iso/a.iso");
+    }
+
+    @Test
+    void aRefusedWritePutsTheMediumBack() throws Exception {
+        node.vm(101, "ide2: local:iso/a.iso,media=cdrom");
+        node.power(101, "start");
+        node.tree.onSync = () -> node.tree.quorate = false;
+        assertThatThrownBy(() -> node.set(ROOT, 101, "cdrom=none")).hasMessageContaining("quorum");
+        assertThat(node.runtime.calls).endsWith("medium ide2 none", "medium ide2 local:iso/a.iso");
+    }
+
+    @Test
+    void aNewEfiDiskHasTheTypeThatEveryNodeSupports() throws Exception {
+        node.set(ROOT, 100, "efidisk0=local:1");
+        assertThat(node.config(100)).contains("efitype=4m");
+        node.set(ROOT, 100, "efidisk0=local:1,efitype=2m");
+        assertThat(node.config(100)).contains("efitype=2m");
+    }
+
+    @Test
+    void aHugeRequestIsRefusedWithoutTheReservation() throws Exception {
+        var keys = IntStream.range(0, 9000).mapToObj(number -> "key" + number).toList();
+        try (var _ = node.host.reserve(GuestId.of("qemu", 100), "test", Duration.ZERO)) {
+            for (var name : List.of("delete", "revert")) {
+                assertThatThrownBy(() -> node.set(ROOT, 100, name + "=" + String.join(",", keys)))
+                        .hasMessageContaining(name + " must have at most");
+            }
+        }
     }
 
     @Test
@@ -94,27 +149,23 @@ class ReconfigurationTest {
     }
 
     @Test
-    void aBaseImageInItsNameDoesNotHideTheUsersOfAVolume() throws Exception {
-        var alias = "local:900/base-900-disk-0.raw/100/a.raw";
-        node.vm(100, "ide0: local:100/a.raw", "unused0: " + alias);
+    void keepsAVolumeThatHasAnotherUser() throws Exception {
+        node.vm(100, "ide0: local:100/a.raw", "unused0: local:100/a.raw");
         assertThatThrownBy(() -> node.set(ROOT, 100, "delete=unused0")).hasMessageContaining("another setting");
-        node.vm(100, "unused0: " + alias);
         node.vm(101, "ide0: local:100/a.raw");
-        assertThatThrownBy(() -> node.set(ROOT, 100, "delete=unused0")).hasMessageContaining("VM 101 uses it");
-        node.vm(100, "unused0: local:100/a.raw");
-        node.vm(101, "ide0: " + alias);
-        assertThat(node.destroy(100)).contains("VM 101 uses its volume");
-        assertThat(node.volumes.existing).contains("local:100/a.raw", alias);
+        assertThat(node.destroy(100)).contains("guest 101 uses its volume");
+        assertThat(node.volumes.existing).contains("local:100/a.raw");
     }
 
     @Test
-    void keepsAVolumeThatIsUsedByItsPath() throws Exception {
-        node.vm(100, "ide0: /volumes/local:100/a.raw", "unused0: local:100/a.raw");
-        assertThatThrownBy(() -> node.set(ROOT, 100, "delete=unused0")).hasMessageContaining("another setting");
-        node.vm(100, "unused0: local:100/a.raw");
-        node.tree.files.put("nodes/n1/lxc/200.conf", "mp0: /volumes//local:100/a.raw/data,mp=/data\n");
-        assertThat(node.destroy(100)).contains("CT 200 uses its volume");
-        assertThat(node.volumes.existing).contains("local:100/a.raw");
+    void aPendingDiskThatIsOnAnotherNodeStaysPending() throws Exception {
+        node.vm(100, "ide0: local:100/a.raw", "[PENDING]", "cores: 2", "ide1: local:100/vm-100-disk-0.raw");
+        node.volumes.existing.remove("local:100/vm-100-disk-0.raw");
+        assertThat(node.power(100, "start")).isEqualTo("OK");
+        assertThat(node.config(100)).containsSubsequence("cores: 2", "[PENDING]", "ide1: local:100/vm-100-disk-0.raw");
+        node.set(ROOT, 100, "ide3=local:1");
+        assertThat(node.config(100)).contains("ide3: local:100/vm-100-disk-1.raw");
+        assertThat(node.volumes.existing).doesNotContain("local:100/vm-100-disk-0.raw");
     }
 
     @Test

@@ -50,7 +50,7 @@ final class TestNode {
     }
 
     final FakeFiles tree = new FakeFiles();
-    final FakeVolumes volumes = new FakeVolumes();
+    final FakeVolumes volumes = new FakeVolumes(tree.files);
     final FakeRuntime runtime = new FakeRuntime();
     final List<String> events = new CopyOnWriteArrayList<>();
     final GuestHost host;
@@ -75,7 +75,7 @@ final class TestNode {
                 new ProxmoxHost(root),
                 event -> events.add(event.type() + " " + event.number("guest", 0) + " " + event.actor()),
                 _ -> {},
-                ReplicaCheck.of(Optional::empty, root));
+                new ReplicaCheck(Optional::empty, root));
         restart();
     }
 

@@ -49,10 +49,13 @@ final class Migrator implements PeerService {
         try (var handle = services.guests().acquire(request.guest(), OPERATION, RESERVE_TIMEOUT)) {
             claim(token, request.guest());
             var plan = new Plan(services, request);
-            plan.findVolumes();
+            plan.findVolumes(log);
             new Source(services, journal, request, plan, token, handle, log).run();
         } catch (StorageException | FormatException | IOException e) {
             throw Plan.refusal(request, Kind.CONFLICT, Failures.describe(e));
+        } catch (InterruptedException e) {
+            throw Plan.refusal(
+                    request, Kind.CONFLICT, Failures.describe(services.guests().cancellation(e)));
         } finally {
             release(token);
         }

@@ -1,13 +1,20 @@
 package org.quorate.guest.migration;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.quorate.guest.GuestActivity;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
@@ -39,6 +46,7 @@ final class Plan {
     private final Request request;
     private final Map<String, Copy> copies = new LinkedHashMap<>();
     private final Set<String> shared = new TreeSet<>();
+    private final Set<String> elsewhere = new TreeSet<>();
     private final boolean live;
     private final boolean run;
 
@@ -108,16 +116,28 @@ final class Plan {
         return List.copyOf(copies.values());
     }
 
+    /** Returns the IDs that a renamed copy must not get. */
+    List<String> takenIds() {
+        return Stream.concat(copies.values().stream().map(copy -> copy.volume().id()), elsewhere.stream())
+                .toList();
+    }
+
     /** Returns the volumes and host paths that the target must already have. */
     List<String> shared() {
         return List.copyOf(shared);
     }
 
     /** Examines every volume of the current settings, the pending changes and the snapshots. */
-    void findVolumes() throws GuestException, StorageException, FormatException, InterruptedException {
+    void findVolumes(Consumer<String> log)
+            throws GuestException, StorageException, FormatException, InterruptedException {
         var config = configuration();
         var current = GuestDisk.all(request.type(), config.current().values());
-        var fixed = new ArrayList<>(GuestDisk.all(request.type(), config.pending()));
+        var fixed = new ArrayList<GuestDisk>();
+        for (var disk : GuestDisk.all(request.type(), config.pending())) {
+            if (!isElsewhere(disk, log)) {
+                fixed.add(disk);
+            }
+        }
         for (var snapshot : config.snapshots().values()) {
             fixed.addAll(GuestDisk.all(request.type(), snapshot.values()));
         }
@@ -127,7 +147,9 @@ final class Plan {
                 .isPresent();
         for (var disk : current) {
             boolean writable = live && !disk.isUnused() && !disk.key().equals("vmstate") && !disk.flag("ro", false);
-            add(disk, writable, fixedIds.contains(disk.volume()), hasJob);
+            if (!disk.isUnused() || !isElsewhere(disk, log)) {
+                add(disk, writable, fixedIds.contains(disk.volume()), hasJob);
+            }
         }
         for (var disk : fixed) {
             if (!disk.isCdrom()
@@ -136,42 +158,79 @@ final class Plan {
                 add(disk, false, true, hasJob);
             }
         }
-        if (!copies.isEmpty()) {
-            requireNoOtherUser();
+        var names = Stream.concat(current.stream(), fixed.stream())
+                .map(GuestDisk::volume)
+                .distinct()
+                .toList();
+        for (var copy : copies.values()) {
+            requireNoOtherUser(copy, names);
+        }
+        if (live) {
+            requireProcessMatches(current);
         }
     }
 
-    /** The originals are deleted or become replicas, so no guest that stays may depend on them. */
-    private void requireNoOtherUser() throws GuestException {
-        for (var type : GuestType.values()) {
-            for (long id : services.localGuests(type)) {
-                var path = type.path(services.self(), id);
-                if (id != request.guest()) {
-                    for (var disk : validDisks(GuestConfig.parse(path, type, services.read(path)))) {
-                        var copy = copies.get(disk.volume());
-                        if (copy != null) {
-                            throw refusal(copy.disk(), "is also used by guest " + id + "; detach it there first");
-                        }
-                    }
-                }
-            }
+    /** After a recovery from a replica, a volume that was not attached can exist only on the failed node. Nothing needs to be copied. */
+    private boolean isElsewhere(GuestDisk disk, Consumer<String> log) throws StorageException, InterruptedException {
+        boolean missing = disk.volumeId().isPresent()
+                && !disk.isCdrom()
+                && disk.requestedBytes().isEmpty()
+                && services.volumes().find(disk.volume()).isEmpty();
+        if (missing) {
+            elsewhere.add(disk.volume());
+            log.accept(disk.key() + ": " + disk.volume() + " does not exist on this node, and is not copied");
+        }
+        return missing;
+    }
+
+    /** The originals are deleted or become replicas, so no guest may depend on them under any name. */
+    private void requireNoOtherUser(Copy copy, List<String> names)
+            throws GuestException, StorageException, InterruptedException {
+        var id = copy.disk().volume();
+        var others = names.stream().filter(name -> !name.equals(id)).toList();
+        var user = services.volumes().findUser(id, request.guest(), others);
+        if (user.isPresent()) {
+            throw refusal(copy.disk(), "is also used by " + user.get() + "; remove that reference first");
         }
     }
 
-    private static List<GuestDisk> validDisks(GuestConfig config) {
-        var sections = new ArrayList<>(List.of(config.current().values(), config.pending()));
-        config.snapshots().values().forEach(snapshot -> sections.add(snapshot.values()));
-        var disks = new ArrayList<GuestDisk>();
-        for (var section : sections) {
-            for (var setting : section.entrySet()) {
-                try {
-                    disks.addAll(GuestDisk.all(config.type(), Map.of(setting.getKey(), setting.getValue())));
-                } catch (FormatException _) {
-                    // An error in another guest's file must not prevent this migration.
-                }
+    /** The target opens the disks of the configuration, but the memory belongs to the disks of the process. */
+    private void requireProcessMatches(List<GuestDisk> current)
+            throws GuestException, StorageException, InterruptedException {
+        var found = services.live(request.type()).disks(request.guest());
+        if (found.isEmpty()) {
+            return;
+        }
+        var open = new TreeMap<>(found.get());
+        var remedy = "; undo the edit of the configuration, or stop and start the guest";
+        for (var disk : current) {
+            if (disk.isEmpty() || disk.isUnused() || disk.key().equals("vmstate")) {
+                continue;
+            }
+            var used = open.remove(disk.key());
+            var volume = services.volumes().find(disk.volume());
+            if (used == null
+                    || volume.isEmpty()
+                    || !isSameFile(used, volume.get().path())) {
+                throw refusal(
+                        disk,
+                        "is not what the running guest uses, which is " + Objects.toString(used, "nothing") + remedy);
             }
         }
-        return disks;
+        if (!open.isEmpty()) {
+            throw refusal(
+                    Kind.CONFLICT,
+                    "the running guest uses " + open.firstEntry().getValue() + " as " + open.firstKey()
+                            + ", which its configuration lacks" + remedy);
+        }
+    }
+
+    private static boolean isSameFile(Path one, Path other) {
+        try {
+            return Files.isSameFile(one, other);
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     private void add(GuestDisk disk, boolean writable, boolean fixed, boolean hasJob)

@@ -1,6 +1,5 @@
 package org.quorate.guest.migration;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -14,7 +13,6 @@ import org.quorate.spi.guest.LiveMigration;
 import org.quorate.spi.guest.Replicas;
 import org.quorate.storage.Volumes;
 import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 
@@ -36,24 +34,6 @@ record Services(
                         GuestException.Kind.UNSUPPORTED,
                         "node " + self + " has no plugin for the live migration of " + type.id()
                                 + " guests; migrate the guest while it is stopped"));
-    }
-
-    /** Lists the IDs of this node's guests of one type. */
-    List<Long> localGuests(GuestType type) throws GuestException {
-        var sample = type.path(self, 0);
-        var directory = sample.substring(0, sample.lastIndexOf('/'));
-        try {
-            return tree.list(tree.entry(directory).inode()).stream()
-                    .map(TreeEntry::name)
-                    .filter(name -> name.matches("[0-9]{1,9}\\.conf"))
-                    .map(name -> Long.valueOf(name.replace(".conf", "")))
-                    .toList();
-        } catch (TreeException e) {
-            if (e.error() == TreeError.ENOENT) {
-                return List.of();
-            }
-            throw new GuestException(GuestException.Kind.FAILED, "cannot list " + directory + ": " + e.getMessage(), e);
-        }
     }
 
     /** Reads a file of the cluster file system; a missing file is empty. */

@@ -112,11 +112,10 @@ final class Source {
         var path = request.type().path(request.target(), request.guest());
         services.tree().makeFolders(path.substring(0, path.lastIndexOf('/')));
         handle.update(Map.of("lock", Settler.LOCK));
-        var originals = plan.copies().stream().map(copy -> copy.volume().id()).toList();
         channel.call(
                 Journal.describe("begin", entry.subject())
                         .withList("shared", plan.shared())
-                        .withList("local", originals),
+                        .withList("local", plan.takenIds()),
                 log);
         var ids = new HashMap<String, String>();
         for (var copy : plan.copies()) {

@@ -3,6 +3,7 @@ package org.quorate.guest.migration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -33,6 +34,7 @@ final class FakeCluster {
     final FakeNode source;
     final FakeNode target;
     final Map<String, String> settings = new TreeMap<>();
+    final Map<String, String> users = new HashMap<>();
     final Map<String, String> files = new ConcurrentHashMap<>();
     final Map<Integer, Fault> faults = new ConcurrentHashMap<>();
     final List<String> steps = new CopyOnWriteArrayList<>();

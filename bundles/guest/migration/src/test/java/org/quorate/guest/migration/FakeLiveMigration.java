@@ -36,6 +36,7 @@ final class FakeLiveMigration {
     LiveMigration plugin() {
         return boot.fake(LiveMigration.class, (method, arguments) -> switch (method) {
             case "describe" -> Map.of();
+            case "disks" -> Optional.of(node.openDisks).filter(disks -> !disks.isEmpty());
             case "receive" -> receive((GuestSpec) arguments[0], (Set<?>) arguments[2]);
             case "send" -> boot.fake(LiveMigration.Outgoing.class, this::outgoing);
             case "keep" -> {

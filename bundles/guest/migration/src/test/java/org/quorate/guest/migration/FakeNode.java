@@ -12,6 +12,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,6 +66,7 @@ final class FakeNode {
 
     private final int id;
     private final Path disks;
+    final Map<String, Path> openDisks = new HashMap<>();
     private int boots;
     private @Nullable Boot boot;
 
@@ -272,7 +274,10 @@ final class FakeNode {
             }
         }
 
-        private Object control(String method, Object[] arguments) throws GuestException {
+        private Object control(String method, Object[] arguments) throws GuestException, InterruptedException {
+            if (method.equals("cancellation")) {
+                throw (InterruptedException) arguments[0];
+            }
             if (method.equals("activity")) {
                 return Optional.of(new GuestActivity(1, process, Map.of())).filter(_ -> !process.isEmpty());
             }
@@ -349,6 +354,9 @@ final class FakeNode {
                         }
                     }
                     return find(volume).orElseThrow();
+                }
+                case "findUser" -> {
+                    return Optional.ofNullable(cluster.users.get(volume));
                 }
                 case "free" -> {
                     if (Files.exists(path(volume))) {

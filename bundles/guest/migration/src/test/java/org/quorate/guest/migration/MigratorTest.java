@@ -301,9 +301,33 @@ class MigratorTest {
 
     @Test
     void refusesToTakeAVolumeFromAnotherGuest() {
-        cluster.files.put("nodes/n1/qemu-server/101.conf", "scsi3: " + DISK + "\n");
+        cluster.users.put(DISK, "guest 101 (scsi3)");
         assertThatThrownBy(() -> cluster.migrate(Map.of())).hasMessageContaining("is also used by guest 101");
         assertThat(cluster.source.path(DISK)).hasContent("data");
+    }
+
+    @Test
+    void refusesAConfigurationWhoseDisksAreNotThoseOfTheProcess() throws IOException {
+        var other = "local:100/vm-100-disk-1.raw";
+        Files.writeString(cluster.source.path(other), "other");
+        cluster.source.run();
+        cluster.source.openDisks.put("scsi0", cluster.source.path(DISK));
+        var live = Map.of("online", "1", "with-local-disks", "1");
+        cluster.settings.putAll(Map.of("scsi0", other, "unused0", DISK));
+        assertThatThrownBy(() -> cluster.migrate(live))
+                .hasMessageContaining("scsi0 (" + other + ") is not what the running guest uses");
+        cluster.settings.remove("scsi0");
+        assertThatThrownBy(() -> cluster.migrate(live)).hasMessageContaining("as scsi0, which its configuration lacks");
+        assertThat(cluster.source.volumes()).hasSize(2);
+        assertThat(cluster.target.volumes()).isEmpty();
+    }
+
+    @Test
+    void anUnusedVolumeThatWasNotReplicatedDoesNotPreventAFailback() throws Exception {
+        cluster.settings.put("unused0", "local:100/vm-100-disk-1.raw");
+        cluster.migrate(Map.of());
+        assertThat(cluster.log).anyMatch(line -> line.contains("does not exist on this node, and is not copied"));
+        assertThat(cluster.target.path(DISK)).hasContent("data");
     }
 
     @Test
