@@ -140,6 +140,11 @@ public final class Containers implements AutoCloseable {
             return this;
         }
 
+        /** Waits until the output contains the pattern. */
+        public void await(String pattern) {
+            Await.match(pattern, this::text);
+        }
+
         /** Waits for the end, and adds the script to the transcript. */
         public Answer finish() {
             var answer = awaitExit();

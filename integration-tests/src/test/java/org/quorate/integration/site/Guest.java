@@ -43,6 +43,11 @@ public final class Guest {
         return WriterStatus.parse(attempt(WriterStatus.COMMAND).output());
     }
 
+    /** Reads the 48 MiB of the first disk that the guest never changes, and returns their checksum. */
+    public String imageChecksum() {
+        return run("set -o pipefail; dd if=/run/boot-disk bs=1M count=48 iflag=direct 2>/dev/null | md5sum");
+    }
+
     /** Waits until the guest has written more and has verified every block after this call. The caller checks the result for errors. */
     public WriterStatus awaitProgress() {
         var before = await("writes", _ -> true);

@@ -41,6 +41,10 @@ public final class GuestBuilder {
         return option("--no-iothread");
     }
 
+    public GuestBuilder withOneDisk() {
+        return option("--one-disk");
+    }
+
     /** Sets any key of the VM's configuration, such as {@code machine}. */
     public GuestBuilder set(String key, String value) {
         settings.addAll(List.of("--" + key, value));

@@ -2,6 +2,7 @@ package org.quorate.integration.site;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.quorate.integration.nodes.Requires;
@@ -58,6 +59,28 @@ public final class Site implements AutoCloseable {
         return machines.share();
     }
 
+    /** Returns the directory of a node's storage {@code local-dir}, which can be read while the node is off. */
+    public Path disks(Node node) {
+        return share().resolveSibling("disks").resolve(Integer.toString(node.id()));
+    }
+
+    /** Connects the nodes to a fence device that cuts their power, this long after they were lost. A fenced node stays off. */
+    public void enableFencing(Duration delay) {
+        delayFencing(delay);
+        var devices = new StringBuilder("device pdu fence_site action=off\n");
+        for (var node : nodes) {
+            node.run("cp /opt/site/fence_site /usr/sbin");
+            devices.append("connect pdu node=%s plug=%d\n".formatted(node, node.id()));
+        }
+        node(1).run("mkdir -p /etc/pve/ha; printf %s " + Scripts.quote(devices.toString()) + " >/etc/pve/ha/fence.cfg");
+    }
+
+    /** Changes that delay on the nodes that are on. */
+    public void delayFencing(Duration delay) {
+        var command = "quorate shell -c 'settings:set org.quorate.ha fence.delay.seconds " + delay.toSeconds() + "'";
+        nodes.stream().filter(Node::isOn).forEach(node -> node.run(command));
+    }
+
     /** Begins the description of a VM with an ID from 100 to 254. */
     public GuestBuilder guest(int id) {
         return new GuestBuilder(this, id);
@@ -81,9 +104,11 @@ public final class Site implements AutoCloseable {
         awaitHealthy();
     }
 
-    /** Prints the end of each node's journal, for the report of a failed test. */
+    /** Prints the end of each node's journal, and the logs of QEMU and of the tasks, for the report of a failed test. */
     public void printJournals() {
-        nodes.forEach(node -> node.attempt("journalctl --no-pager -n 150 -u 'quorate*'"));
+        nodes.forEach(node -> node.attempt("""
+                journalctl --no-pager -n 150 -u 'quorate*'
+                find /var/lib/quorate/run/qemu/*/log /var/log/quorate/tasks -type f -exec tail -v -n 30 {} +"""));
     }
 
     @Override

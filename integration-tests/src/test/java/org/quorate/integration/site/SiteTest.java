@@ -177,31 +177,21 @@ class SiteTest {
         n1.awaitVotes(3);
     }
 
+    /** {@link GuestMatrixTest} does the same with other hardware. */
     @Test
-    void aGuestWritesThroughAMigrationAndDetectsACorruptBlock() {
-        var guest = site.guest(100).storage("shared").startOn(n1);
-        assertThat(n1.run("qm config 100"))
+    void theWizardsGuestSurvivesMigrationReplicationAndFailoverAndDetectsACorruptBlock() {
+        new Ordeal(site, List.of(Hardware.wizard(Debian.selected()))).run();
+        assertThat(n2.run("qm config 100"))
                 .contains("cpu: x86-64-v2-AES", "scsihw: virtio-scsi-single", "firewall=1", "media=cdrom")
                 .containsPattern("scsi0: .*iothread=1.*\nscsi1: .*iothread=1");
 
-        n1.run("qm migrate 100 n2 --online");
-        var migrated = guest.awaitProgress();
-        assertThat(migrated.found()).as("writes before this boot").isZero();
-        assertThat(migrated.messages()).isEmpty();
-
-        // The same disks boot with UEFI, and must hold every acknowledged write.
-        n2.run("qm stop 100; qm set 100 --bios ovmf --efidisk0 shared:1,efitype=4m; qm start 100");
-        var restarted = guest.awaitProgress();
-        assertThat(guest.run("ls /sys/firmware")).contains("efi");
-        assertThat(restarted.found()).isGreaterThanOrEqualTo(migrated.writes());
-        assertThat(restarted.messages()).isEmpty();
-
         n2.run(
-                "printf corrupt | dd of=$(pvesm path shared:100/vm-100-disk-1.raw) bs=1 conv=notrunc,fsync seek=$(((48 << 20) + 7 * 4096 + 99))");
-        var corrupted = guest.awaitProgress();
+                "printf corrupt | dd of=$(pvesm path local-dir:100/vm-100-disk-1.raw) bs=1 conv=notrunc,fsync seek=$(((48 << 20) + 7 * 4096 + 99))");
+        var corrupted = new Guest(site, 100).awaitProgress();
         assertThat(corrupted.errors()).isOne();
         assertThat(corrupted.messages()).singleElement().asString().contains("block 7 ", "is corrupt");
-        n2.run("qm shutdown 100; qm destroy 100");
+        n2.run("rm /etc/pve/ha/{rules,fence}.cfg; ha-manager remove vm:100; pvesr delete 100-0 --force");
+        n2.await("qm shutdown 100; qm status 100", "stopped");
     }
 
     /** Returns whether n1 gets a reply to an IP packet of this size. */
