@@ -38,9 +38,11 @@ class SshKeysTest {
                     .output();
         }
         Files.writeString(machine(node).resolve("sshd_config"), """
-                HostKey %s/ssh_host_ed25519_key
-                AuthorizedKeysFile %s/priv/authorized_keys
+                HostKey %1$s/ssh_host_ed25519_key
+                AuthorizedKeysFile %2$s/priv/authorized_keys
                 PidFile none
+                # Bash must not read the .bashrc of the machine's root user.
+                SetEnv HOME=%1$s
                 StrictModes no
                 """.formatted(machine(node), machines.mount(node)));
     }
