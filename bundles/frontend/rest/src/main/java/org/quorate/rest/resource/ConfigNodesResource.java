@@ -294,6 +294,10 @@ public final class ConfigNodesResource {
                     String node,
             @Context SecurityContext caller)
             throws InterruptedException {
+        // A removal can fail after it has taken effect, so the names are read first.
+        var names = configuration.cluster().nodes().stream()
+                .map(known -> known.name())
+                .toList();
         try {
             if (caller.getUserPrincipal() instanceof Joiner joiner) {
                 joiner.use(Step.CANCEL);
@@ -302,9 +306,6 @@ public final class ConfigNodesResource {
                 nodes.remove(node);
             }
         } catch (ConfigurationException e) {
-            var names = configuration.cluster().nodes().stream()
-                    .map(known -> known.name())
-                    .toList();
             if (!(caller.getUserPrincipal() instanceof Joiner) && !names.contains(node)) {
                 throw new ApiException(
                         NOT_FOUND,
