@@ -108,6 +108,7 @@ public final class Site implements AutoCloseable {
     public void printJournals() {
         nodes.forEach(node -> node.attempt("""
                 journalctl --no-pager -n 150 -u 'quorate*'
+                tail -v -n 30 /var/lib/quorate/state/replication/jobs/* || true
                 find /var/lib/quorate/run/qemu/*/log /var/log/quorate/tasks -type f -exec tail -v -n 30 {} +"""));
     }
 

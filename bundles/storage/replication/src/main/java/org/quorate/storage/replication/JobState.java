@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.pve.formats.CalendarEvent;
@@ -22,9 +23,13 @@ record JobState(
         long bytes,
         String error,
         boolean unfinished) {
-    private static final int RETRY_MINUTES = 5;
-    private static final int QUICK_RETRIES = 3;
-    private static final int LATE_RETRY_MINUTES = 30;
+    /** The first delay is short, because a brief membership change can fail a run without the scheduler seeing the target offline. */
+    private static final List<Duration> RETRY_DELAYS = List.of(
+            Duration.ofSeconds(30),
+            Duration.ofMinutes(5),
+            Duration.ofMinutes(10),
+            Duration.ofMinutes(15),
+            Duration.ofMinutes(30));
 
     static JobState initial(String target) {
         return new JobState(target, 0, 0, 0, 0, 0, "", false);
@@ -80,8 +85,8 @@ record JobState(
             return Optional.of(now);
         }
         if (failures > 0) {
-            int minutes = failures <= QUICK_RETRIES ? failures * RETRY_MINUTES : LATE_RETRY_MINUTES;
-            return Optional.of(tried.plusMillis(millis).plus(Duration.ofMinutes(minutes)));
+            var delay = RETRY_DELAYS.get(Math.min(failures, RETRY_DELAYS.size()) - 1);
+            return Optional.of(tried.plusMillis(millis).plus(delay));
         }
         return schedule.next(tried, zone);
     }

@@ -32,7 +32,7 @@ class SchedulerTest {
     @Test
     void failuresAreRetriedWithGrowingDelaysAcrossRestarts() throws Exception {
         int failures = 0;
-        for (int minutes : List.of(5, 10, 15, 30, 30)) {
+        for (int seconds : List.of(30, 300, 600, 900, 1800, 1800)) {
             var status = node.tick();
             assertThat(status.failures()).isEqualTo(++failures);
             assertThat(status.error().orElseThrow()).contains("no disk to replicate");
@@ -41,7 +41,7 @@ class SchedulerTest {
                     .isEqualTo(cluster.now
                             .truncatedTo(ChronoUnit.SECONDS)
                             .plus(status.duration())
-                            .plus(Duration.ofMinutes(minutes)));
+                            .plus(Duration.ofSeconds(seconds)));
             node.restart();
             cluster.now = next.minusSeconds(1);
             assertThat(node.tick().failures()).isEqualTo(failures);
@@ -53,13 +53,14 @@ class SchedulerTest {
     @Test
     void aFailedRunIsRepeatedOnceSoonAfterTheTargetReturns() throws Exception {
         cluster.online = false;
-        assertThat(node.tick().failures()).isOne();
+        cluster.now = node.tick().nextSync().orElseThrow();
+        assertThat(node.tick().failures()).isEqualTo(2);
         cluster.online = true;
         assertThat(node.tick().nextSync()).contains(cluster.now.plusSeconds(30));
         cluster.now = cluster.now.plusSeconds(30);
-        assertThat(node.tick().failures()).isEqualTo(2);
+        assertThat(node.tick().failures()).isEqualTo(3);
         cluster.now = cluster.now.plusSeconds(60);
-        assertThat(node.tick().failures()).isEqualTo(2);
+        assertThat(node.tick().failures()).isEqualTo(3);
     }
 
     @Test
