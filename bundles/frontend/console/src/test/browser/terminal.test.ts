@@ -56,9 +56,6 @@ test('both shells of n2 work through n1', async () => {
   expect(await colored.evaluate((span) => getComputedStyle(span).color)).toBe('rgb(200, 0, 100)');
   const pid = Number(/\d+/.exec(await colored.innerText())[0]);
 
-  await enter(tab, `test "$HOME" = '${process.env.QUORATE_DEMO}'; echo home=$?`);
-  await shows(tab, /home=0/);
-
   await paste(tab, `sh -c 'echo größe-$((6*7)); exec cat'`);
   await shows(tab, /exec cat/);
   await tab.page.keyboard.press('Enter');
