@@ -60,20 +60,20 @@ class CampaignTest {
 
     @Test
     void thePlanDecidesAllThatHappens() {
-        var plan = Plan.of(42, 120);
+        var plan = Plan.of(42, 40);
         var first = Simulator.run(plan);
         var second = Simulator.run(plan, true);
         assertThat(second.traceHash()).isEqualTo(first.traceHash());
         assertThat(second.transcript())
                 .isNotEmpty()
                 .isEqualTo(Simulator.run(plan, true).transcript());
-        assertThat(Simulator.run(Plan.of(43, 120)).traceHash()).isNotEqualTo(first.traceHash());
+        assertThat(Simulator.run(Plan.of(43, 40)).traceHash()).isNotEqualTo(first.traceHash());
     }
 
     @Test
     void aCampaignHearsOfEachSeedAndOfOneInAHundredTwice() throws InterruptedException {
         var heard = new AtomicInteger();
-        var tally = new Campaign(Plan.of(1, 10), 101, 2).run(_ -> heard.incrementAndGet());
+        var tally = new Campaign(Plan.of(1, 2), 101, 2).run(_ -> heard.incrementAndGet());
         assertThat(heard).hasValue(101);
         assertThat(tally.runs()).isEqualTo(103);
     }

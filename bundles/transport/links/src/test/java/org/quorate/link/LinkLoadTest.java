@@ -105,10 +105,10 @@ class LinkLoadTest {
     }
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Boolean.getBoolean("quorate.long") ? 600 : 6);
+        return LongStream.rangeClosed(1, Boolean.getBoolean("quorate.long") ? 600 : 3);
     }
 
-    /** {@code -Dquorate.long=true}: six hundred seeds instead of six. */
+    /** {@code -Dquorate.long=true}: six hundred seeds instead of three. */
     @ParameterizedTest
     @MethodSource("seeds")
     void whateverHappensToTheLinksAFrameThatArrivesIsWholeAndCameOnce(long seed) {

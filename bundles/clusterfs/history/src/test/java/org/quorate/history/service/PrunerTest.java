@@ -14,12 +14,13 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.history.HistoryException;
 import org.quorate.history.TreeChange;
 import org.quorate.history.service.Backlog.Waiting;
@@ -62,8 +63,12 @@ class PrunerTest {
         writer.close();
     }
 
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Boolean.getBoolean("quorate.long") ? 2 : 1);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @MethodSource("seeds")
     void whatStaysIsWholeAndNothingElseStays(long seed) throws Exception {
         var random = new Random(seed);
         tree.mkdir("d");

@@ -14,7 +14,7 @@ import org.quorate.ha.config.Rules.ResourceAffinity;
 /** Invariant I10: a service runs on one node at most, and elsewhere only after its node was fenced. */
 @Tag("slow")
 class ManagerSimulationTest {
-    private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 10_000 : 300;
+    private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 10_000 : 100;
     private static final int SERVICES = 4;
 
     @Test

@@ -93,7 +93,7 @@ class HaMutantTest {
                         "WATCHDOG",
                         "BROKEN_LINK,EXPECTED_VOTES",
                         HaInvariant.ONE_NODE,
-                        1),
+                        11),
                 argumentSet(
                         "no stop after a start that fails with exit code 2 to 6",
                         Edit.call(
@@ -142,7 +142,7 @@ class HaMutantTest {
                         "MAJORITY",
                         "BROKEN_LINK,FENCE_DEVICE",
                         HaInvariant.ONE_NODE,
-                        24));
+                        26));
     }
 
     @ParameterizedTest

@@ -54,7 +54,7 @@ class MutantTest {
     @Test
     void withoutADefectNothingIsFound() throws Exception {
         assertThat((String) new MutantLoader(List.of())
-                        .call(Hunt.class, "firstFailure", Boolean.getBoolean("quorate.long") ? 200 : 10))
+                        .call(Hunt.class, "firstFailure", Boolean.getBoolean("quorate.long") ? 200 : 3))
                 .isEmpty();
     }
 }

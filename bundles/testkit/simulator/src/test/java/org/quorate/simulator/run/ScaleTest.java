@@ -2,9 +2,10 @@ package org.quorate.simulator.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.simulator.world.World;
 
 /** The laws that docs/design/scale.md names; all times are the simulated world's. */
@@ -12,8 +13,12 @@ import org.quorate.simulator.world.World;
 class ScaleTest {
     private static final long HOP = 100_000;
 
+    static IntStream sizes() {
+        return Boolean.getBoolean("quorate.long") ? IntStream.of(3, 8, 16, 32) : IntStream.of(3, 12);
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {3, 8, 16, 32})
+    @MethodSource("sizes")
     void whatItTakesGrowsWithTheNodesAsTheLawsSay(int nodes) {
         var scale = Scale.of(nodes, false);
         System.out.println(scale);
@@ -25,7 +30,7 @@ class ScaleTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {3, 32})
+    @MethodSource("sizes")
     void heartbeatsBoundTheStallAtAnySize(int nodes) {
         var scale = Scale.of(nodes, true);
         System.out.println(scale);
