@@ -46,6 +46,7 @@ class DaemonEngineTest extends EngineContractTest {
     }
 
     @Test
+    @Tag("extended")
     void aNodeThatIsStartedBeforeItsDaemonWaitsForIt() throws Exception {
         cluster().kill(3);
         var node = cluster().node(3);
@@ -59,6 +60,7 @@ class DaemonEngineTest extends EngineContractTest {
     }
 
     @Test
+    @Tag("extended")
     void aLibraryThatIsMissingIsNamedAndLookedForAgain() throws Exception {
         var library = Pattern.compile("=> (/\\S*libvotequorum\\.so\\.8)")
                 .matcher(Command.of("ldconfig", "-p").output());

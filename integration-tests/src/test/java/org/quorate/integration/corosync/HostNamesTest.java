@@ -18,6 +18,7 @@ import org.quorate.integration.nodes.Await;
 
 /** Three nodes whose addresses are host names, which their machines resolve by a hosts file of their own. */
 @Tag("system")
+@Tag("extended")
 class HostNamesTest {
     private static final int COUNT = 3;
     private static final int KEY_BYTES = 256;
@@ -32,7 +33,6 @@ class HostNamesTest {
 
     @ParameterizedTest
     @CsvSource({"ipv4, 10.", "ipv6, fd77:", "ipv4-6, 10.", "ipv6-4, fd77:"})
-    @Tag("extended")
     void ofTheAddressesOfANameTheOneThatIsPreferredIsUsed(String version, String prefix) throws Exception {
         try (var cluster = new EngineCluster(folder, Collections.nCopies(COUNT, EngineCluster.Engine.TOTEM))) {
             var network = cluster.network();

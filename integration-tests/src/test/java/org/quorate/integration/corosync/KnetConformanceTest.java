@@ -175,8 +175,14 @@ class KnetConformanceTest extends KnetCheckpoints {
                 .sum();
     }
 
+    @Test
+    @Tag("extended")
+    void checkpoint15WithTheHighCompressionOfLz4() throws IOException {
+        checkpoint15WhatIsCompressedIsReadOnBothSides("lz4hc", 9);
+    }
+
     @ParameterizedTest
-    @CsvSource({"zlib,6", "lz4,0", "lz4hc,9", "zstd,3"})
+    @CsvSource({"zlib,6", "lz4,0", "zstd,3"})
     void checkpoint15WhatIsCompressedIsReadOnBothSides(String model, int level) throws IOException {
         var compression = "\n  knet_compression_model: " + model + "\n  knet_compression_level: " + level;
         try (var cluster = cluster(KNET + compression, 1, 2, key(KEY_BYTES))) {

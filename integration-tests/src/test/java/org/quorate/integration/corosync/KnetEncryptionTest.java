@@ -21,14 +21,7 @@ import org.quorate.integration.nodes.Await;
 @Tag("system")
 class KnetEncryptionTest extends KnetCheckpoints {
     @ParameterizedTest
-    @CsvSource({
-        "none,none,nss,128",
-        "none,sha1,openssl,256",
-        "aes256,sha256,nss,256",
-        "aes256,sha512,openssl,4096",
-        "aes192,md5,nss,4096",
-        "aes128,sha384,openssl,128"
-    })
+    @CsvSource({"aes256,sha256,nss,256", "aes128,sha384,openssl,128"})
     void checkpoint11MessagesOfAllSizesComeInOneOrderWhateverTheEncryption(
             String cipher, String hash, String model, int keyBytes) throws IOException {
         var crypto = "\n  crypto_cipher: " + cipher + "\n  crypto_hash: " + hash + "\n  crypto_model: " + model;
@@ -45,6 +38,14 @@ class KnetEncryptionTest extends KnetCheckpoints {
                 assertThat(real.ask("corosync-cfgtool", "-s").output()).doesNotContain("disconnected");
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"none,none,nss,128", "none,sha1,openssl,256", "aes256,sha512,openssl,4096", "aes192,md5,nss,4096"})
+    @Tag("extended")
+    void checkpoint11WithTheOtherCiphersAndHashes(String cipher, String hash, String model, int keyBytes)
+            throws IOException {
+        checkpoint11MessagesOfAllSizesComeInOneOrderWhateverTheEncryption(cipher, hash, model, keyBytes);
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,9 +23,18 @@ class MixedQuorumTest {
         Peers.assume();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void checkpoint19WithTwoNodeBothWaitForAllAndThenEitherMayLoseTheOther(int position) throws Exception {
+    @Test
+    void checkpoint19WithTwoNodeAndTheLowerId() throws Exception {
+        bothWaitForAllAndThenEitherMayLoseTheOther(1);
+    }
+
+    @Test
+    @Tag("extended")
+    void checkpoint19WithTwoNodeAndTheHigherId() throws Exception {
+        bothWaitForAllAndThenEitherMayLoseTheOther(2);
+    }
+
+    private void bothWaitForAllAndThenEitherMayLoseTheOther(int position) throws Exception {
         try (var cluster = cluster(position, "two_node: 1")) {
             cluster.ours().start();
             Await.until("ours is alone", () -> cluster.ours().sees(1));

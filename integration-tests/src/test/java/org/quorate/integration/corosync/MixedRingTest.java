@@ -72,6 +72,7 @@ abstract class MixedRingTest {
     }
 
     @Test
+    @Tag("extended")
     void checkpoint02ANodeAloneFormsARingOfItsOwnAndKeepsItsNumber() throws Exception {
         cluster.real().forEach(CorosyncNode::kill);
         cluster.ours().stop();
@@ -85,6 +86,7 @@ abstract class MixedRingTest {
     }
 
     @Test
+    @Tag("extended")
     void checkpoint03TwoNodesAreOneRingWhicheverIsFirst() throws Exception {
         for (var real : cluster.real()) {
             cluster.nodes().forEach(Node::kill);
@@ -235,6 +237,7 @@ abstract class MixedRingTest {
     }
 
     @Test
+    @Tag("extended")
     void checkpoint09AFloodLosesNothingAndAsksForNothingTwice() throws Exception {
         long rings = cluster.ours().counter("operational_entered");
         try (var tour = tour("flood")) {

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes with an outdated corosync.conf fetch the newer one and join. */
 @Tag("system")
+@Tag("extended")
 class CatchingUpTest {
     private static final int NETWORK = 84;
     private static final Pattern VERSION = Pattern.compile("config_version: ([0-9]+)");
@@ -94,7 +95,6 @@ class CatchingUpTest {
     }
 
     @Test
-    @Tag("extended")
     void overlappingJoinsThroughDifferentMembersSucceed() throws Exception {
         try (var machines = new BareMachines(directory, NETWORK)) {
             create(machines, rest(machines, 1));
@@ -105,7 +105,6 @@ class CatchingUpTest {
 
     /** The outdated node can form a ring with the other one, and must leave it again. */
     @Test
-    @Tag("extended")
     void aNodeThatMeetsANewerOneInTheRingRestartsWithItsFile() throws Exception {
         try (var machines = new BareMachines(directory, NETWORK)) {
             createWithN3Off(machines);
@@ -122,7 +121,6 @@ class CatchingUpTest {
     }
 
     @Test
-    @Tag("extended")
     void aNodeReturnsAfterANodeWasAddedAndExitsAfterItWasRemoved() throws Exception {
         try (var machines = new BareMachines(directory, NETWORK)) {
             createWithN3Off(machines);
@@ -145,7 +143,6 @@ class CatchingUpTest {
     }
 
     @Test
-    @Tag("extended")
     void anEmptyFileIsRestoredFromTheClusterFileSystem() throws Exception {
         try (var machines = new BareMachines(directory, NETWORK)) {
             createWithN3Off(machines);
@@ -156,7 +153,6 @@ class CatchingUpTest {
     }
 
     @Test
-    @Tag("extended")
     void membersOfAnOlderReleaseCannotProvideTheFile() throws Exception {
         try (var machines = new BareMachines(directory, NETWORK)) {
             machines.install(1, RollingUpgradeTest.release("0.2.0"));

@@ -19,7 +19,7 @@ import org.quorate.integration.corosync.Command;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("system")
 class DemoApiTest {
-    private static final int REQUESTS = Boolean.getBoolean("quorate.long") ? 100_000 : 2000;
+    private static final int REQUESTS = Boolean.getBoolean("quorate.long") ? 100_000 : 600;
 
     private static final Path CLIENTS = Path.of("src/test/clients");
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code ProceduresTest} is the short case.
  */
 @Tag("system")
+@Tag("extended")
 class OperatorProceduresTest {
     private static final int NETWORK = 95;
 

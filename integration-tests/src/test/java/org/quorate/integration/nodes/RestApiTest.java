@@ -167,7 +167,7 @@ class RestApiTest {
 
     @Test
     @Timeout(240)
-    void whoIsKnownAsksAndWhoHasATokenJoins() throws Exception {
+    void oneNodeCreatesAClusterAndAnswersAuthorizedCallers() throws Exception {
         var api = startFirst();
         var known = api.headers;
         api.headers = new String[0];
@@ -213,6 +213,15 @@ class RestApiTest {
         ApiLimits.check(api);
         refuseWhoMayNot(api);
         manageAccounts(api);
+    }
+
+    /** {@code ReleasedSurfaceTest} and {@code ProceduresTest} join nodes in CI. */
+    @Test
+    @Tag("extended")
+    @Timeout(240)
+    void nodesJoinWithATokenOrAPasswordAndAreRemoved() throws Exception {
+        var api = startFirst();
+        var known = api.headers;
 
         var invitation = shell("pvecm:token").lines().toList().getLast().split(" ");
         var words = new ArrayList<>(List.of("pvecm", "--home", home(2)));

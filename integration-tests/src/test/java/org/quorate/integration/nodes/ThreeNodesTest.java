@@ -78,6 +78,7 @@ class ThreeNodesTest {
     }
 
     @Test
+    @Tag("extended")
     void whoMakesAChangeReadsAllThatWasAcknowledgedAnywhereBeforeIt() throws Exception {
         Files.createDirectories(cluster.file(1, "priv/lock"));
         for (int i = 0; i < 300; i++) {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Makes n3 sick, and checks that n1 keeps writing and that the services of n1 and n2 keep running. */
 @Tag("system")
+@Tag("extended")
 class SickNodeTest {
     @AutoClose
     @SuppressWarnings("NullAway.Init")
@@ -79,7 +80,6 @@ class SickNodeTest {
     }
 
     @Test
-    @Tag("extended")
     void aNodeWithAFrozenDiskWithdrawsWhenTheRingIdJumps() throws IOException {
         n3.faults().freezeFsync();
         n2.run("systemctl kill --signal KILL --kill-whom main quorate");
@@ -90,7 +90,6 @@ class SickNodeTest {
     }
 
     @Test
-    @Tag("extended")
     void aNodeWithNarrowPortsIsQuarantined() throws IOException {
         n3.faults().limitBandwidth(800, LINK0, LINK1);
 

@@ -131,6 +131,7 @@ class SiteTest {
     }
 
     @Test
+    @Tag("extended")
     void aSickNodeHasEachSymptomUntilItIsHealed() {
         var faults = n3.faults();
         faults.dropAbove(300, MANAGEMENT);
@@ -175,6 +176,27 @@ class SiteTest {
         n1.awaitVotes(2);
         faults.heal();
         n1.awaitVotes(3);
+    }
+
+    /** {@link SickNodeTest} has further causes, and HA services on the healthy nodes. */
+    @Test
+    void aNodeThatLosesLargePacketsIsQuarantinedWhileAnotherWrites() {
+        var writer = n1.start("/opt/site/write-load /share/writes");
+        try {
+            n3.faults().dropAbove(300, LINK0, LINK1);
+
+            n2.await("quorate doctor", "n3 is quarantined: large packets to or from it are lost.*check the MTU");
+            n1.awaitVotes(2);
+            var before = n1.run("wc -l </share/writes").strip();
+            n1.await("test $(wc -l </share/writes) -gt $((%s + 100)); echo written".formatted(before), "^written");
+        } finally {
+            n1.run("touch /share/writes.stop");
+        }
+        writer.output();
+
+        n3.faults().heal();
+        n1.awaitVotes(3);
+        n1.await("quorate timeline --type member.released", "the quarantine of n3 has ended");
     }
 
     /** {@link GuestMatrixTest} does the same with other hardware. */
