@@ -1,4 +1,4 @@
-/** Visits every page that the menus offer. */
+/** Visits the pages that the menus offer. */
 
 import { expect, onTestFinished, test } from 'vitest';
 import { openConsole, type Tab } from './support/browser';
@@ -6,10 +6,15 @@ import { AUDITOR, cluster } from './support/nodes';
 
 const SUBJECTS = ['datacenter', 'node/n1', 'guest/100', 'storage/n1/demo'];
 
-async function visitAll(tab: Tab, check: (address: string) => Promise<void>): Promise<string[]> {
+/** Returns the subjects for a further pass over the pages: the given one, or all in an extended run. */
+function sample(subject: string): string[] {
+  return process.env.QUORATE_LONG === 'true' ? SUBJECTS : [subject];
+}
+
+async function visitAll(tab: Tab, subjects: string[], check: (address: string) => Promise<void>): Promise<string[]> {
   const visited = [];
   const links = tab.page.getByRole('navigation', { name: 'Pages' }).getByRole('link');
-  for (const subject of SUBJECTS) {
+  for (const subject of subjects) {
     await tab.go(subject);
     await expect.poll(() => links.first().getAttribute('href')).toContain(subject);
     for (const href of await links.evaluateAll((all) => all.map((link) => link.getAttribute('href')))) {
@@ -29,11 +34,11 @@ async function expectNoFailure(tab: Tab, address: string): Promise<void> {
 }
 
 test.for([
-  { width: 1400, dark: false },
-  { width: 400, dark: true },
-])('every page is accessible at $width pixels', async (options) => {
+  { width: 1400, dark: false, subjects: SUBJECTS },
+  { width: 400, dark: true, subjects: sample('node/n1') },
+])('the pages are accessible at $width pixels', async ({ subjects, ...options }) => {
   const tab = await openConsole('datacenter', options);
-  await visitAll(tab, async (address) => {
+  await visitAll(tab, subjects, async (address) => {
     await tab.screenshot(`${options.width} ${address}`);
     await expectNoFailure(tab, address);
     await tab.checkAccessibility();
@@ -43,7 +48,7 @@ test.for([
 test('a read-only user sees no error and is offered no change', async () => {
   const tab = await openConsole('datacenter', AUDITOR);
   const changes = /^(Add|Create|Edit|Remove|Delete|Start|Stop|Shut down|Reboot|Migrate|Commit|Save|Install|Leave|Restore)\b/;
-  const visited = await visitAll(tab, async (address) => {
+  const visited = await visitAll(tab, SUBJECTS, async (address) => {
     await expectNoFailure(tab, address);
     // Users manage their own password, tokens and second factors.
     if (!/account|tokens/.test(address)) {
@@ -58,7 +63,7 @@ test('a read-only user sees no error and is offered no change', async () => {
   expect(await tab.button('Stop').getAttribute('title')).toBe('This needs the privilege VM.PowerMgmt on /vms/100.');
 });
 
-test('without quorum, every page loads below a banner, and a change is refused', async () => {
+test('without quorum, the pages load below a banner, and a change is refused', async () => {
   const tab = await openConsole('datacenter');
   const banner = tab.page.getByRole('complementary', { name: 'Cluster alerts' });
   onTestFinished(() => cluster.reconnect());
@@ -69,7 +74,7 @@ test('without quorum, every page loads below a banner, and a change is refused',
   await tab.page.reload();
   await tab.login('root@pam', await cluster.password());
   await tab.sees('No quorum.', banner);
-  await visitAll(tab, async (address) => {
+  await visitAll(tab, sample('guest/100'), async (address) => {
     await tab.screenshot(`no quorum ${address}`);
     await expectNoFailure(tab, address);
   });
