@@ -42,8 +42,12 @@ public record Program(Path path) {
         try {
             var process = builder(output, words).redirectInput(input).start();
             if (!process.waitFor(DEADLINE_SECONDS, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-                throw new AssertionError("quorate " + List.of(words) + " did not end:\n" + Files.readString(output));
+                try {
+                    throw new AssertionError("quorate " + List.of(words) + " did not end:\n" + Files.readString(output)
+                            + HangReport.of(process, List.of(words)));
+                } finally {
+                    process.destroyForcibly();
+                }
             }
             return new Result(process.exitValue(), Files.readString(output, StandardCharsets.UTF_8));
         } finally {
