@@ -217,11 +217,15 @@ final class TestCluster implements AutoCloseable {
         restartWith(node, "PATH=" + programs + ":" + System.getenv("PATH"));
     }
 
-    /** With an environment variable, as {@code NAME=VALUE}. */
+    /**
+     * Restarts a node with an environment variable, as {@code NAME=VALUE}. Like the nodes of the demo, it gets its own session. The kernel
+     * divides processor time among sessions (see autogroup in sched(7)), so it would otherwise starve beside the nodes of other tests.
+     */
     void restartWith(int node, String variable) throws IOException {
-        restarted.add(new Program(Path.of("/usr/bin/env"))
+        restarted.add(new Program(Path.of("/usr/bin/setsid"))
                 .start(
                         home(node).resolve("log/restarted.log"),
+                        "env",
                         variable,
                         program.path().toString(),
                         "node",
