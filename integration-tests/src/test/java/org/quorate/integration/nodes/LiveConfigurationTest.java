@@ -26,9 +26,6 @@ class LiveConfigurationTest {
     private static final List<Integer> NODES = List.of(1, 2, 3);
     private static final int SWAPS = Boolean.getBoolean("quorate.long") ? 21 : 3;
 
-    /** In CI, the nodes of other tests can take the processors for longer than the default timeouts allow. */
-    private static final String TOKEN = Boolean.getBoolean("quorate.long") ? "" : "  token: 10000\n";
-
     @TempDir
     Path folder;
 
@@ -46,17 +43,14 @@ class LiveConfigurationTest {
                   config_version: %d
                   crypto_cipher: %s
                   crypto_hash: sha256
-                %s}
+                }
                 nodelist {
                 %s}
                 quorum {
                   provider: corosync_votequorum
                 }
                 """.formatted(
-                        version,
-                        cipher,
-                        TOKEN,
-                        NODES.stream().map(node -> node(node, links)).collect(Collectors.joining()));
+                version, cipher, NODES.stream().map(node -> node(node, links)).collect(Collectors.joining()));
     }
 
     private static String node(int node, Integer... links) {

@@ -152,6 +152,33 @@ class QuarantineScenarioTest {
         assertThat(cluster.node(1).rings).isEqualTo(rings);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 500", "1, 2000", "1, 5000", "3, 500", "3, 2000", "3, 5000"})
+    void theProbesDoNotOverloadNodesThatAreShortOfProcessorTime(int starved, long nanosPerByte) {
+        start();
+        starve(starved, nanosPerByte);
+        int rings = cluster.node(1).rings;
+
+        assertThat(longestStall(1, 30)).isLessThan(MAX_STALL_MILLIS);
+        assertThat(cluster.node(1).rings).isEqualTo(rings);
+        assertNoQuarantine();
+    }
+
+    @Test
+    void nodesThatAreShortOfProcessorTimeStillFindASickOne() {
+        start();
+        starve(3, 1000);
+        dropLargePacketsTo(3);
+        longestStall(1, 15);
+
+        assertMembers(1, 2);
+        assertThat(about(3, 1).cause()).isEqualTo(Cause.LARGE_PACKETS);
+
+        cluster.lossRule = (_, _, _) -> false;
+        longestStall(1, 15);
+        assertMembers(1, 2, 3);
+    }
+
     @Test
     void theCauseFollowsWhatTheProbationFinds() {
         start();
@@ -375,6 +402,12 @@ class QuarantineScenarioTest {
 
     private void start() {
         cluster.startAll().advanceMillis(3000);
+    }
+
+    /** Slows down the first nodes. Like a host, they read four packets between two checks of their timers. */
+    private void starve(int count, long nanosPerByte) {
+        cluster.readAtOnce = 4;
+        cluster.alive().stream().limit(count).forEach(node -> node.nanosPerByte = nanosPerByte);
     }
 
     private void dropLargePacketsTo(int node) {

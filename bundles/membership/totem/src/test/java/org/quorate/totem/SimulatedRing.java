@@ -192,13 +192,14 @@ final class SimulatedRing {
             return;
         }
         int life = target.life;
+        node(from).process(bytes);
         var packet = leaveNoMark.contains(from) || seeNoMark.contains(to) ? withoutMark(bytes) : bytes;
         if (withoutHeartbeats.contains(from)
                 && decoded(packet) instanceof Multicast multicast
                 && multicast.originator() == from) {
             ByteBuffer.wrap(packet).putInt(37, 0);
         }
-        long blocked = Math.max(0, node(from).pausedUntil - now); // an earlier effect waits for the disk
+        long blocked = Math.max(0, node(from).pausedUntil - now); // the disk or the processor is busy
         at(now + blocked + queued + delay, () -> target.arrived(packet, life));
     }
 
@@ -244,6 +245,9 @@ final class SimulatedRing {
 
         /** How long the disk takes to store a ring number. */
         long fsyncMillis;
+
+        /** The time that the node needs to send or receive one byte. */
+        long nanosPerByte;
 
         /** The quarantines that this node knows, by node. */
         final Map<Integer, Quarantined> quarantined = new TreeMap<>();
@@ -355,11 +359,18 @@ final class SimulatedRing {
                 unread.add(bytes);
                 if (now >= pausedUntil) {
                     readUnread();
+                } else if (nanosPerByte > 0 && unread.size() == 1) {
+                    at(pausedUntil, this::readUnread);
                 }
             }
         }
 
+        private void process(byte[] bytes) {
+            pausedUntil = Math.max(pausedUntil, now) + bytes.length * nanosPerByte;
+        }
+
         void receive(byte[] bytes) {
+            process(bytes);
             on(new RingEvent.FrameReceived(decoded(bytes)));
         }
 

@@ -251,7 +251,7 @@ public final class FrameCodec {
                 .putInt(frame.code())
                 .putLong(frame.number())
                 .putInt(frame.node())
-                .putInt(frame.seconds());
+                .putInt(frame.time());
         long state = 1;
         for (int i = QuarantineFrame.MIN_BYTES; i < frame.bytes(); i++) {
             state = state * 6364136223846793005L + 1442695040888963407L;

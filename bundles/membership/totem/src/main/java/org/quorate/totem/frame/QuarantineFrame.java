@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param bytes the length on the wire, at least {@link #MIN_BYTES}
  * @param number identifies a probe; in a notice, the sequence of the sender's ring
  * @param node in a notice, the quarantined node
- * @param seconds in a notice, the length of the probation
+ * @param time in a notice, the length of the probation in seconds; in an echo, the sum of the sender's timer delays in milliseconds
  */
-public record QuarantineFrame(int sender, int code, int bytes, long number, int node, int seconds) {
+public record QuarantineFrame(int sender, int code, int bytes, long number, int node, int time) {
     /** The code of a request for an echo. */
     public static final int PROBE = 0;
 
@@ -47,13 +47,13 @@ public record QuarantineFrame(int sender, int code, int bytes, long number, int 
     }
 
     /** Returns the reply of a node to this probe. */
-    public QuarantineFrame echo(int replier) {
-        return new QuarantineFrame(replier, ECHO, bytes, number, 0, 0);
+    public QuarantineFrame echo(int replier, int delayMillis) {
+        return new QuarantineFrame(replier, ECHO, bytes, number, 0, delayMillis);
     }
 
     /** Returns the frame with this content. */
     public Report toFrame() {
-        var fields = List.of(0, code, bytes, (int) number, (int) (number >>> Integer.SIZE), node, seconds);
+        var fields = List.of(0, code, bytes, (int) number, (int) (number >>> Integer.SIZE), node, time);
         return new Report(sender, fields, List.of());
     }
 }

@@ -58,7 +58,7 @@ final class Probation {
         } else if (ticks % 2 == 0) {
             prober.sendLarge(node, 0, 0);
         } else {
-            prober.sendSmall(node);
+            prober.sendSmall(node, 0, 0);
         }
         return ticks - lastEchoTick > ABSENT_TICKS;
     }

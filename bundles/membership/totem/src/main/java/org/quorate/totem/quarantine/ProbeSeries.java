@@ -1,11 +1,15 @@
 package org.quorate.totem.quarantine;
 
 import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
 import org.quorate.totem.frame.QuarantineFrame;
 
 /**
- * Sends large probes to one node at a steady rate, and judges the node by its echoes. Time is counted in ticks, so that a pause of this
- * node is not blamed on the other.
+ * Sends large probes to one node, and judges the node by its echoes. Time is counted in ticks, so that a pause of this node is not blamed
+ * on the other.
+ *
+ * <p>Each tick sends a batch of large probes and then a small one, whose echo shows that the batch has left all queues. At most two batches
+ * are outstanding. Otherwise the token would wait behind the probes on a node that is short of processor time.
  */
 final class ProbeSeries {
     /** The full rate: 2.7 Mbit/s. */
@@ -26,9 +30,12 @@ final class ProbeSeries {
     /** A node trickles if it never returns more than this part of one tick's probes in one tick. */
     private static final int TRICKLE_DIVISOR = 4;
 
+    /** If the timers of both nodes were late by more than this in total, a low rate says nothing about the network. */
+    private static final int STARVED_MILLIS = 250;
+
     enum Result {
         HEALTHY,
-        /** The node was silent for a while, or its result is between the thresholds. */
+        /** The node was silent for a while, one of the two nodes was starved, or the result is between the thresholds. */
         INCONCLUSIVE,
         LOSES_LARGE_PACKETS,
         SLOW
@@ -43,6 +50,19 @@ final class ProbeSeries {
     private int lastEchoTick;
     private boolean wasSilent;
     private boolean anyLarge;
+    private int sentProbes;
+
+    /** The ticks of the last two batches, and the latest tick whose probes have left all queues. */
+    private int lastBatchTick = -1;
+
+    private int previousBatchTick = -1;
+    private int drainedTick = -1;
+
+    /** The delay counters of this node at the start, and of the other node in its first and its latest echo. */
+    private final int ownStartMillis;
+
+    private @Nullable Integer peerStartMillis;
+    private int peerMillis;
 
     /** The large echoes in the current tick, and their maximum in any tick. */
     private int burst;
@@ -54,22 +74,43 @@ final class ProbeSeries {
         this.prober = prober;
         this.series = prober.nextSeries();
         this.probesPerTick = Math.ceilDiv(bytesPerTick, prober.largeBytes());
+        this.ownStartMillis = prober.delayMillis();
     }
 
     void tick() {
         wasSilent |= ticks - lastEchoTick > DEADLINE_TICKS;
-        prober.sendSmall(node);
-        for (int i = 0; ticks < SENDING_TICKS && i < probesPerTick; i++) {
-            prober.sendLarge(node, series, ticks * probesPerTick + i);
+        boolean learnsMore = !anyLarge || !isStarved();
+        if (ticks < SENDING_TICKS && previousBatchTick <= drainedTick && learnsMore) {
+            sendBatch();
         }
+        prober.sendSmall(node, series, ticks);
         ticks++;
         burst = 0;
     }
 
+    private void sendBatch() {
+        for (int i = 0; i < probesPerTick; i++) {
+            prober.sendLarge(node, series, ticks * probesPerTick + i);
+        }
+        sentProbes += probesPerTick;
+        previousBatchTick = lastBatchTick;
+        lastBatchTick = ticks;
+    }
+
     void echoed(QuarantineFrame echo) {
         lastEchoTick = ticks;
+        peerMillis = echo.time();
+        if (peerStartMillis == null) {
+            peerStartMillis = peerMillis;
+        }
         int index = Prober.index(echo);
-        if (Prober.series(echo) == series && index >= 0 && index < SENDING_TICKS * probesPerTick) {
+        if (Prober.series(echo) != series || index < 0) {
+            return;
+        }
+        if (!Prober.isLarge(echo)) {
+            drainedTick = Math.max(drainedTick, index);
+        } else if (index < SENDING_TICKS * probesPerTick) {
+            drainedTick = Math.max(drainedTick, index / probesPerTick - 1);
             anyLarge = true;
             maxBurst = Math.max(maxBurst, ++burst);
             if (ticks - index / probesPerTick <= DEADLINE_TICKS) {
@@ -84,14 +125,23 @@ final class ProbeSeries {
 
     /** A node that is dead or paused is left to the failure detection, whose timeouts the operator may have raised. */
     Result result() {
-        int percent = 100 * timely.cardinality() / (SENDING_TICKS * probesPerTick);
         if (wasSilent && !isTrickling()) {
             return Result.INCONCLUSIVE;
         }
-        if (percent < SICK_PERCENT) {
-            return anyLarge ? Result.SLOW : Result.LOSES_LARGE_PACKETS;
+        if (!anyLarge) {
+            return Result.LOSES_LARGE_PACKETS;
         }
-        return percent >= HEALTHY_PERCENT ? Result.HEALTHY : Result.INCONCLUSIVE;
+        boolean starved = isStarved();
+        int percent = 100 * timely.cardinality() / (starved ? sentProbes : SENDING_TICKS * probesPerTick);
+        if (percent >= HEALTHY_PERCENT) {
+            return Result.HEALTHY;
+        }
+        return percent < SICK_PERCENT && !starved ? Result.SLOW : Result.INCONCLUSIVE;
+    }
+
+    private boolean isStarved() {
+        int peerDelay = peerStartMillis == null ? 0 : peerMillis - peerStartMillis;
+        return prober.delayMillis() - ownStartMillis + peerDelay > STARVED_MILLIS;
     }
 
     /** A very narrow port is silent while probes fill its queue. Its echoes arrive one by one; those of a paused node come in bursts. */

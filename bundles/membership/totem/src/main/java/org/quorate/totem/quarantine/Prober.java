@@ -1,10 +1,11 @@
 package org.quorate.totem.quarantine;
 
+import java.util.concurrent.TimeUnit;
 import org.quorate.totem.RingSettings;
 import org.quorate.totem.frame.Multicast;
 import org.quorate.totem.frame.QuarantineFrame;
 
-/** Sends probes. A probe's number consists of a series and an index within that series. */
+/** Sends and answers probes. A probe's number consists of a series and an index within that series. */
 final class Prober {
     /** The ring's packets are larger than this only if the transport fragments them to fit the path. */
     private static final int MAX_DATAGRAM_BYTES = 9000;
@@ -19,6 +20,7 @@ final class Prober {
     private final Surroundings surroundings;
     private int largeBytes;
     private int lastSeries;
+    private long delayNanos;
 
     Prober(RingSettings settings, Surroundings surroundings) {
         this.self = settings.self();
@@ -40,14 +42,31 @@ final class Prober {
         return ++lastSeries;
     }
 
-    void sendSmall(int node) {
-        surroundings.send(
-                node, QuarantineFrame.probe(self, QuarantineFrame.MIN_BYTES, 0).toFrame());
+    /** Records that a timer of this node was late. */
+    void delayed(long nanos) {
+        delayNanos += nanos;
+    }
+
+    /** Returns the sum of the timer delays. It wraps around, so only differences have a meaning. */
+    int delayMillis() {
+        return (int) TimeUnit.NANOSECONDS.toMillis(delayNanos);
+    }
+
+    void sendSmall(int node, int series, int index) {
+        send(node, QuarantineFrame.MIN_BYTES, series, index);
     }
 
     void sendLarge(int node, int series, int index) {
+        send(node, largeBytes, series, index);
+    }
+
+    private void send(int node, int bytes, int series, int index) {
         long number = (long) series << Integer.SIZE | index;
-        surroundings.send(node, QuarantineFrame.probe(self, largeBytes, number).toFrame());
+        surroundings.send(node, QuarantineFrame.probe(self, bytes, number).toFrame());
+    }
+
+    void answer(QuarantineFrame probe) {
+        surroundings.send(probe.sender(), probe.echo(self, delayMillis()).toFrame());
     }
 
     static boolean isLarge(QuarantineFrame echo) {

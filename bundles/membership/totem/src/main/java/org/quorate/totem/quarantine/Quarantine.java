@@ -60,6 +60,11 @@ public final class Quarantine {
     private long restrainedUntilNanos = Long.MIN_VALUE;
     private long committedNanos;
     private int blockedTicks;
+
+    /** A node that is being probed ticks until then, to measure its own delays. */
+    private long probedUntilNanos = Long.MIN_VALUE;
+
+    private long tickDueNanos;
     private boolean scheduled;
 
     /** Creates the core of a node that has not started. */
@@ -106,7 +111,7 @@ public final class Quarantine {
 
     private boolean examine(Frame frame, long now) {
         if (QuarantineFrame.of(frame) instanceof QuarantineFrame own) {
-            received(own);
+            received(own, now);
             return false;
         }
         int origin = frame instanceof Join join ? join.originator() : frame.sender();
@@ -122,14 +127,15 @@ public final class Quarantine {
         return true;
     }
 
-    private void received(QuarantineFrame frame) {
+    private void received(QuarantineFrame frame, long now) {
         if (frame.sender() == self) {
             return;
         }
         switch (frame.code()) {
             case QuarantineFrame.PROBE -> {
                 if (!hasWithdrawn()) {
-                    surroundings.send(frame.sender(), frame.echo(self).toFrame());
+                    probedUntilNanos = now + TICKS_PER_SECOND * TICK_NANOS;
+                    prober.answer(frame);
                 }
             }
             case QuarantineFrame.ECHO -> {
@@ -252,7 +258,8 @@ public final class Quarantine {
 
     private void conclude(Diagnosis finished, long now) {
         diagnosis = null;
-        diagnosedNanos = now;
+        // Two members that evict each other at the same moment cancel both evictions, so they must not repeat in step.
+        diagnosedNanos = now + surroundings.members().indexOf(self) * TICK_NANOS;
         var healthy = new ArrayList<>(finished.nodesWith(Result.HEALTHY));
         healthy.retainAll(surroundings.members());
         healthy.add(self);
@@ -284,6 +291,7 @@ public final class Quarantine {
     /** Does what is due. */
     public void tick(long now) {
         scheduled = false;
+        prober.delayed(Math.max(0, now - tickDueNanos));
         if (diagnosis != null && diagnosis.tick()) {
             conclude(diagnosis, now);
         }
@@ -324,9 +332,11 @@ public final class Quarantine {
     }
 
     private void keepTicking(long now) {
-        if (!scheduled && (diagnosis != null || !register.isEmpty() || reservation.isExhausted())) {
+        if (!scheduled
+                && (diagnosis != null || now < probedUntilNanos || !register.isEmpty() || reservation.isExhausted())) {
             scheduled = true;
-            surroundings.schedule(now + TICK_NANOS);
+            tickDueNanos = now + TICK_NANOS;
+            surroundings.schedule(tickDueNanos);
         }
     }
 }

@@ -114,7 +114,7 @@ final class Register {
         if (cause < 0 || cause >= CAUSES.size() || !isBinding(notice)) {
             return;
         }
-        var what = new Quarantined(notice.node(), CAUSES.get(cause), notice.sender(), notice.seconds());
+        var what = new Quarantined(notice.node(), CAUSES.get(cause), notice.sender(), notice.time());
         note(what);
         if (what.node() != self) {
             evict(what.node(), what.cause());
