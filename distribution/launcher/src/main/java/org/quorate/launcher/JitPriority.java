@@ -16,7 +16,7 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 
 /**
- * Gives the C2 compiler the lowest priority during the start, because its code would arrive too late to help. C1 keeps its priority: without
+ * Gives the C2 compiler a low priority during the start, because its code would arrive too late to help. C1 keeps its priority: without
  * it, the start runs in the interpreter and takes twice the CPU time. Thread safe.
  */
 final class JitPriority {
@@ -25,7 +25,8 @@ final class JitPriority {
 
     private static final Path THREADS = Path.of("/proc/self/task");
 
-    private static final int LOWEST_PRIORITY = 19;
+    /** C2 takes locks that the ring thread needs. At nice 19, a busy machine suspends it for seconds while it holds one. */
+    private static final int LOW_NICE = 5;
 
     /** Selects one thread by its ID; see setpriority(2). */
     private static final int PRIO_PROCESS = 0;
@@ -44,7 +45,7 @@ final class JitPriority {
             for (int thread : threads()) {
                 int nice = nice(thread);
                 boolean mayRaise = setNice(thread, nice - 1);
-                if (mayRaise && setNice(thread, LOWEST_PRIORITY)) {
+                if (mayRaise && setNice(thread, LOW_NICE)) {
                     LOWERED.putIfAbsent(thread, nice);
                 }
             }
