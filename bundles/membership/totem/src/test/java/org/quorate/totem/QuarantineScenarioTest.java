@@ -179,6 +179,21 @@ class QuarantineScenarioTest {
         assertMembers(1, 2, 3);
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {60, 95, 150})
+    void aLongRoundTripDoesNotHideASickNode(long latencyMillis) {
+        cluster.latencyMillis = latencyMillis;
+        start();
+        cluster.advanceMillis(5000);
+        dropLargePacketsTo(3);
+        longestStall(1, 15);
+        assertMembers(1, 2);
+
+        cluster.lossRule = (_, _, _) -> false;
+        longestStall(1, 15);
+        assertMembers(1, 2, 3);
+    }
+
     @Test
     void theCauseFollowsWhatTheProbationFinds() {
         start();

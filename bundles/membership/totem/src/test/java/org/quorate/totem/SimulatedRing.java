@@ -49,6 +49,9 @@ final class SimulatedRing {
     private long order;
     double loss;
 
+    /** The one-way latency that is added between different nodes. */
+    long latencyMillis;
+
     /** Whether all packets take the longest time that one can take, so that none overtakes another. */
     boolean steady;
 
@@ -185,6 +188,7 @@ final class SimulatedRing {
             return;
         }
         long delay = from == to ? 1_000 : 20_000 + (steady ? 60_000 : random.nextInt(60_000));
+        delay += from == to ? 0 : TimeUnit.MILLISECONDS.toNanos(latencyMillis);
         var target = node(to);
         long queued = from == to ? 0 : node(from).egress.pass(bytes.length, now, 0);
         queued = from == to || queued < 0 ? queued : target.ingress.pass(bytes.length, now, queued);

@@ -41,6 +41,7 @@ final class Diagnosis {
             nodesWith(Result.LOSES_LARGE_PACKETS).forEach(node -> sick.put(node, Cause.LARGE_PACKETS));
         }
         nodesWith(Result.HEALTHY).forEach(sick::remove);
+        nodesWith(Result.STARVED).forEach(sick::remove);
         if (sick.isEmpty() || sick.containsValue(Cause.LARGE_PACKETS) || round == rounds) {
             return true;
         }
@@ -55,7 +56,7 @@ final class Diagnosis {
         }
     }
 
-    /** Returns the nodes that were sick in the first round, and healthy in none. */
+    /** Returns the nodes that were sick in the first round, and healthy or starved in none. */
     Map<Integer, Cause> sickNodes() {
         return sick;
     }

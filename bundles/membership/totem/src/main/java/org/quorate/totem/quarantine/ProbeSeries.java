@@ -8,8 +8,8 @@ import org.quorate.totem.frame.QuarantineFrame;
  * Sends large probes to one node, and judges the node by its echoes. Time is counted in ticks, so that a pause of this node is not blamed
  * on the other.
  *
- * <p>Each tick sends a batch of large probes and then a small one, whose echo shows that the batch has left all queues. At most two batches
- * are outstanding. Otherwise the token would wait behind the probes on a node that is short of processor time.
+ * <p>Each tick sends a small probe and a batch of large ones. Only one batch more than fits into the shortest round trip may be outstanding.
+ * Otherwise the token would wait behind the probes on a node that is short of processor time.
  */
 final class ProbeSeries {
     /** The full rate: 2.7 Mbit/s. */
@@ -35,8 +35,10 @@ final class ProbeSeries {
 
     enum Result {
         HEALTHY,
-        /** The node was silent for a while, one of the two nodes was starved, or the result is between the thresholds. */
+        /** The node has fallen silent, or its result is between the thresholds. */
         INCONCLUSIVE,
+        /** The echoes were late, but one of the two nodes was paused or short of processor time. */
+        STARVED,
         LOSES_LARGE_PACKETS,
         SLOW
     }
@@ -49,14 +51,19 @@ final class ProbeSeries {
     private int ticks;
     private int lastEchoTick;
     private boolean wasSilent;
+    private boolean resumed;
     private boolean anyLarge;
-    private int sentProbes;
 
-    /** The ticks of the last two batches, and the latest tick whose probes have left all queues. */
-    private int lastBatchTick = -1;
+    /** The ticks in which a batch was sent, and the latest tick whose batch has left all queues. */
+    private final BitSet batches = new BitSet();
 
-    private int previousBatchTick = -1;
     private int drainedTick = -1;
+
+    /** The shortest round trip of a small probe; 0 until the first echo. */
+    private int roundTripTicks;
+
+    /** The batches that a healthy node must return. Those that wait for the first echo do not count. */
+    private int expectedBatches = SENDING_TICKS;
 
     /** The delay counters of this node at the start, and of the other node in its first and its latest echo. */
     private final int ownStartMillis;
@@ -79,25 +86,28 @@ final class ProbeSeries {
 
     void tick() {
         wasSilent |= ticks - lastEchoTick > DEADLINE_TICKS;
-        boolean learnsMore = !anyLarge || !isStarved();
-        if (ticks < SENDING_TICKS && previousBatchTick <= drainedTick && learnsMore) {
-            sendBatch();
-        }
         prober.sendSmall(node, series, ticks);
+        if (ticks < SENDING_TICKS && !(anyLarge && isStarved())) {
+            offerBatch();
+        }
         ticks++;
         burst = 0;
     }
 
-    private void sendBatch() {
-        for (int i = 0; i < probesPerTick; i++) {
-            prober.sendLarge(node, series, ticks * probesPerTick + i);
+    private void offerBatch() {
+        int outstanding = batches.get(drainedTick + 1, SENDING_TICKS).cardinality();
+        if (outstanding <= Math.max(1, roundTripTicks)) {
+            batches.set(ticks);
+            for (int i = 0; i < probesPerTick; i++) {
+                prober.sendLarge(node, series, ticks * probesPerTick + i);
+            }
+        } else if (roundTripTicks == 0) {
+            expectedBatches--;
         }
-        sentProbes += probesPerTick;
-        previousBatchTick = lastBatchTick;
-        lastBatchTick = ticks;
     }
 
     void echoed(QuarantineFrame echo) {
+        resumed |= ticks - lastEchoTick > DEADLINE_TICKS;
         lastEchoTick = ticks;
         peerMillis = echo.time();
         if (peerStartMillis == null) {
@@ -107,10 +117,11 @@ final class ProbeSeries {
         if (Prober.series(echo) != series || index < 0) {
             return;
         }
-        if (!Prober.isLarge(echo)) {
-            drainedTick = Math.max(drainedTick, index);
-        } else if (index < SENDING_TICKS * probesPerTick) {
-            drainedTick = Math.max(drainedTick, index / probesPerTick - 1);
+        if (!Prober.isLarge(echo) && index < ticks) {
+            drainedTick = Math.max(drainedTick, index - 1);
+            roundTripTicks = roundTripTicks == 0 ? ticks - index : Math.min(roundTripTicks, ticks - index);
+        } else if (Prober.isLarge(echo) && batches.get(index / probesPerTick)) {
+            drainedTick = Math.max(drainedTick, (index + 1) / probesPerTick - 1);
             anyLarge = true;
             maxBurst = Math.max(maxBurst, ++burst);
             if (ticks - index / probesPerTick <= DEADLINE_TICKS) {
@@ -125,18 +136,20 @@ final class ProbeSeries {
 
     /** A node that is dead or paused is left to the failure detection, whose timeouts the operator may have raised. */
     Result result() {
-        if (wasSilent && !isTrickling()) {
-            return Result.INCONCLUSIVE;
-        }
-        if (!anyLarge) {
+        if (!anyLarge && !wasSilent) {
             return Result.LOSES_LARGE_PACKETS;
         }
         boolean starved = isStarved();
-        int percent = 100 * timely.cardinality() / (starved ? sentProbes : SENDING_TICKS * probesPerTick);
-        if (percent >= HEALTHY_PERCENT) {
+        int percent =
+                100 * timely.cardinality() / (probesPerTick * (starved ? batches.cardinality() : expectedBatches));
+        if (percent >= HEALTHY_PERCENT && !wasSilent) {
             return Result.HEALTHY;
         }
-        return percent < SICK_PERCENT && !starved ? Result.SLOW : Result.INCONCLUSIVE;
+        if (starved) {
+            return Result.STARVED;
+        }
+        boolean alive = !wasSilent || resumed || isTrickling();
+        return percent < SICK_PERCENT && alive ? Result.SLOW : Result.INCONCLUSIVE;
     }
 
     private boolean isStarved() {

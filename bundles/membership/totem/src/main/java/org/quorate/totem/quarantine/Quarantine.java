@@ -134,7 +134,8 @@ public final class Quarantine {
         switch (frame.code()) {
             case QuarantineFrame.PROBE -> {
                 if (!hasWithdrawn()) {
-                    probedUntilNanos = now + TICKS_PER_SECOND * TICK_NANOS;
+                    probedUntilNanos = now + ProbeSeries.TICKS * TICK_NANOS;
+                    measureDelay(now); // after a pause, the waiting frames are read before the timers
                     prober.answer(frame);
                 }
             }
@@ -290,8 +291,8 @@ public final class Quarantine {
 
     /** Does what is due. */
     public void tick(long now) {
+        measureDelay(now);
         scheduled = false;
-        prober.delayed(Math.max(0, now - tickDueNanos));
         if (diagnosis != null && diagnosis.tick()) {
             conclude(diagnosis, now);
         }
@@ -301,6 +302,13 @@ public final class Quarantine {
             awaitDisk();
         }
         keepTicking(now);
+    }
+
+    private void measureDelay(long now) {
+        if (scheduled && now > tickDueNanos) {
+            prober.delayed(now - tickDueNanos);
+            tickDueNanos = now;
+        }
     }
 
     private void releaseIfQuorumIsMissing(long now) {
