@@ -287,7 +287,7 @@ class LiveSettingsTest {
         use(Plan.with(1, Set.of(0), OLD));
         turn();
         assertThat(transports.used()).isEmpty();
-        assertThat(other.sessions()).isZero();
+        other.awaitSessions(0);
         assertThat(hosts.getFirst().status().transport()).contains("memory");
         use(new Plan(3, Set.of(0), OLD, TOKEN_MILLIS, "other"));
         awaitTransport("other");
