@@ -38,7 +38,7 @@ class IpcServerTest {
     private static final int DEFERRED = 3;
 
     private final String name = "quorate-test-" + UUID.randomUUID();
-    private final Semaphore closed = new Semaphore(0);
+    private final BlockingQueue<Thread> closing = new LinkedBlockingQueue<>();
     private final Semaphore deferrals = new Semaphore(0);
     private final BlockingQueue<Credentials> clients = new LinkedBlockingQueue<>();
     private volatile boolean ready = true;
@@ -82,7 +82,7 @@ class IpcServerTest {
 
                 @Override
                 public void close() {
-                    closed.release();
+                    closing.add(Thread.currentThread());
                 }
             };
         }
@@ -103,6 +103,11 @@ class IpcServerTest {
         var client = new RawClient(name);
         assertThat(client.handshake()).isZero();
         return client;
+    }
+
+    /** A connection counts against the limit until its thread has removed the rings, which follows the session's end. */
+    private void awaitDisconnect() throws InterruptedException {
+        closing.take().join();
     }
 
     private void assertServes() throws IOException {
@@ -178,7 +183,7 @@ class IpcServerTest {
         }
         deferrals.acquire(3);
         busy = false;
-        closed.acquire();
+        awaitDisconnect();
     }
 
     @ParameterizedTest
@@ -224,7 +229,7 @@ class IpcServerTest {
                     }
                 }
             }
-            closed.acquire();
+            awaitDisconnect();
         }
         log.setFilter(null);
         assertThat(failures).isEmpty();
