@@ -2,11 +2,11 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { get } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFailed, onTestFinished, test } from 'vitest';
 import { openConsole, type Tab } from './support/browser';
 import { Node, QUORATE } from './support/nodes';
 
@@ -25,9 +25,14 @@ async function standalone(name: string, address: string): Promise<{ node: Node; 
     env: { ...process.env, QUORATE_JAVA_OPTS: '-XX:TieredStopAtLevel=1' },
   });
   const exited = once(child, 'exit');
+  let report = '';
+  onTestFailed(() => console.log(report));
   onTestFinished(async () => {
+    const state = child.exitCode ?? child.signalCode ?? 'none';
     child.kill();
     await exited;
+    const log = await readFile(join(node.home, 'log/quorate.log'), 'utf8').catch(String);
+    report = [`${name}, exit status before the cleanup: ${state}`, ...log.split('\n').slice(-40)].join('\n');
     await rm(node.home, { recursive: true });
   });
   const url = `https://${address}:8006/`;
