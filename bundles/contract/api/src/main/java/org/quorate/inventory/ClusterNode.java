@@ -5,7 +5,7 @@ package org.quorate.inventory;
  *
  * @param nodeId the unsigned node ID; 0 on a standalone node
  * @param name the node name
- * @param address the IP address of its first link; empty if it has none
+ * @param address its management address, or that of its first link until it has published one; empty if it has none
  * @param local whether it is this node
  * @param online whether it is in the current membership
  */

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
 
 /** A byte stream to another node. One thread may read while another writes. {@link #close} aborts both, from any thread. */
@@ -19,6 +20,11 @@ public interface PeerConnection extends Closeable {
 
     /** Returns the other node's address on the connection. */
     InetAddress remoteAddress();
+
+    /** Returns a line for the task log if this node opened the connection over a link of the ring, which bulk traffic can delay. */
+    default Optional<String> ringLinkNotice() {
+        return Optional.empty();
+    }
 
     /** Returns the unbuffered stream from the other node. */
     InputStream input();

@@ -16,7 +16,7 @@ public interface Peers {
      *
      * @param service the {@link PeerService#NAME} of the service
      * @param encrypted whether to use TLS with the certificates of both nodes
-     * @param network a CIDR that selects the other node's address; if empty, its cluster address is used
+     * @param network a CIDR that selects the other node's address; if empty, its management address is used, or else any of its links that responds
      * @throws IOException if the node is offline, has no such service or address, or does not connect within 30 seconds. The message is for the operator.
      */
     PeerConnection connect(String node, String service, boolean encrypted, Optional<String> network)

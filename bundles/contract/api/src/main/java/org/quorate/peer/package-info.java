@@ -1,6 +1,6 @@
 /** Authenticated byte streams between two nodes, for data that is too large for the ring. See {@link org.quorate.peer.Peers}. */
 @Export
-@Version("1.0.0")
+@Version("1.1.0")
 @NullMarked
 package org.quorate.peer;
 

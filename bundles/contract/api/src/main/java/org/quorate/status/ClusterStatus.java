@@ -22,7 +22,7 @@ public interface ClusterStatus {
 
     /**
      * Publishes a value of this node; an empty value removes the key. Keys of the form {@code rrd/NAME} are
-     * measurements, and {@code nodeip} is this node's address.
+     * measurements, and {@code nodeip} is this node's management address.
      *
      * @throws IllegalArgumentException if the key is empty, too long or contains a NUL, or the value is too large
      */

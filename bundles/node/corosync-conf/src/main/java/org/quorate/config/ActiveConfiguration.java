@@ -31,6 +31,16 @@ public interface ActiveConfiguration extends KnownNodes {
     void reload() throws ConfigurationException;
 
     /**
+     * Reloads the file, and returns whether all of it is in effect. If not, it is valid but needs a restart of the node.
+     *
+     * @throws ConfigurationException if the file is invalid
+     */
+    default boolean reloadWithoutRestart() throws ConfigurationException {
+        reload();
+        return refused().isEmpty();
+    }
+
+    /**
      * Writes another text to the file and uses it from now on, if its {@code config_version} is higher than the one in use.
      * May block.
      *

@@ -1,5 +1,6 @@
 package org.quorate.config;
 
+import java.net.InetAddress;
 import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -11,4 +12,12 @@ public interface KnownNodes {
 
     /** With their addresses. */
     ClusterMembers members();
+
+    /**
+     * Returns the address at which administrators and other nodes reach this node outside the ring. That is the address of the host name,
+     * or that of the first link if the host name has no usable one. Does not block.
+     */
+    default InetAddress managementAddress() {
+        return members().local().addresses().firstEntry().getValue().getAddress();
+    }
 }

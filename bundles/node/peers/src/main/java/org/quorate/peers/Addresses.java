@@ -3,25 +3,27 @@ package org.quorate.peers;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.util.List;
 import java.util.stream.Stream;
+import org.quorate.config.KnownNodes;
 
 /** Selects the address on which this node accepts a connection. */
 final class Addresses {
     private Addresses() {}
 
-    /** Selects among the cluster address, which is preferred, and the addresses of this machine. */
-    static InetAddress select(String clusterAddress, String network) throws IOException {
-        if (clusterAddress.isEmpty()) {
-            throw new IOException("it has no address in corosync.conf");
-        }
-        var own = InetAddress.getByName(clusterAddress);
+    /** Prefers the management address, then the links. Only release 0.2.0 names no network, and it expects the first link. */
+    static InetAddress select(KnownNodes nodes, String network) throws IOException {
+        var links = nodes.members().local().addresses().values().stream()
+                .map(InetSocketAddress::getAddress)
+                .toList();
         if (network.isEmpty()) {
-            return own;
+            return links.getFirst();
         }
         var others = NetworkInterface.networkInterfaces().flatMap(NetworkInterface::inetAddresses);
-        return within(network, Stream.concat(Stream.of(own), others).toList());
+        var candidates = Stream.of(Stream.of(nodes.managementAddress()), links.stream(), others);
+        return within(network, candidates.flatMap(addresses -> addresses).toList());
     }
 
     static InetAddress within(String network, List<InetAddress> candidates) throws IOException {

@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +19,7 @@ final class Connection implements PeerConnection {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
 
     private final String node;
+    private final Optional<String> notice;
     private final Socket tcp;
     private final InputStream input;
     private final OutputStream output;
@@ -26,7 +28,9 @@ final class Connection implements PeerConnection {
     private volatile boolean stalled;
 
     /** Wraps {@code top}, which is either {@code tcp} or the TLS socket over it. */
-    Connection(String node, Socket tcp, Socket top, ScheduledExecutorService timer) throws IOException {
+    Connection(String node, Socket tcp, Socket top, ScheduledExecutorService timer, Optional<String> notice)
+            throws IOException {
+        this.notice = notice;
         this.node = node;
         this.tcp = tcp;
         this.timer = timer;
@@ -39,6 +43,11 @@ final class Connection implements PeerConnection {
     @Override
     public String node() {
         return node;
+    }
+
+    @Override
+    public Optional<String> ringLinkNotice() {
+        return notice;
     }
 
     @Override

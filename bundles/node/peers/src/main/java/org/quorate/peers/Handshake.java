@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -79,11 +78,9 @@ final class Handshake {
         return top;
     }
 
-    /** Connects and authenticates an unconnected socket, and returns the socket that carries its data. */
+    /** Authenticates a socket that is connected to the offered address, and returns the socket that carries its data. */
     static Socket call(Socket tcp, Request request, Offer offer, Credentials own)
             throws IOException, GeneralSecurityException {
-        tcp.connect(
-                new InetSocketAddress(InetAddress.ofLiteral(offer.address()), offer.port()), (int) TIMEOUT.toMillis());
         configure(tcp);
         tcp.getOutputStream().write(request.id().getBytes(US_ASCII));
         var top = request.encrypted()

@@ -19,7 +19,7 @@ sealed interface Message {
     /**
      * Asks a node to listen.
      *
-     * @param network a CIDR, or empty for the cluster address
+     * @param network a CIDR, or empty for the first link
      * @param fingerprint of the caller's certificate
      */
     record Request(int recipient, String id, String service, boolean encrypted, String network, String fingerprint)

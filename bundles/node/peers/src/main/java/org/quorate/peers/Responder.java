@@ -4,9 +4,11 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import org.quorate.access.NodeCertificates;
+import org.quorate.config.KnownNodes;
 import org.quorate.inventory.ClusterNode;
 import org.quorate.peer.PeerService;
 import org.quorate.peers.Message.Offer;
@@ -28,11 +30,13 @@ final class Responder {
     /** The open sockets, each with the service that uses it. */
     private final Map<Closeable, PeerService> sockets = new ConcurrentHashMap<>();
 
+    private final KnownNodes nodes;
     private final NodeCertificates certificates;
     private final ScheduledExecutorService timer;
     private final Sender ring;
 
-    Responder(NodeCertificates certificates, ScheduledExecutorService timer, Sender ring) {
+    Responder(KnownNodes nodes, NodeCertificates certificates, ScheduledExecutorService timer, Sender ring) {
+        this.nodes = nodes;
         this.certificates = certificates;
         this.timer = timer;
         this.ring = ring;
@@ -61,10 +65,10 @@ final class Responder {
     }
 
     /** Answers a request on a new thread. */
-    void requested(Request request, ClusterNode caller, ClusterNode local) {
+    void requested(Request request, ClusterNode caller) {
         Thread.ofPlatform().daemon().name("quorate-peer-" + caller.name()).start(Supervised.logged(() -> {
             try {
-                respond(request, caller, local);
+                respond(request, caller);
             } catch (IOException | GeneralSecurityException e) {
                 LOG.log(
                         System.Logger.Level.INFO,
@@ -78,7 +82,7 @@ final class Responder {
         }));
     }
 
-    private void respond(Request request, ClusterNode caller, ClusterNode local)
+    private void respond(Request request, ClusterNode caller)
             throws IOException, GeneralSecurityException, InterruptedException {
         var service = services.get(request.service());
         boolean offered = false;
@@ -88,20 +92,17 @@ final class Responder {
                         + "; check that it runs the same release and that its bundles are active");
             }
             var own = Credentials.of(certificates);
-            var address = Addresses.select(local.address(), request.network());
+            var address = Addresses.select(nodes, request.network());
             try (var server = Handshake.listen(address);
                     var _ = track(server, request, service)) {
                 ring.send(new Offer(
-                        caller.nodeId(),
-                        request.id(),
-                        address.getHostAddress().replaceFirst("%.*", ""),
-                        server.getLocalPort(),
-                        own.fingerprint()));
+                        caller.nodeId(), request.id(), Routes.text(address), server.getLocalPort(), own.fingerprint()));
                 offered = true;
                 try (var tcp = Handshake.accept(server, request.id());
                         var _ = track(tcp, request, service)) {
                     release(server);
-                    service.serve(new Connection(caller.name(), tcp, Handshake.answer(tcp, request, own), timer));
+                    service.serve(new Connection(
+                            caller.name(), tcp, Handshake.answer(tcp, request, own), timer, Optional.empty()));
                 }
             }
         } catch (IOException | GeneralSecurityException e) {

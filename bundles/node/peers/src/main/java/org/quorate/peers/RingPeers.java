@@ -1,12 +1,18 @@
 package org.quorate.peers;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -21,6 +27,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.quorate.access.NodeCertificates;
+import org.quorate.config.KnownNodes;
 import org.quorate.group.GroupException;
 import org.quorate.group.GroupListener;
 import org.quorate.group.GroupMember;
@@ -45,12 +52,27 @@ public final class RingPeers implements Peers, GroupListener {
     private static final System.Logger LOG = System.getLogger(RingPeers.class.getName());
     private static final String GROUP = "quorate.peers";
 
+    private static final String LEFT = "it has left the membership";
+
+    /** The connect timeout while another address remains to be tried. It covers two lost packets. */
+    private static final Duration FALLBACK_TIMEOUT = Duration.ofSeconds(5);
+
+    /** An attempt has failed, but another address may work. The message continues "cannot connect to node NAME". */
+    private static final class UnusableAddressException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        UnusableAddressException(String message) {
+            super(message);
+        }
+    }
+
     private record Call(int nodeId, BlockingQueue<Message> reply) {}
 
     private final Map<String, Call> calls = new ConcurrentHashMap<>();
     private final ScheduledThreadPoolExecutor timer =
             Supervised.executor(Thread.ofVirtual().name("quorate-peer-timeouts").factory());
     private final NodeDirectory nodes;
+    private final KnownNodes known;
     private final NodeCertificates certificates;
     private final Responder responder;
     private final ProcessGroup group;
@@ -59,11 +81,15 @@ public final class RingPeers implements Peers, GroupListener {
     /** Joins the group. */
     @Activate
     public RingPeers(
-            @Reference ProcessGroups groups, @Reference NodeDirectory nodes, @Reference NodeCertificates certificates) {
+            @Reference ProcessGroups groups,
+            @Reference NodeDirectory nodes,
+            @Reference KnownNodes known,
+            @Reference NodeCertificates certificates) {
+        this.known = known;
         this.nodes = nodes;
         this.certificates = certificates;
         timer.setRemoveOnCancelPolicy(true);
-        responder = new Responder(certificates, timer, this::send);
+        responder = new Responder(known, certificates, timer, this::send);
         group = groups.join(GROUP, this);
     }
 
@@ -90,51 +116,83 @@ public final class RingPeers implements Peers, GroupListener {
     @Override
     public PeerConnection connect(String node, String service, boolean encrypted, Optional<String> network)
             throws IOException, InterruptedException {
-        var tcp = new Socket();
-        var place = "";
-        boolean connected = false;
+        var failures = new ArrayList<String>();
         try {
-            var target = nodes.find(node)
-                    .orElseThrow(() -> new IOException("it is not in the cluster; 'pvecm nodes' lists the nodes"));
-            if (!members.contains(target.nodeId())) {
-                throw new IOException(
-                        target.online()
-                                ? "it accepts no connections; it must run Quorate 0.2.0 or later"
-                                : "it is offline");
-            }
+            var target = member(node);
+            var routes = routes(target);
+            var networks = network.map(List::of).orElseGet(routes::networks);
             var own = Credentials.of(certificates);
-            var request = new Request(
-                    target.nodeId(),
-                    UUID.randomUUID().toString(),
-                    service,
-                    encrypted,
-                    network.orElse(""),
-                    own.fingerprint());
-            var offer = ask(request);
-            place = " at " + offer.address() + ", TCP port " + offer.port();
-            var connection = new Connection(node, tcp, Handshake.call(tcp, request, offer, own), timer);
-            connected = true;
-            return connection;
-        } catch (IOException | GeneralSecurityException e) {
-            throw new IOException(
-                    "cannot connect to node " + node + place + ": " + e.getMessage()
-                            + (place.isEmpty() ? "" : "; check the network and the firewall"),
-                    e);
-        } finally {
-            if (!connected) {
-                tcp.close();
+            for (var candidate : networks) {
+                var request = new Request(
+                        target.nodeId(),
+                        UUID.randomUUID().toString(),
+                        service,
+                        encrypted,
+                        candidate,
+                        own.fingerprint());
+                var timeout = candidate.equals(networks.getLast()) ? Handshake.TIMEOUT : FALLBACK_TIMEOUT;
+                try {
+                    return open(request, own, routes, timeout, !failures.isEmpty());
+                } catch (UnusableAddressException e) {
+                    failures.add(String.valueOf(e.getMessage()));
+                }
             }
+        } catch (IOException | GeneralSecurityException e) {
+            failures.add(": " + e.getMessage());
+        }
+        throw new IOException(failures.stream()
+                .distinct()
+                .map(failure -> "cannot connect to node " + node + failure)
+                .collect(Collectors.joining("; ")));
+    }
+
+    private ClusterNode member(String node) throws IOException {
+        var target = nodes.find(node)
+                .orElseThrow(() -> new IOException("it is not in the cluster; 'pvecm nodes' lists the nodes"));
+        if (!members.contains(target.nodeId())) {
+            throw new IOException(
+                    target.online()
+                            ? "it accepts no connections; it must run Quorate 0.2.0 or later"
+                            : "it is offline");
+        }
+        return target;
+    }
+
+    private Routes routes(ClusterNode target) {
+        var links = new TreeMap<Integer, InetSocketAddress>();
+        known.members().nodes().stream()
+                .filter(node -> node.nodeId() == target.nodeId())
+                .forEach(node -> links.putAll(node.addresses()));
+        return new Routes(target.name(), target.address(), links);
+    }
+
+    private Connection open(Request request, Credentials own, Routes routes, Duration timeout, boolean isFallback)
+            throws IOException, InterruptedException, UnusableAddressException {
+        var offer = ask(request);
+        var address = InetAddress.ofLiteral(offer.address());
+        var tcp = new Socket();
+        try {
+            tcp.connect(new InetSocketAddress(address, offer.port()), (int) timeout.toMillis());
+            var top = Handshake.call(tcp, request, offer, own);
+            return new Connection(routes.node(), tcp, top, timer, routes.notice(address, isFallback));
+        } catch (IOException | GeneralSecurityException e) {
+            tcp.close();
+            throw new UnusableAddressException(" at " + offer.address() + ", TCP port " + offer.port() + ": "
+                    + e.getMessage() + "; check the network and the firewall");
         }
     }
 
-    private Offer ask(Request request) throws IOException, InterruptedException {
+    private Offer ask(Request request) throws IOException, InterruptedException, UnusableAddressException {
+        if (!members.contains(request.recipient())) {
+            throw new IOException(LEFT);
+        }
         var call = new Call(request.recipient(), new ArrayBlockingQueue<>(1));
         calls.put(request.id(), call);
         try {
             send(request);
             return switch (call.reply().poll(Handshake.TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 case Offer offer -> offer;
-                case Refusal refusal -> throw new IOException(refusal.reason());
+                case Refusal refusal -> throw new UnusableAddressException(": " + refusal.reason());
                 case null, default ->
                     throw new IOException(
                             "it did not reply within " + Handshake.TIMEOUT.toSeconds() + " s; see its log");
@@ -167,12 +225,11 @@ public final class RingPeers implements Peers, GroupListener {
 
     private void received(int sender, Message message) {
         if (message instanceof Request request) {
-            var known = nodes.nodes();
-            var caller = known.stream().filter(node -> node.nodeId() == sender).findFirst();
-            known.stream()
-                    .filter(ClusterNode::local)
-                    .filter(local -> local.nodeId() == request.recipient())
-                    .forEach(local -> caller.ifPresent(node -> responder.requested(request, node, local)));
+            if (request.recipient() == known.members().localNodeId()) {
+                nodes.nodes().stream()
+                        .filter(node -> node.nodeId() == sender)
+                        .forEach(caller -> responder.requested(request, caller));
+            }
         } else if (calls.get(message.id()) instanceof Call call && call.nodeId() == sender) {
             call.reply().offer(message);
         }
@@ -192,7 +249,7 @@ public final class RingPeers implements Peers, GroupListener {
         members = present;
         calls.forEach((id, call) -> {
             if (!present.contains(call.nodeId())) {
-                call.reply().offer(new Refusal(0, id, "it has left the membership"));
+                call.reply().offer(new Refusal(0, id, LEFT));
             }
         });
     }

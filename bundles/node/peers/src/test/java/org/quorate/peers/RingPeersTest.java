@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
@@ -31,6 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.access.NodeCertificates;
+import org.quorate.config.ClusterMembers;
+import org.quorate.config.ClusterMembers.ResolvedNode;
+import org.quorate.config.KnownNodes;
 import org.quorate.group.GroupMember;
 import org.quorate.group.MembershipChange;
 import org.quorate.group.ProcessGroup;
@@ -144,6 +149,50 @@ class RingPeersTest {
     }
 
     @Test
+    void prefersTheManagementAddressAndUsesTheFirstLinkLast() throws Exception {
+        assertThat(route(Optional.empty())).isEqualTo("127.91.240.2");
+        refuseConnectionsTo("127.91.240.2");
+        assertThat(route(Optional.empty()))
+                .startsWith("127.91.243.2 this transfer uses cluster link 1 (127.91.243.2)")
+                .contains("n2 is unreachable at 127.91.240.2");
+        refuseConnectionsTo("127.91.240.2", "127.91.243.2");
+        assertThat(route(Optional.empty())).startsWith("127.91.242.2 this transfer uses cluster link 0");
+        refuseConnectionsTo("127.91.240.2", "127.91.243.2", "127.91.242.2");
+        assertThatThrownBy(() -> route(Optional.empty()))
+                .hasMessageContainingAll("at 127.91.240.2", "at 127.91.243.2", "at 127.91.242.2");
+    }
+
+    @Test
+    void aConfiguredNetworkHasNoFallback() throws Exception {
+        assertThat(route(Optional.of("127.91.242.0/24"))).contains("cluster link 0", "set another migration network");
+        refuseConnectionsTo("127.91.240.2");
+        assertThatThrownBy(() -> route(Optional.of("127.91.240.0/24"))).hasMessageContaining("at 127.91.240.2");
+    }
+
+    @Test
+    void aCallerOfTheLastReleaseGetsTheFirstLink() throws Exception {
+        ring = message -> message instanceof Request r
+                ? new Request(r.recipient(), r.id(), r.service(), r.encrypted(), "", r.fingerprint())
+                : message;
+        assertThat(route(Optional.empty())).startsWith("127.91.242.2");
+    }
+
+    /** Redirects the offers at these addresses to a closed port. */
+    private void refuseConnectionsTo(String... addresses) {
+        ring = message -> message instanceof Offer o && List.of(addresses).contains(o.address())
+                ? new Offer(o.recipient(), o.id(), o.address(), 1, o.fingerprint())
+                : message;
+    }
+
+    /** Returns the address of a new connection, and its notice. */
+    private String route(Optional<String> network) throws Exception {
+        try (var connection = nodes.get(0).connect("n2", "echo", false, network)) {
+            return connection.remoteAddress().getHostAddress()
+                    + connection.ringLinkNotice().map(notice -> " " + notice).orElse("");
+        }
+    }
+
+    @Test
     void aBlockedWriteTimesOut() throws Exception {
         var done = new CountDownLatch(1);
         nodes.get(1).addService(_ -> done.await(), Map.of(PeerService.NAME, "deaf"));
@@ -215,7 +264,24 @@ class RingPeersTest {
                     source.getCertificateChain("mykey"));
             return store;
         });
-        return new RingPeers((_, _) -> group, directory, certificates);
+        var members = new ClusterMembers(
+                id,
+                all.stream()
+                        .map(node -> new ResolvedNode(node.nodeId(), node.name(), 1, links(node.nodeId())))
+                        .toList());
+        var known = fake(
+                KnownNodes.class,
+                (_, method, _) ->
+                        method.getName().equals("members") ? members : InetAddress.ofLiteral("127.91.240." + id));
+        return new RingPeers((_, _) -> group, directory, known, certificates);
+    }
+
+    private static TreeMap<Integer, InetSocketAddress> links(int id) {
+        return new TreeMap<>(Map.of(
+                0,
+                new InetSocketAddress("127.91.242." + id, 5405),
+                1,
+                new InetSocketAddress("127.91.243." + id, 5406)));
     }
 
     private static <T> T fake(Class<T> type, InvocationHandler handler) {

@@ -61,9 +61,8 @@ public final class StatusService implements ClusterStatus, ClusterLog {
         var members = service.members();
         host.on(new StatusEvent.Configured(
                 members.nodes().stream().map(ResolvedNode::nodeId).collect(Collectors.toSet())));
-        var addresses = members.local().addresses();
-        if (!addresses.isEmpty()) {
-            var address = addresses.firstEntry().getValue().getAddress().getHostAddress();
+        if (!members.local().addresses().isEmpty()) {
+            var address = service.managementAddress().getHostAddress();
             put(ADDRESS, (address + "\0").getBytes(StandardCharsets.US_ASCII));
         }
     }

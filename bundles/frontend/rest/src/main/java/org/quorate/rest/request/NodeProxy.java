@@ -6,8 +6,10 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -27,6 +30,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.access.NodeCertificates;
 import org.quorate.access.PinnedServer;
+import org.quorate.config.KnownNodes;
 import org.quorate.inventory.ClusterNode;
 import org.quorate.inventory.NodeDirectory;
 import org.quorate.node.NodeIdentity;
@@ -58,6 +62,8 @@ public final class NodeProxy {
     private static final int UNAVAILABLE = 503;
 
     private final NodeIdentity self;
+    private final KnownNodes configured;
+    private final ForwardingAddresses addresses = new ForwardingAddresses(System::nanoTime);
     private final ClusterStatus status;
     private final NodeCertificates certificates;
     private final Map<String, Peer> known = new ConcurrentHashMap<>();
@@ -74,7 +80,11 @@ public final class NodeProxy {
     /** Creates the proxy. */
     @Activate
     public NodeProxy(
-            @Reference NodeIdentity self, @Reference ClusterStatus status, @Reference NodeCertificates certificates) {
+            @Reference NodeIdentity self,
+            @Reference KnownNodes configured,
+            @Reference ClusterStatus status,
+            @Reference NodeCertificates certificates) {
+        this.configured = configured;
         this.self = self;
         this.status = status;
         this.certificates = certificates;
@@ -120,12 +130,43 @@ public final class NodeProxy {
     }
 
     private Response send(ContainerRequestContext request, ClusterNode node, byte[] form) {
-        var address = status.value(node.nodeId(), ADDRESS_KEY)
+        var published = status.value(node.nodeId(), ADDRESS_KEY)
                 .map(value -> new String(value, UTF_8))
                 .orElseThrow(() -> new ApiException(UNREACHABLE, node.name() + " is offline or has no REST API"));
         var fingerprint = certificates
                 .fingerprint(node.name())
                 .orElseThrow(() -> new ApiException(UNREACHABLE, node.name() + " has no certificate"));
+        var client = known.compute(node.name(), (_, before) -> current(before, fingerprint))
+                .client();
+        var candidates = addresses.of(published, node.address(), links(node));
+        for (var address : candidates) {
+            try {
+                var response = client.send(copy(request, address, form), BodyHandlers.ofByteArray());
+                return Response.status(response.statusCode())
+                        .entity(new ForwardedBody(response.body()))
+                        .build();
+            } catch (ConnectException | HttpConnectTimeoutException | SSLHandshakeException _) {
+                addresses.failed(address); // the node has not received the request, so it can be sent again
+            } catch (IOException _) {
+                addresses.failed(address);
+                throw new ApiException(UNREACHABLE, node.name() + " is not responding at " + address);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                throw new ApiException(UNREACHABLE, "this node is shutting down");
+            }
+        }
+        throw new ApiException(UNREACHABLE, node.name() + " is not responding at " + String.join(", ", candidates));
+    }
+
+    private List<String> links(ClusterNode node) {
+        return configured.members().nodes().stream()
+                .filter(entry -> entry.nodeId() == node.nodeId())
+                .flatMap(entry -> entry.addresses().values().stream())
+                .map(link -> link.getAddress().getHostAddress())
+                .toList();
+    }
+
+    private static HttpRequest copy(ContainerRequestContext request, String address, byte[] form) {
         var uri = request.getUriInfo().getRequestUri();
         var query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();
         var forwarded = HttpRequest.newBuilder(URI.create("https://" + address + uri.getRawPath() + query))
@@ -143,19 +184,7 @@ public final class NodeProxy {
                 forwarded.header(name, value);
             }
         }
-        try {
-            var response = known.compute(node.name(), (_, before) -> current(before, fingerprint))
-                    .client()
-                    .send(forwarded.build(), BodyHandlers.ofByteArray());
-            return Response.status(response.statusCode())
-                    .entity(new ForwardedBody(response.body()))
-                    .build();
-        } catch (IOException e) {
-            throw new ApiException(UNREACHABLE, node.name() + " is not responding at " + address);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(UNREACHABLE, "this node is shutting down");
-        }
+        return forwarded.build();
     }
 
     /** Replaces the client if the certificate of the node has changed. */

@@ -18,9 +18,14 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.NodeCertificates;
 import org.quorate.config.NodeEntry;
+import org.quorate.inventory.ClusterNode;
+import org.quorate.inventory.NodeDirectory;
 import org.quorate.node.NodeIdentity;
 import org.quorate.provisioning.Credentials;
 import org.quorate.provisioning.JoinRequest;
@@ -36,6 +41,12 @@ public final class JoinResource {
     private final NodeIdentity self;
     private final NodeCertificates certificates;
     private final Entry entry;
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable NodeDirectory directory;
 
     /** Creates the resource. */
     @Activate
@@ -73,7 +84,10 @@ public final class JoinResource {
     private ConfigReplies.JoinTarget joinable(NodeEntry node) {
         return new ConfigReplies.JoinTarget(
                 ConfigReplies.Node.of(node),
-                node.ringAddresses().firstEntry().getValue(),
+                Optional.ofNullable(directory)
+                        .flatMap(nodes -> nodes.find(node.name()))
+                        .map(ClusterNode::address)
+                        .orElse(node.ringAddresses().firstEntry().getValue()),
                 certificates.fingerprint(node.name()));
     }
 

@@ -1,5 +1,6 @@
 package org.quorate.rest.server;
 
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -73,7 +74,9 @@ public final class Endpoint implements Invitations {
         this.certificates = certificates;
         this.nodes = nodes;
         this.status = status;
-        status.put(NodeProxy.ADDRESS_KEY, place().getBytes(StandardCharsets.UTF_8));
+        // Release 0.2.0 tries only this address; later releases prefer the management address.
+        var link = nodes.members().local().addresses().firstEntry().getValue().getAddress();
+        status.put(NodeProxy.ADDRESS_KEY, place(link).getBytes(StandardCharsets.UTF_8));
     }
 
     @Deactivate
@@ -111,13 +114,11 @@ public final class Endpoint implements Invitations {
         var links = new TreeMap<Integer, String>();
         local.addresses()
                 .forEach((link, address) -> links.put(link, address.getAddress().getHostAddress()));
-        return new Invitation(place(), fingerprint, token.text(), token.expires(), links);
+        return new Invitation(place(nodes.managementAddress()), fingerprint, token.text(), token.expires(), links);
     }
 
-    /** For other machines: if it listens everywhere, at the address of its first link. */
-    private String place() {
-        var local = nodes.members().local();
-        var address = local.addresses().firstEntry().getValue().getAddress().getHostAddress();
-        return (places.size() > 1 ? new Place(address, port()) : places.getFirst()).toString();
+    /** Returns where other machines reach the server, which is at the preferred address if it listens on all. */
+    private String place(InetAddress preferred) {
+        return (places.size() > 1 ? new Place(preferred.getHostAddress(), port()) : places.getFirst()).toString();
     }
 }

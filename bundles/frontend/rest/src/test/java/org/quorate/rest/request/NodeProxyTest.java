@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.access.Caller;
 import org.quorate.access.NodeCertificates;
+import org.quorate.config.KnownNodes;
 import org.quorate.inventory.ClusterNode;
 import org.quorate.inventory.NodeDirectory;
 import org.quorate.inventory.NodeSummary;
@@ -20,8 +21,11 @@ class NodeProxyTest {
     private static final ClusterNode LOCAL = new ClusterNode(1, "n1", "127.0.0.1", true, true);
     private static final ClusterNode REMOTE = new ClusterNode(2, "n2", "127.0.0.2", false, true);
 
-    private final NodeProxy proxy =
-            new NodeProxy(new NodeIdentity(1, "n1"), unused(ClusterStatus.class), unused(NodeCertificates.class));
+    private final NodeProxy proxy = new NodeProxy(
+            new NodeIdentity(1, "n1"),
+            unused(KnownNodes.class),
+            unused(ClusterStatus.class),
+            unused(NodeCertificates.class));
 
     private record Directory(List<ClusterNode> nodes) implements NodeDirectory {
         @Override

@@ -71,6 +71,15 @@ final class Channel implements AutoCloseable {
         return connection.remoteAddress().getHostAddress();
     }
 
+    /** Returns the network that contains only the other node's address. */
+    String network() {
+        return address() + (address().contains(":") ? "/128" : "/32");
+    }
+
+    Optional<String> ringLinkNotice() {
+        return connection.ringLinkNotice();
+    }
+
     void send(Message message) throws IOException {
         var bytes = message.encode();
         send(bytes, bytes.length);

@@ -85,6 +85,7 @@ final class Source {
                     "migrating " + request.label() + " to node " + request.target() + " (" + channel.address() + "), "
                             + (plan.live() ? "live" : plan.run() ? "by restart" : "offline") + ", "
                             + (request.secure() ? "encrypted" : "not encrypted"));
+            channel.ringLinkNotice().ifPresent(log);
             transfer(channel);
             finish(channel);
             log.accept(
@@ -356,7 +357,9 @@ final class Source {
     }
 
     private Channel open(String operation, String name) throws IOException, InterruptedException {
-        var channel = Channel.open(services, request.target(), request.secure(), request.network());
+        // The address that the task has logged, without another wait for one that is unreachable.
+        var network = Optional.ofNullable(control).map(Channel::network);
+        var channel = Channel.open(services, request.target(), request.secure(), network);
         try {
             channel.call(
                     Message.of(operation).with("token", entry.subject().token()).with("name", name), log);

@@ -5,6 +5,7 @@ import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.Hashtable;
 import java.util.List;
@@ -43,6 +44,7 @@ public final class FileConfiguration {
 
     private final NodeHome home;
     private final Loaded loading;
+    private final HostAddresses host = HostAddresses.system();
     private @Nullable ServiceRegistration<NodeIdentity> identity;
     private @Nullable ServiceRegistration<?> registration;
 
@@ -81,6 +83,7 @@ public final class FileConfiguration {
     private Optional<Configured> load() {
         try {
             var loaded = loading.first();
+            resolveHostName(loaded);
             warn(loaded);
             var members = loaded.members();
             LOG.log(
@@ -94,6 +97,24 @@ public final class FileConfiguration {
             e.problems().forEach(problem -> LOG.log(ERROR, problem.toString()));
             return Optional.empty();
         }
+    }
+
+    private void resolveHostName(Configured loaded) {
+        var link = firstLink(loaded);
+        if (!link.isLoopbackAddress()) {
+            host.resolve();
+            if (host.usable().isEmpty()) {
+                LOG.log(
+                        INFO,
+                        "the host name resolves to no address of this machine other than loopback, so the management address"
+                                + " is that of the first link, {0}; to change that, correct /etc/hosts and run config:reload",
+                        link.getHostAddress());
+            }
+        }
+    }
+
+    private static InetAddress firstLink(Configured loaded) {
+        return loaded.members().local().addresses().firstEntry().getValue().getAddress();
     }
 
     private static void warn(Configured loaded) {
@@ -146,6 +167,11 @@ public final class FileConfiguration {
         }
 
         @Override
+        public InetAddress managementAddress() {
+            return host.management(firstLink(loaded));
+        }
+
+        @Override
         public List<String> refused() {
             return Stream.of(fileProblems, textProblems, waiting)
                     .flatMap(List::stream)
@@ -166,6 +192,17 @@ public final class FileConfiguration {
                 fileProblems = lines(e);
                 throw e;
             }
+        }
+
+        @Override
+        public synchronized boolean reloadWithoutRestart() throws ConfigurationException {
+            var next = loading.read(home.configFile(), loaded);
+            try {
+                use(next, Planner.plan(loaded, next));
+            } catch (ConfigurationException _) {
+                return false; // the file is valid, but a running node cannot change to it
+            }
+            return waiting.isEmpty();
         }
 
         @Override
@@ -273,6 +310,7 @@ public final class FileConfiguration {
         }
 
         private void use(Configured next, Plan plan) {
+            resolveHostName(next);
             loaded = next;
             staged = null;
             beforeTrial = null;

@@ -61,12 +61,18 @@ public final class LocalIdentity {
         }
     }
 
-    /** The one that its servers have, else one that others reach, if there is one. */
+    /** Returns the address of its servers, else that of the host name, else any that other machines can reach. */
     private static InetAddress address(BundleContext context) {
         var given = context.getProperty(ADDRESS);
         if (given != null) {
             return InetAddress.ofLiteral(given);
         }
+        var host = HostAddresses.system();
+        host.resolve();
+        return host.usable().orElseGet(LocalIdentity::anyAddress);
+    }
+
+    private static InetAddress anyAddress() {
         return LocalAddresses.system().interfaces().stream()
                 .map(InterfaceAddress::address)
                 .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())

@@ -3,6 +3,7 @@ package org.quorate.inventory.service;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import jakarta.json.JsonNumber;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,17 +39,19 @@ public final class ConfiguredNodes implements NodeDirectory {
     public List<ClusterNode> nodes() {
         var members = nodes.members();
         var online = quorum.status().nodes();
+        var published = new HashMap<Integer, String>();
+        status.nodes().forEach(node -> node.address().ifPresent(address -> published.put(node.nodeId(), address)));
         return members.nodes().stream()
                 .map(node -> new ClusterNode(
                         node.nodeId(),
                         node.name(),
-                        address(node),
+                        published.getOrDefault(node.nodeId(), firstLink(node)),
                         node.nodeId() == members.localNodeId(),
                         online.stream().anyMatch(member -> member.nodeId() == node.nodeId())))
                 .toList();
     }
 
-    private static String address(ResolvedNode node) {
+    private static String firstLink(ResolvedNode node) {
         return node.addresses().values().stream()
                 .findFirst()
                 .map(address -> address.getAddress().getHostAddress())

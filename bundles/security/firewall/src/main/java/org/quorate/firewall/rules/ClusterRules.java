@@ -48,6 +48,7 @@ final class ClusterRules {
     static List<Rule> neighbors(Site site, Addresses localNetwork) {
         var rules = new ArrayList<Rule>();
         both(rules, "join", localNetwork, Traffic.of(Traffic.TCP, api(site)));
+        both(rules, "migration", localNetwork, Traffic.of(Traffic.TCP, List.of(TRANSFERS)));
         both(
                 rules,
                 "network check",

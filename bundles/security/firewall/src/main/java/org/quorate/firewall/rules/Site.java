@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /**
  * What the compiler needs to know about a node and its cluster.
  *
- * @param localNetwork the network of the node's first address
+ * @param localNetwork the networks of the node's management address and of its first link
  * @param attached the networks of all interfaces
  * @param migrationNetworks from datacenter.cfg, not validated
  * @param deviceServerPorts the TCP port of the QNetd server, if there is one

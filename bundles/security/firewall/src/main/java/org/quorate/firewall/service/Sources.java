@@ -122,10 +122,13 @@ final class Sources {
                                     .toList()))));
         }
         var attached = Addresses.union(networks.values());
+        // Rules that were written for release 0.2.0 expect the first link's network.
         var local = own.values().stream()
                 .map(InetSocketAddress::getAddress)
                 .findFirst()
-                .filter(address -> config != null || !address.isLoopbackAddress());
+                .filter(address -> config != null || !address.isLoopbackAddress())
+                .map(link ->
+                        Addresses.union(List.of(networkOf.apply(link), networkOf.apply(nodes.managementAddress()))));
         var known = services;
         if (known == null) {
             known = Machine.services();
@@ -134,7 +137,7 @@ final class Sources {
         return new Site(
                 node(),
                 links,
-                local.map(networkOf).orElse(attached),
+                local.orElse(attached),
                 attached,
                 MIGRATION_NETWORK
                         .matcher(text("datacenter.cfg"))

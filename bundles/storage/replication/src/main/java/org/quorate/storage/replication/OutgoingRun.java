@@ -132,6 +132,9 @@ final class OutgoingRun implements Closeable {
         var network = DatacenterConfig.parse(site.read(DatacenterConfig.FILE)).migrationNetwork();
         var connection = site.peers().connect(job.target(), Wire.SERVICE, true, network);
         try {
+            if (request == Wire.BEGIN) {
+                connection.ringLinkNotice().ifPresent(log);
+            }
             var wire = new Wire(connection, TIMEOUT);
             wire.out.writeByte(request);
             wire.out.writeLong(job.guest());

@@ -87,7 +87,9 @@ class ReplicationTest {
         a.write("scsi0", 0, 0, MIB);
         a.restart();
         assertThat(a.replicate()).isEqualTo(2 * Block.BYTES);
-        assertThat(a.job().log().toString()).contains("sending the changes").doesNotContain("comparing");
+        assertThat(a.job().log().toString())
+                .contains("sending the changes", "a notice about the ring")
+                .doesNotContain("comparing");
         assertThat(a.replicate()).isZero();
         a.machines.stop(VM);
         assertThat(b.content(raw)).isEqualTo(a.content(raw)).contains("3*512");

@@ -368,6 +368,7 @@ final class TestCluster {
             case "input" -> input;
             case "output" -> socket.getOutputStream();
             case "timeout" -> null;
+            case "ringLinkNotice" -> Optional.of("a notice about the ring");
             default -> {
                 socket.close();
                 yield null;
