@@ -76,6 +76,7 @@ public final class QnetdDevice {
     // Of the worker.
 
     private @Nullable QuorumStatus status;
+    private boolean hasLeftRing;
     private String problem = "";
     private Heuristics.Result lastResult = Heuristics.Result.UNDEFINED;
 
@@ -122,7 +123,9 @@ public final class QnetdDevice {
         try {
             while (true) {
                 var server = wanted;
-                if (server.isPresent()) {
+                if (server.isPresent() && hasLeftRing) {
+                    pause(Integer.MAX_VALUE);
+                } else if (server.isPresent()) {
                     votes.say(Opinion.SILENT, RingId.NONE);
                     boolean again = ask(server.get());
                     boolean changed = !wanted.equals(server);
@@ -138,7 +141,13 @@ public final class QnetdDevice {
         }
     }
 
-    /** Until the configuration changes. What is counted meanwhile is remembered. */
+    private void counted(QuorumStatus next) {
+        boolean hadRing = hasLeftRing || (status != null && !status.ring().equals(RingId.NONE));
+        hasLeftRing = hadRing && next.ring().equals(RingId.NONE);
+        status = next;
+    }
+
+    /** Returns early if the configuration changes, or if the node returns to a ring. */
     private void pause(int millis) throws InterruptedException {
         long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         while (true) {
@@ -149,7 +158,13 @@ public final class QnetdDevice {
                 case Event.Changed _ -> {
                     return;
                 }
-                case Event.Counted(var next) -> status = next;
+                case Event.Counted(var next) -> {
+                    boolean hadLeft = hasLeftRing;
+                    counted(next);
+                    if (hadLeft && !hasLeftRing) {
+                        return;
+                    }
+                }
                 case Event.Came _, Event.Broke _, Event.Checked _ -> {} // of a connection that is over
             }
         }
@@ -233,8 +248,12 @@ public final class QnetdDevice {
                             .map(session::configured)
                             .orElse(List.of(new Effect.End("the configuration has changed", true)));
                 case Event.Counted(var next) -> {
-                    status = next;
-                    yield session.counted(next);
+                    counted(next);
+                    // The server would wait for this node's view of the new membership before it gives any node its
+                    // vote.
+                    yield hasLeftRing
+                            ? List.of(new Effect.End("this node has left the ring", true))
+                            : session.counted(next);
                 }
                 case Event.Came(var from, var message) -> {
                     if (from != connection) {

@@ -287,6 +287,23 @@ class QnetdDeviceTest {
         second.hears("FOR 8");
     }
 
+    @Test
+    void aNodeThatStopsItsRingLeavesTheVoteToTheOther() throws Exception {
+        arbitrate("off");
+        var first = new Node(1, "off");
+        var second = new Node(2, "off");
+        first.isIn(4, 1, 2);
+        second.isIn(4, 1, 2);
+        first.hears("FOR 4");
+        second.hears("FOR 4");
+        first.counts.quorumChanged(new QuorumStatus("", 1, RingId.NONE, false, 3, 3, 0, 2, Set.of(), List.of()));
+        second.isIn(8, 2);
+        second.hears("FOR 8");
+        first.isIn(12, 1, 2);
+        second.isIn(12, 1, 2);
+        first.hears("FOR 12");
+    }
+
     /** Returns two nodes that are split, of which only the second passes. The tie breaker would choose the first. */
     private List<Node> splitWithHeuristics(Heuristics.Mode wanted) throws Exception {
         mode = wanted;
