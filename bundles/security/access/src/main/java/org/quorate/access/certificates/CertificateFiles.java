@@ -1,5 +1,7 @@
 package org.quorate.access.certificates;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
@@ -23,6 +25,8 @@ import org.quorate.access.NodeCertificates;
 import org.quorate.access.SigningRequest;
 import org.quorate.access.files.Pem;
 import org.quorate.access.files.TreeFiles;
+import org.quorate.config.ConfigurationException;
+import org.quorate.config.CorosyncConf;
 import org.quorate.config.KnownNodes;
 import org.quorate.config.LocalAddresses;
 import org.quorate.config.LocalAddresses.InterfaceAddress;
@@ -87,6 +91,10 @@ public final class CertificateFiles implements NodeCertificates {
 
     @Override
     public synchronized List<MadeCertificate> update(boolean force) throws CertificatesException, InterruptedException {
+        if (isRemoved()) {
+            throw new CertificatesException("corosync.conf no longer lists this node, so it gets no certificate;"
+                    + " finish with 'pvecm leave', or join again with 'pvecm add'");
+        }
         try (var _ = tree.lock(LOCK, LOCK_TIMEOUT)) {
             if (Thread.interrupted()) {
                 throw new InterruptedException(); // a stopping node must not write a key without its certificate
@@ -111,6 +119,24 @@ public final class CertificateFiles implements NodeCertificates {
             return List.copyOf(made);
         } catch (TreeException | GeneralSecurityException | IOException e) {
             throw new CertificatesException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** A node that leaves deletes its certificate, and can still write for a moment afterwards. */
+    private boolean isRemoved() {
+        int self = nodes.members().localNodeId();
+        try {
+            var text = new String(files.content("corosync.conf").orElse(new byte[0]), UTF_8);
+            var listed = CorosyncConf.parse(text, "corosync.conf").sections("nodelist.node");
+            return self != 0
+                    && !listed.isEmpty()
+                    && listed.stream()
+                            .allMatch(node -> node.value("nodeid")
+                                    .filter(id ->
+                                            id.matches("[1-9][0-9]*") && !id.equals(Integer.toUnsignedString(self)))
+                                    .isPresent());
+        } catch (ConfigurationException _) {
+            return false; // an invalid file is not applied
         }
     }
 

@@ -83,6 +83,17 @@ class CertificateFilesTest {
         assertThat(server.getCertificate("server")).isEqualTo(node);
     }
 
+    @Test
+    void aNodeThatWasRemovedDoesNotCreateItsCertificateAgain() throws Exception {
+        var listing = "nodelist {\n  node {\n    nodeid: %d\n  }\n}\n";
+        files.put("corosync.conf", listing.formatted(2).getBytes(UTF_8));
+        assertThatThrownBy(() -> certificates.update(false)).hasMessageContaining("no longer lists this node");
+        assertThat(files).containsOnlyKeys("corosync.conf");
+
+        files.put("corosync.conf", listing.formatted(1).getBytes(UTF_8));
+        assertThat(certificates.update(false)).isNotEmpty();
+    }
+
     private static final String CUSTOM_KEY = "nodes/n1/pveproxy-ssl.key";
     private static final String CUSTOM = "nodes/n1/pveproxy-ssl.pem";
 
