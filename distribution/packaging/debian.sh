@@ -71,8 +71,8 @@ for tool in "$program"/bin/corosync-*; do
     ln -s corosync-tools.8.gz "$compat/usr/share/man/man8/${tool##*/}.8.gz"
 done
 ln -s corosync-tools.8.gz "$compat/usr/share/man/man8/corosync-keygen.8.gz"
-for unit in corosync pve-cluster pvedaemon pveproxy; do
-    ln -s quorate.service "$compat/usr/lib/systemd/system/$unit.service"
+for alias in corosync:quorate-ring pve-cluster:quorate pvedaemon:quorate-api pveproxy:quorate-api; do
+    ln -s "${alias#*:}.service" "$compat/usr/lib/systemd/system/${alias%:*}.service"
 done
 
 move "$main" usr/share "$program/share/man" "$program/share/bash-completion"

@@ -21,7 +21,7 @@ import org.quorate.integration.packages.Debian;
 
 /** Shows each part of the reference site, and that its faults take effect. */
 @Tag("system")
-class SiteTest {
+class SiteTest implements ManagementNetworkCases, UnitNameCases {
     /** The exit code of {@code timeout}. */
     private static final int TIMED_OUT = 124;
 
@@ -44,6 +44,11 @@ class SiteTest {
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
         site = Site.start(directory);
+    }
+
+    @Override
+    public Site site() {
+        return site;
     }
 
     @AfterEach
@@ -89,7 +94,7 @@ class SiteTest {
     void aNodeFollowsAClusterThatHasMovedToOtherNetworksBehindItsFirewall() {
         n1.run("""
                 mkdir -p /etc/pve/firewall
-                printf '[OPTIONS]\\nenable: 1\\n[IPSET management]\\n192.168.15.0/24\\n' >/etc/pve/firewall/cluster.fw""");
+                printf '[OPTIONS]\\nenable: 1\\n' >/etc/pve/firewall/cluster.fw""");
         for (var node : site.nodes()) {
             node.run("quorate shell -c 'settings:set org.quorate.firewall enforce true'");
             node.await("quorate firewall status", "State: +active");

@@ -157,7 +157,8 @@ final class NodeApi implements Api {
                         new String(body.readAllBytes(), UTF_8));
             }
         } catch (ConnectException _) {
-            throw new NotReadyException("nothing listens at " + access.address());
+            throw new NotReadyException("nothing listens at " + access.address()
+                    + "; after 'systemctl stop pveproxy' or rest:stop, start the API again");
         } catch (SSLHandshakeException e) {
             throw new NotReadyException(access.address() + ": " + e.getMessage());
         } catch (IOException | GeneralSecurityException e) {

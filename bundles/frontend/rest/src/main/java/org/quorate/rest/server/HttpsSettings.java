@@ -16,8 +16,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -37,10 +39,13 @@ import org.quorate.rest.request.RequestLimits;
 import org.quorate.threads.Supervised;
 
 /**
- * Gives the HTTP service its port and the certificate of this node, and again when that is another one. Before there is a certificate,
- * which needs a quorate cluster once, nothing listens.
+ * Configures the HTTP service with its port and this node's certificate, and again when the certificate changes. Nothing listens until
+ * there is a certificate, which needs quorum once, or while the operator has stopped the API.
  */
-@Component(immediate = true, reference = @Reference(name = "routeProtection", service = RouteProtection.class))
+@Component(
+        immediate = true,
+        service = HttpsSettings.class,
+        reference = @Reference(name = "routeProtection", service = RouteProtection.class))
 public final class HttpsSettings {
     /** Of the API, below the server's root. */
     static final String PATH = "api2/json";
@@ -51,12 +56,15 @@ public final class HttpsSettings {
     private static final String LISTEN = "quorate.rest";
 
     private static final String SERVER = "org.apache.felix.http";
+    private static final String HTTP = "org.apache.felix.http.enable";
+    private static final String HTTPS = "org.apache.felix.https.enable";
     private static final String PORT = "org.osgi.service.http.port.secure";
     private static final String WHITEBOARD = "JakartarsServletWhiteboardRuntimeComponent";
     private static final String TYPE = "PKCS12";
     private static final int SECRET_BYTES = 24;
     private static final int CHECK_SECONDS = 5;
     private static final Duration START_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration RESTART_TIMEOUT = Duration.ofSeconds(60);
 
     /** Connections that wait to be taken. With Java's 50 many clients that come at once try again after 1, 3 and 7 seconds. */
     private static final int MOST_WAITING = 1024;
@@ -82,8 +90,17 @@ public final class HttpsSettings {
     private final @Nullable String listen;
     private final ScheduledExecutorService timer =
             Supervised.executor(Thread.ofVirtual().name("quorate-https").factory());
+
+    /** Held while the server restarts. */
+    private final ReentrantLock restart = new ReentrantLock();
+
+    private volatile boolean closed;
+
+    // Confined to the timer's thread.
     private Optional<String> shown = Optional.empty();
+    private Optional<Integer> port = Optional.empty();
     private boolean told;
+    private boolean stopped;
 
     /** Whether the server may still be starting with the last configuration. */
     private volatile boolean starting;
@@ -110,12 +127,16 @@ public final class HttpsSettings {
     }
 
     /**
-     * Waits for a certificate update, which must release its lock while the cluster file system is available. Also waits for a server that
-     * is starting, because it needs the key store and the bundles that stop after this one.
+     * Waits for a server that is restarting, because it needs the key store and the bundles that stop after this one. Also waits for a
+     * certificate update, which must release its lock while the cluster file system is available.
      */
     @Deactivate
     void close() throws IOException, InterruptedException {
-        timer.shutdownNow();
+        closed = true;
+        if (restart.tryLock(RESTART_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
+            restart.unlock();
+        }
+        timer.shutdownNow().forEach(task -> ((Future<?>) task).cancel(false));
         timer.awaitTermination(CHECK_SECONDS, TimeUnit.SECONDS);
         awaitServerStart();
         Files.deleteIfExists(store);
@@ -133,22 +154,36 @@ public final class HttpsSettings {
         }
     }
 
+    /** Returns whether the node was started with {@code --rest}. */
+    boolean isConfigured() {
+        return listen != null;
+    }
+
+    /**
+     * Closes the port, or opens it with the current certificate. It stays closed until the next call, or until the node restarts.
+     *
+     * @return the reason if that has failed
+     */
+    Future<Optional<String>> setListening(boolean listening) {
+        return timer.submit(() -> {
+            stopped = !listening;
+            try {
+                if (listening) {
+                    serveCurrentCertificate();
+                } else {
+                    shown = Optional.empty();
+                    restartServer(() -> update(SERVER, new Hashtable<>(Map.of(HTTP, false, HTTPS, false))));
+                }
+                return Optional.empty();
+            } catch (CertificatesException | GeneralSecurityException | IOException e) {
+                return Optional.of(String.valueOf(e.getMessage()));
+            }
+        });
+    }
+
     private void update() {
-        var node = nodes.members().local().name();
-        if (shown.isPresent() && shown.equals(certificates.fingerprint(node))) {
-            return;
-        }
-        byte[] random = new byte[SECRET_BYTES];
-        new SecureRandom().nextBytes(random);
-        var password = HexFormat.of().formatHex(random);
         try {
-            var keys = keys(password.toCharArray());
-            var certificate = keys.getCertificate(keys.aliases().nextElement());
-            write(keys, password.toCharArray());
-            configure(password);
-            shown = Optional.of(fingerprint(certificate)); // the files may have changed again
-            told = false;
-            awaitServerStart(); // the next update replaces the key store
+            serveCurrentCertificate();
         } catch (CertificatesException | GeneralSecurityException | IOException e) {
             if (!told) {
                 LOG.log(
@@ -162,6 +197,24 @@ public final class HttpsSettings {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private void serveCurrentCertificate()
+            throws CertificatesException, GeneralSecurityException, IOException, InterruptedException {
+        var node = nodes.members().local().name();
+        if (stopped || (shown.isPresent() && shown.equals(certificates.fingerprint(node)))) {
+            return;
+        }
+        byte[] random = new byte[SECRET_BYTES];
+        new SecureRandom().nextBytes(random);
+        var password = HexFormat.of().formatHex(random);
+        var keys = keys(password.toCharArray());
+        var certificate = keys.getCertificate(keys.aliases().nextElement());
+        write(keys, password.toCharArray());
+        configure(password);
+        shown = Optional.of(fingerprint(certificate)); // the files may have changed again
+        told = false;
+        awaitServerStart(); // the next update replaces the key store
     }
 
     private static String fingerprint(Certificate certificate) throws GeneralSecurityException {
@@ -191,9 +244,9 @@ public final class HttpsSettings {
         var text = String.valueOf(listen);
         int colon = text.lastIndexOf(':');
         var server = new Hashtable<String, Object>(Map.of(
-                "org.apache.felix.http.enable",
+                HTTP,
                 false,
-                "org.apache.felix.https.enable",
+                HTTPS,
                 true,
                 PORT,
                 text.substring(colon + 1),
@@ -221,20 +274,39 @@ public final class HttpsSettings {
         if (colon > 0) {
             server.put("org.apache.felix.http.host", text.substring(0, colon));
         }
-        try (var pause = new WhiteboardPause(context)) {
-            pause.port().ifPresent(port -> server.put(PORT, port.toString())); // port 0 would select another one
-            starting = true;
+        restartServer(() -> {
+            port.ifPresent(used -> server.put(PORT, used.toString())); // port 0 would select another one
             update(SERVER, server);
-            pause.awaitServerStop();
-            // The server replies 404 until its start returns, which would include the slow start of a running
-            // whiteboard.
-            awaitServerStart();
-        }
+        });
         admin.getFactoryConfiguration(WHITEBOARD, "quorate", "?")
                 .updateIfDifferent(new Hashtable<>(Map.of(
                         "jersey.jakartars.whiteboard.name", "quorate",
                         "jersey.context.path", PATH,
                         "osgi.http.whiteboard.target", "(osgi.http.endpoint=*)")));
+    }
+
+    private interface Change {
+        void apply() throws IOException;
+    }
+
+    private void restartServer(Change change) throws IOException, InterruptedException {
+        restart.lockInterruptibly();
+        try {
+            if (closed) {
+                throw new InterruptedException("the bundle is stopping");
+            }
+            try (var pause = new WhiteboardPause(context, port.isPresent())) {
+                port = pause.port().or(() -> port);
+                starting = true;
+                change.apply();
+                pause.awaitServerStop();
+                // The server replies 404 until its start returns, which would include the slow start of a running
+                // whiteboard.
+                awaitServerStart();
+            }
+        } finally {
+            restart.unlock();
+        }
     }
 
     private void update(String pid, Dictionary<String, Object> properties) throws IOException {

@@ -25,8 +25,11 @@ final class WhiteboardPause implements AutoCloseable {
     private final List<ServiceReference<HttpServiceRuntime>> servers;
     private final List<Bundle> whiteboards;
 
-    /** Stops the whiteboard if an HTTPS server is running. */
-    WhiteboardPause(BundleContext context) {
+    private final Bundle framework;
+
+    /** Stops the whiteboard if an HTTPS server is running, or has run before. */
+    WhiteboardPause(BundleContext context, boolean hasRun) {
+        framework = context.getBundle(0);
         try {
             servers =
                     List.copyOf(context.getServiceReferences(HttpServiceRuntime.class, "(osgi.http.endpoint=https*)"));
@@ -34,7 +37,7 @@ final class WhiteboardPause implements AutoCloseable {
             throw new IllegalStateException(e);
         }
         whiteboards = Stream.of(context.getBundles())
-                .filter(bundle -> !servers.isEmpty() && BUNDLE.equals(bundle.getSymbolicName()))
+                .filter(bundle -> (hasRun || !servers.isEmpty()) && BUNDLE.equals(bundle.getSymbolicName()))
                 .toList();
         for (var bundle : whiteboards) {
             try {
@@ -58,9 +61,12 @@ final class WhiteboardPause implements AutoCloseable {
         }
     }
 
-    /** Starts the whiteboard again. */
+    /** Starts the whiteboard again, unless the node is stopping. */
     @Override
     public void close() {
+        if (framework.getState() == Bundle.STOPPING) {
+            return;
+        }
         for (var bundle : whiteboards) {
             try {
                 bundle.start(Bundle.START_TRANSIENT);

@@ -1,0 +1,36 @@
+package org.quorate.integration.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** Checks that the units of corosync and Proxmox VE affect only their own part of the node. */
+interface UnitNameCases {
+    String PROCESS = "systemctl show -P MainPID quorate";
+
+    Site site();
+
+    @Test
+    default void pveproxyAffectsOnlyTheApiAndCorosyncOnlyTheRing() {
+        var n1 = site().node(1);
+        var n2 = site().node(2);
+        var process = n2.run(PROCESS);
+
+        n2.run("systemctl reload pveproxy; systemctl stop pveproxy; echo stopped >/etc/pve/without-api");
+        assertThat(n2.run("ss -Hltn 'sport = :8006'")).isEmpty();
+        n2.run("pvecm updatecerts --force; systemctl stop corosync; systemctl restart pvedaemon");
+        assertThat(n2.run("curl -sk -o /dev/null -w '%{certs}' https://localhost:8006"))
+                .containsIgnoringWhitespaces(n2.run("cat /etc/pve/local/pve-ssl.pem"));
+
+        n1.awaitVotes(2);
+        assertThat(n2.run("cat /etc/pve/without-api")).isEqualTo("stopped\n");
+        assertThat(n2.attempt("touch /etc/pve/without-ring").exitCode()).isNotZero();
+        n1.await("echo missed >/etc/pve/without-api; echo written", "^written");
+
+        n2.run("cp /etc/corosync/corosync.conf /root; echo 'totem {' >>/etc/corosync/corosync.conf");
+        assertThat(n2.attempt("systemctl start corosync").exitCode()).isNotZero();
+        n2.run("cp /root/corosync.conf /etc/corosync; systemctl start corosync");
+        n2.await("cat /etc/pve/without-api", "^missed");
+        assertThat(n2.run(PROCESS)).isEqualTo(process);
+    }
+}
