@@ -21,7 +21,7 @@ import org.quorate.integration.nodes.Await;
 @Tag("system")
 class KnetEncryptionTest extends KnetCheckpoints {
     @ParameterizedTest
-    @CsvSource({"aes256,sha256,nss,256", "aes128,sha384,openssl,128"})
+    @CsvSource("aes256,sha256,nss,256")
     void checkpoint11MessagesOfAllSizesComeInOneOrderWhateverTheEncryption(
             String cipher, String hash, String model, int keyBytes) throws IOException {
         var crypto = "\n  crypto_cipher: " + cipher + "\n  crypto_hash: " + hash + "\n  crypto_model: " + model;
@@ -41,7 +41,7 @@ class KnetEncryptionTest extends KnetCheckpoints {
     }
 
     @ParameterizedTest
-    @CsvSource({"none,none,nss,128", "none,sha1,openssl,256", "aes256,sha512,openssl,4096", "aes192,md5,nss,4096"})
+    @CsvSource({"aes128,sha384,openssl,128", "none,none,nss,128", "none,sha1,openssl,256", "aes256,sha512,openssl,4096", "aes192,md5,nss,4096"})
     @Tag("extended")
     void checkpoint11WithTheOtherCiphersAndHashes(String cipher, String hash, String model, int keyBytes)
             throws IOException {

@@ -10,6 +10,7 @@ import org.quorate.integration.nodes.Await;
 
 /** Links that fail, and those of all kinds. */
 @Tag("system")
+@Tag("extended")
 class KnetLinksTest extends KnetCheckpoints {
     private static final String QUICK = "\n    knet_ping_interval: 200\n    knet_ping_timeout: 800";
 
@@ -61,7 +62,6 @@ class KnetLinksTest extends KnetCheckpoints {
     }
 
     @Test
-    @Tag("extended")
     void checkpoint13CorosyncHearsFromTheSystemThatOurProcessIsGone() throws IOException {
         try (var cluster = cluster(KNET + patient(), 1)) {
             cluster.whole();
@@ -74,7 +74,6 @@ class KnetLinksTest extends KnetCheckpoints {
     }
 
     @Test
-    @Tag("extended")
     void checkpoint13WeHearFromTheSystemThatItsProcessIsGoneAndOfNobodyElse() throws Exception {
         try (var cluster = cluster(ENCRYPTED + patient(), 1)) {
             cluster.whole();
@@ -90,7 +89,6 @@ class KnetLinksTest extends KnetCheckpoints {
     }
 
     @Test
-    @Tag("extended")
     void checkpoint13ANodeThatIsKilledIsMissedAndTakenInAgain() throws IOException {
         try (var cluster = cluster(ENCRYPTED, 1)) {
             cluster.whole();
@@ -107,7 +105,6 @@ class KnetLinksTest extends KnetCheckpoints {
 
     /** From before the start, on all links alike, and nobody says so: each side has to find out by itself. */
     @Test
-    @Tag("extended")
     void checkpoint14BothFindOutHowLargePacketsMayBeWhereLargerOnesVanishWithoutAWord() throws IOException {
         try (var cluster = cluster(KNET, 1)) {
             startNarrow(cluster);
@@ -131,7 +128,6 @@ class KnetLinksTest extends KnetCheckpoints {
      * once, and more than 15 minutes another time; until then it sends small pieces.
      */
     @Test
-    @Tag("extended")
     void checkpoint14WithEncryptionMessagesPassWhileCorosyncLooksForMinutesHowLargePacketsMayBe() throws IOException {
         try (var cluster = cluster(ENCRYPTED, 1)) {
             startNarrow(cluster);
@@ -161,7 +157,6 @@ class KnetLinksTest extends KnetCheckpoints {
     }
 
     @Test
-    @Tag("extended")
     void checkpoint17OfEightLinksEachCarriesWhenThoseBeforeItAreCut() throws IOException {
         assumeTrue(Network.hasIpv6(), "needs IPv6");
         var totem = new StringBuilder(KNET);
@@ -183,7 +178,6 @@ class KnetLinksTest extends KnetCheckpoints {
     }
 
     @Test
-    @Tag("extended")
     void checkpoint17LinksOfBothKindsOfAddressesCarryMessagesAlsoOnAnotherPort() throws IOException {
         assumeTrue(Network.hasIpv6(), "needs IPv6");
         int link = Network.IPV6_LINK;

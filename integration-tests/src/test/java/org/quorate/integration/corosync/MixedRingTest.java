@@ -386,6 +386,7 @@ abstract class MixedRingTest {
     }
 
     @Test
+    @Tag("extended")
     void checkpoint16ANodeThatStopsInOrderIsMissedAtOnce() throws Exception {
         int from = cluster.real(0).log().length();
         cluster.ours().stop();
@@ -468,6 +469,7 @@ abstract class MixedRingTest {
     }
 
     @Test
+    @Tag("extended")
     void checkpoint20ANodeWithAnOldConfigurationStopsItself() throws Exception {
         cluster.nodes().forEach(Node::kill);
         var old = cluster.configuration();

@@ -16,6 +16,7 @@ import org.quorate.integration.corosync.Command;
 
 /** A cluster grows from one node, with an encrypted network, and shrinks again; it is quorate all the time. */
 @Tag("system")
+@Tag("extended")
 class GrowingClusterTest {
     private static final int NETWORK = 92;
     private static final Pattern PORT = Pattern.compile("port: '([0-9]+)'\n");
@@ -143,7 +144,6 @@ class GrowingClusterTest {
 
     /** Its files are those of a member, and nobody who is one takes its packets. {@code RemovedNodesTest} is the short case. */
     @Test
-    @Tag("extended")
     void aNodeThatWasRemovedWhileItWasOffIsToldSoWhenItStarts() throws Exception {
         try (var machines = new BareMachines(folder, NETWORK)) {
             machines.done(1, "create", "shrink", "--name", "n1", "--link0", machines.address(0, 1));
@@ -167,7 +167,6 @@ class GrowingClusterTest {
 
     /** The cluster answers, and then its only node hangs, so that nobody is there to admit the new one. */
     @Test
-    @Tag("extended")
     void aJoinThatReachesNobodyLeavesBothSidesAsTheyWere() throws Exception {
         try (var machines = new BareMachines(folder, NETWORK)) {
             machines.done(1, "create", "deaf", "--name", "n1", "--link0", machines.address(0, 1));

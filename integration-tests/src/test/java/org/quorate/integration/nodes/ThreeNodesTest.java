@@ -132,6 +132,7 @@ class ThreeNodesTest {
     }
 
     @Test
+    @Tag("extended")
     void writesWithForcedQuorumSurviveAMajorityThatBootsFirst() throws Exception {
         Files.writeString(cluster.file(1, "changed"), "before");
         cluster.end(2);

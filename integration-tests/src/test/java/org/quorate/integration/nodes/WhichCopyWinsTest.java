@@ -134,6 +134,7 @@ class WhichCopyWinsTest {
     }
 
     @Test
+    @Tag("extended")
     void aFencedNodeLosesAlthoughItWroteMore() throws Exception {
         var ann = "user:ann@pve:1:0::::::\n";
         var bob = "user:bob@pve:1:0::::::\n";
