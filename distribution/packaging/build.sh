@@ -2,7 +2,7 @@
 # Usage: build.sh [--fast] [--no-archives] VERSION TARGET
 #
 # Packages the distribution TARGET/quorate with a Java runtime. Writes the tar archive and the two Debian packages into TARGET.
-#   --fast         compress with the lowest level
+#   --fast         compress as fast as possible, for tests
 #   --no-archives  do not start a node to record the AOT caches
 set -eu
 umask 022
@@ -10,11 +10,11 @@ export LC_ALL=C.UTF-8
 here=$(dirname -- "$(readlink -f -- "$0")")
 
 gzip_level=6
-zstd_level=12
+compression=gzip
 archives=true
 while [ $# -gt 2 ]; do
     case $1 in
-        --fast) gzip_level=1 zstd_level=1 ;;
+        --fast) gzip_level=1 compression=zstd ;;
         --no-archives) archives=false ;;
         *) break ;;
     esac
@@ -39,6 +39,9 @@ if [ -f "$target/quorate-$version.cdx.json" ]; then
     cp "$target/quorate-$version.cdx.json" "$program/share/quorate.cdx.json"
 fi
 
+"$here/manual.sh" "$program/share/manual"
+cp "$here/truststore.sh" "$program/lib"
+
 "$here/runtime.sh" "$target/quorate" "$work/runtime"
 cp -a "$work/runtime" "$program/runtime"
 rm "$program/runtime/.key"
@@ -54,7 +57,7 @@ find "$program/lib" "$program/runtime" -type f \( -name '*.sh' -o -name '*.so' -
 tar -C "$stage" --sort=name --owner=0 --group=0 --numeric-owner -I "gzip -n -$gzip_level" \
     -cf "$target/quorate-$version.tar.gz" "quorate-$version"
 if command -v dpkg-deb >/dev/null 2>&1; then
-    "$here/debian.sh" "$version" "$program" "$target" "$zstd_level"
+    "$here/debian.sh" "$version" "$program" "$target" "$compression"
 else
     echo "dpkg-deb is not installed, so only the tar archive was written; install dpkg to build the Debian packages" >&2
 fi

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Usage: debian.sh VERSION PROGRAM OUTPUT ZSTD_LEVEL
+# Usage: debian.sh VERSION PROGRAM OUTPUT gzip|zstd
 #
 # Builds the packages quorate and quorate-compat. Consumes PROGRAM, a distribution with its runtime.
 # The directories quorate/ and quorate-compat/ hold the files that each package adds, at their installed paths.
@@ -8,8 +8,8 @@ here=$(dirname -- "$(readlink -f -- "$0")")
 version=$(echo "$1" | tr - '~') # sorts a snapshot before its release
 program=$2
 output=$3
-compression="-Zzstd -z$4"
-dpkg-deb --help | grep -q zstd || compression=-Zgzip
+compression='-Zgzip -z6'
+if [ "$4" = zstd ] && dpkg-deb --help | grep -q zstd; then compression='-Zzstd -z1'; fi
 main=${program%/*}/quorate
 compat=${program%/*}/quorate-compat
 maintainer='Quorate developers <quorate@quorate.invalid>'
@@ -40,6 +40,13 @@ build() {
     printf '%s (%s) unstable; urgency=medium\n\n  * See /usr/share/doc/quorate/NEWS.gz.\n\n -- %s  %s\n' \
         "$name" "$version" "$maintainer" "$(date -R -u -r "$here/../../CHANGELOG.md")" | gzip -9n >"$documents/changelog.gz"
     find "$1/usr/share/man" -type f -exec gzip -9n {} +
+    # Completions are sourced, so they need no interpreter line.
+    find "$1/usr/share/bash-completion" -type f -exec sed -i '1{/^#!/d}' {} +
+    if [ "$compression" = '-Zzstd -z1' ]; then
+        mkdir -p "$1/usr/share/lintian/overrides"
+        printf '%s\n' '# Only a build for tests (--fast) uses zstd, which dpkg accepts but the Debian archive does not.' \
+            "$name: malformed-deb-archive *.tar.zst *" >>"$1/usr/share/lintian/overrides/$name"
+    fi
     chmod -R u+w,go=u-w "$1"
     (cd "$1" && find usr -type f -print0 | sort -z | xargs -0 md5sum >DEBIAN/md5sums)
     sed -i -e "s/@VERSION@/$version/" -e "s/@ARCHITECTURE@/$2/" -e "s/@MAINTAINER@/$maintainer/" \
@@ -81,13 +88,13 @@ if [ -f "$program/share/quorate.cdx.json" ]; then
     move "$main" usr/share/doc/quorate "$program/share/quorate.cdx.json"
 fi
 gzip -9n <"$here/../../CHANGELOG.md" >"$main/usr/share/doc/quorate/NEWS.gz"
-cp -R "$here/../../docs" "$main/usr/share/doc/quorate/manual"
-rm -r "${program:?}/etc" "$program/LICENSE"
+move "$main" usr/share/doc/quorate "$program/share/manual"
+rm -r "${program:?}/etc" "$program/LICENSE" "$program/lib/truststore.sh"
 cp -al "$program/." "$main/usr/lib/quorate"
-mkdir -p "$main/usr/bin" "$main/etc/corosync"
+mkdir -p "$main/usr/bin" "$main/etc/corosync" "$main/var/lib/vz"
 ln -s ../lib/quorate/bin/quorate "$main/usr/bin/quorate"
 # libexec/update-truststore fills this file with the machine's CA certificates.
-ln -sf /var/cache/quorate/cacerts "$main/usr/lib/quorate/runtime/lib/security/cacerts"
+ln -s /var/cache/quorate/cacerts "$main/usr/lib/quorate/runtime/lib/security/cacerts"
 # The units name their processes after these links.
 ln -s java "$main/usr/lib/quorate/runtime/bin/quorate"
 ln -s java "$main/usr/lib/quorate/runtime/bin/pmxcfs"

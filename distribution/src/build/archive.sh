@@ -8,8 +8,8 @@
 # jars and the same JVM.
 # shellcheck disable=SC2154 # java25.sh sets java
 set -u
-distribution=$1
-cache=$2
+distribution=$(readlink -f -- "$1")
+cache=$(readlink -m -- "$2")
 lib=$distribution/lib
 
 . "$lib/java25.sh"
@@ -29,6 +29,12 @@ fi
 
 home=$(mktemp -d)
 trap 'rm -rf "$home"' EXIT
+
+# Options of the second JVM, which writes a cache after its training run. By default, it would store machine code for this processor,
+# and the paths of the jars on this machine. A JVM that uses the cache substitutes its own directory for /proc/self/cwd.
+cd "$distribution" || exit
+export JDK_AOT_VM_OPTIONS="-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching \
+-Djava.class.path=/proc/self/cwd/lib/org.quorate.cli.jar"
 
 complete=true
 
