@@ -16,6 +16,7 @@ import org.quorate.access.AccessRefusedException;
 import org.quorate.access.Realm;
 import org.quorate.access.UserConfig;
 import org.quorate.access.files.TreeFiles;
+import org.quorate.access.realm.MachineRealm;
 import org.quorate.containment.PluginCalls;
 import org.quorate.containment.PluginFaultException;
 import org.quorate.containment.PluginOrigin;
@@ -91,9 +92,8 @@ final class Realms {
                 .map(Registered::service);
     }
 
-    /** Returns whether the realm of the user accepts the password. */
-    boolean isRight(String user, String password) throws AccessRefusedException, InterruptedException {
-        int at = user.lastIndexOf('@');
+    /** Returns whether the realm of the user accepts the password from this client address. */
+    boolean isRight(String user, String password, String from) throws AccessRefusedException, InterruptedException {
         var current = config.current();
         var realm = current.realms().get(UserConfig.realmOf(user));
         var service = realm == null ? null : best(realm.type()).orElse(null);
@@ -107,12 +107,32 @@ final class Realms {
                     "realm " + realm.name() + " has an invalid TLS setting in domains.cfg; see the log of this node");
         }
         try {
-            return ask(service, withSecret(realm), user.substring(0, at), password);
+            return service instanceof MachineRealm machine
+                    ? machine.authenticates(withoutRealm(user), password, from)
+                    : ask(service, withSecret(realm), withoutRealm(user), password);
         } catch (RealmException | PluginFaultException e) {
-            LOG.log(Level.WARNING, "realm {0}: {1}", realm.name(), e.getMessage());
-            throw new AccessRefusedException(
-                    "nobody can be asked for passwords of realm " + realm.name() + "; see the log of this node");
+            throw unavailable(realm.name(), e);
         }
+    }
+
+    /** Returns whether the realm admits a user whose password the cluster has verified. Only the machine's accounts can object. */
+    boolean admits(String user, String from) throws AccessRefusedException, InterruptedException {
+        var service = of(user).flatMap(realm -> best(realm.type())).orElse(null);
+        try {
+            return !(service instanceof MachineRealm machine) || machine.admits(withoutRealm(user), from);
+        } catch (RealmException e) {
+            throw unavailable(UserConfig.realmOf(user), e);
+        }
+    }
+
+    private static String withoutRealm(String user) {
+        return user.substring(0, user.lastIndexOf('@'));
+    }
+
+    private static AccessRefusedException unavailable(String realm, Exception cause) {
+        LOG.log(Level.WARNING, "realm {0}: {1}", realm, cause.getMessage());
+        return new AccessRefusedException(
+                "nobody can be asked for passwords of realm " + realm + "; see the log of this node");
     }
 
     private boolean ask(RealmPasswords service, Realm realm, String user, String password)

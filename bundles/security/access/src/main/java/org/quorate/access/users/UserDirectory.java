@@ -95,7 +95,7 @@ public final class UserDirectory implements AccessControl {
         }
         var origin = admit(user, from, now);
         boolean known = USER.matcher(user).matches() && isActive(user, now);
-        boolean right = isRight(user, known, password);
+        boolean right = isRight(user, known, password, from);
         if (!known || !right) {
             throw failed(origin, now);
         }
@@ -198,17 +198,19 @@ public final class UserDirectory implements AccessControl {
     }
 
     /** Who is not known is not asked for elsewhere, and takes as long as who has another password. */
-    private boolean isRight(String user, boolean known, String password)
+    private boolean isRight(String user, boolean known, String password, String from)
             throws AccessRefusedException, InterruptedException {
         if (!known) {
             return passwords.isRight(user, password);
         }
         if (realms.isLocal(user)) {
-            return passwords.has(user) ? passwords.isRight(user, password) : realms.isRight(user, password);
+            return passwords.has(user)
+                    ? passwords.isRight(user, password) && realms.admits(user, from)
+                    : realms.isRight(user, password, from);
         }
         // Only the directory knows whether the account still exists. A stored password is ignored; a lock is not.
         boolean locked = passwords.has(user) && !passwords.hasHash(user);
-        return !locked && realms.isRight(user, password);
+        return !locked && realms.isRight(user, password, from);
     }
 
     private boolean isActive(String user, Instant now) {

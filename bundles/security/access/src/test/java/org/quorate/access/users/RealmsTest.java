@@ -46,12 +46,12 @@ class RealmsTest {
         realms.add(oldest, ranked(5, 10));
         realms.add(newer, ranked(5, 11));
         realms.add((_, _, _) -> modes.add("low"), ranked(-1, 12));
-        realms.isRight("bob@corp", "secret");
+        realms.isRight("bob@corp", "secret", "");
         realms.add(newer, ranked(6, 11));
-        realms.isRight("bob@corp", "secret");
+        realms.isRight("bob@corp", "secret", "");
         realms.remove(newer);
         realms.remove(oldest);
-        realms.isRight("bob@corp", "secret");
+        realms.isRight("bob@corp", "secret", "");
         assertThat(modes).containsExactly("oldest", "newer", "ldap");
     }
 
@@ -70,7 +70,7 @@ class RealmsTest {
                     default -> null;
                 });
         realms.add(plugin, ranked(1, 10));
-        assertThatThrownBy(() -> realms.isRight("bob@corp", "secret")).isInstanceOf(AccessRefusedException.class);
+        assertThatThrownBy(() -> realms.isRight("bob@corp", "secret", "")).isInstanceOf(AccessRefusedException.class);
         blocked.release();
         assertThat(PluginFaults.last(plugin.getClass().getName()).orElseThrow().description())
                 .startsWith("RealmPasswords.isRight " + fault);
@@ -79,7 +79,7 @@ class RealmsTest {
 
     @Test
     void aCommentDoesNotTurnLdapsIntoPlainLdap() throws Exception {
-        assertThat(realms("#\tserver2 old\n\tmode ldaps\n").isRight("bob@corp", "secret"))
+        assertThat(realms("#\tserver2 old\n\tmode ldaps\n").isRight("bob@corp", "secret", ""))
                 .isTrue();
         assertThat(modes).containsExactly("ldaps");
     }
@@ -87,7 +87,7 @@ class RealmsTest {
     @ParameterizedTest
     @ValueSource(strings = {"\n\tmode ldaps\n", "mode ldaps\n", "\tmode: ldaps\n"})
     void aRealmThatLostItsTlsSettingReceivesNoPassword(String lines) {
-        assertThatThrownBy(() -> realms(lines).isRight("bob@corp", "secret"))
+        assertThatThrownBy(() -> realms(lines).isRight("bob@corp", "secret", ""))
                 .hasMessageContaining("invalid TLS setting");
         assertThat(modes).isEmpty();
     }
