@@ -88,7 +88,7 @@ class ProceduresTest {
         machines.typeOnEach(ALL, """
                 test -z "$(find /dev -name 'watchdog*')"
                 systemctl is-enabled quorate
-                systemctl is-active corosync pve-cluster pvedaemon pveproxy
+                for unit in corosync pve-cluster pvedaemon pveproxy; do systemctl is-active $unit; done
                 mountpoint /etc/pve
                 """);
         machines.await(1, "quorate shell -c rest:port </dev/null", "^8006");
@@ -170,7 +170,7 @@ class ProceduresTest {
                         """)).toList();
         for (int machine : ALL) {
             var before = machines.type(machine, "systemctl show -P MainPID quorate");
-            machines.type(machine, APT + "install /share/next/*.deb");
+            machines.type(machine, "/opt/site/install-packages /share/next");
             assertThat(machines.type(machine, "systemctl show -P MainPID quorate"))
                     .isNotEqualTo(before);
             cluster.awaitVotes(machine, 3);
@@ -248,9 +248,11 @@ class ProceduresTest {
                 test ! -e /usr/lib/quorate
                 test -s /etc/corosync/authkey
                 """);
-        machines.type(1, APT + "install /share/next/*.deb");
+        machines.type(1, "/opt/site/install-packages /share/next");
         machines.await(1, "cat /etc/pve/kept", "^kept");
+        machines.type(1, "echo disk >/var/lib/vz/image");
         purge(List.of(1, 3));
+        machines.type(1, "test -s /var/lib/vz/image");
     }
 
     private void purge(List<Integer> members) {
@@ -324,7 +326,7 @@ class ProceduresTest {
     private void startWithLoopbackName() {
         cluster.editConfiguration(1, "s/ring0_addr: 10.10.10.(.)/ring0_addr: n\\1-corosync/");
         machines.await(3, "cat /etc/corosync/corosync.conf", "n3-corosync");
-        machines.type(3, "sed -i 's/^10.10.10.3 /127.0.1.1 /' /etc/hosts; systemctl restart corosync");
+        machines.type(3, "sed -i 's/^10.10.10.3 /127.0.1.1 /' /etc/hosts; systemctl restart pve-cluster");
         machines.await(3, "journalctl -b -u corosync", "this node \\(n3\\) resolves to the loopback address 127.0.1.1");
         machines.type(3, """
                 sed -i 's/^127.0.1.1 /10.10.10.3 /' /etc/hosts

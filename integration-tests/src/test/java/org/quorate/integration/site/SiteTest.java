@@ -21,7 +21,7 @@ import org.quorate.integration.packages.Debian;
 
 /** Shows each part of the reference site, and that its faults take effect. */
 @Tag("system")
-class SiteTest implements ManagementNetworkCases, UnitNameCases {
+class SiteTest implements ManagementNetworkCases, PamCases, UnitNameCases {
     /** The exit code of {@code timeout}. */
     private static final int TIMED_OUT = 124;
 

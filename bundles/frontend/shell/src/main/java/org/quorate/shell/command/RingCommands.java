@@ -38,17 +38,26 @@ public final class RingCommands {
     /** All of it. */
     @Descriptor("Shows the ring: id, phase, members, transport and counters")
     public RingStatus status() throws CommandFailedException {
-        return Required.service(ring, "ring").status();
+        return ring().status();
     }
 
     /** The part that fails first. */
     @Descriptor("Lists the links to all nodes")
     public List<LinkRow> links() throws CommandFailedException {
-        var service = Required.service(ring, "ring");
+        var service = ring();
         var failures = service.authenticationFailures();
         return LinkRow.of(service.status(), service.linkProblems()).stream()
                 .map(row -> row.with(failures))
                 .toList();
+    }
+
+    private ClusterRing ring() throws CommandFailedException {
+        var service = ring;
+        if (service == null) {
+            throw new CommandFailedException("the ring service is not available on this node; if it was stopped, run"
+                    + " 'systemctl start corosync' or ring:start; otherwise check bundle:list and the node's log");
+        }
+        return service;
     }
 
     /** Of all nodes that tell. */
