@@ -35,6 +35,12 @@ class EarlyDetectionTest {
                     "ocf:c +started +n3 ", () -> cluster.shell(1, "ha:status").output());
             var started = Files.getLastModifiedTime(services.machine(3).resolve("c"));
 
+            // The stalls of a node's start lengthen its timeout for a while.
+            for (int node : new int[] {1, 2}) {
+                Await.match(
+                        "heartbeat_timeout_ms: +1\\d{3}\n",
+                        () -> cluster.shell(node, "ring:status").output());
+            }
             cluster.signal(3, "STOP");
             try {
                 Await.match("no heartbeats; declared failed: \\[3]", () -> cluster.log(1));
@@ -43,6 +49,7 @@ class EarlyDetectionTest {
                 cluster.signal(3, "CONT");
             }
             Await.match("text", () -> Files.readString(cluster.file(3, "during-the-pause")));
+            Await.match("this node has stalled for \\d+ ms", () -> cluster.log(3));
             Await.match(
                     "ocf:c +started +n3 ", () -> cluster.shell(3, "ha:status").output());
             assertThat(Files.getLastModifiedTime(services.machine(3).resolve("c")))

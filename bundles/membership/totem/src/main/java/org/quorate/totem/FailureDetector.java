@@ -9,6 +9,7 @@ import org.quorate.totem.RingEffect.Send;
 import org.quorate.totem.frame.Frame;
 import org.quorate.totem.frame.Heartbeat;
 import org.quorate.totem.frame.Heartbeat.Kind;
+import org.quorate.totem.frame.Join;
 import org.quorate.totem.frame.RingId;
 
 /**
@@ -16,7 +17,8 @@ import org.quorate.totem.frame.RingId;
  *
  * <p>Each member monitors its predecessor. It queries a silent predecessor, then starts a roll call, and declares the silent members
  * failed if all other members miss them too. Silence is measured in the time for which this node was running, so that its own pause
- * is not blamed on others.
+ * is not blamed on others. Its recent stalls and false exclusions lengthen both its own timeout and the time until it confirms a
+ * verdict, so the most cautious member sets the timeout of the ring.
  */
 final class FailureDetector {
     private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -31,6 +33,7 @@ final class FailureDetector {
     private static final long MISSING_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
 
     private static final long FAILED_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(1100);
+    private static final long MAX_TIMEOUT_NANOS = FAILED_AFTER_NANOS << FalseExclusions.MAX_LEVEL;
 
     /** With two members, no third one could confirm a failure. */
     private static final int MIN_MEMBERS = 3;
@@ -42,6 +45,8 @@ final class FailureDetector {
     private final Peers peers;
     private final PeriodicTimer timer;
     private final List<RingEffect> effects;
+    private final OwnStalls stalls;
+    private final FalseExclusions falseExclusions = new FalseExclusions();
 
     private RingSettings settings;
     private boolean enabled;
@@ -64,11 +69,13 @@ final class FailureDetector {
     private long suspendedUntilNanos = Long.MIN_VALUE;
     private @Nullable RollCall rollCall;
 
-    FailureDetector(RingSettings settings, Peers peers, PeriodicTimer timer, List<RingEffect> effects) {
+    FailureDetector(
+            RingSettings settings, Peers peers, PeriodicTimer timer, OwnStalls stalls, List<RingEffect> effects) {
         this.self = settings.self();
         this.settings = settings;
         this.peers = peers;
         this.timer = timer;
+        this.stalls = stalls;
         this.effects = effects;
     }
 
@@ -101,9 +108,36 @@ final class FailureDetector {
         }
     }
 
-    void stop() {
+    void stop(long now) {
+        if (rollCall != null) {
+            var silent = rollCall.silent(MISSING_AFTER_NANOS, runningNanos);
+            falseExclusions.suspect(silent, ring.sequence(), now + settings.tokenNanos());
+            rollCall = null;
+        }
         others = List.of();
         timer.cancelHeartbeat();
+    }
+
+    /** Records a join of a node that is not a member, or was declared failed. */
+    void outsiderHeard(Join join, long now) {
+        falseExclusions.returned(join, now);
+    }
+
+    DetectionStatus status() {
+        return new DetectionStatus(
+                isActive() ? timeoutNanos() : 0,
+                bounded(FAILED_AFTER_NANOS << falseExclusions.level()),
+                stalls.totalNanos(),
+                falseExclusions.count(),
+                falseExclusions.lastNode());
+    }
+
+    private long timeoutNanos() {
+        return bounded((FAILED_AFTER_NANOS << falseExclusions.level()) + stalls.graceNanos());
+    }
+
+    private long bounded(long nanos) {
+        return Math.max(FAILED_AFTER_NANOS, Math.min(nanos, Math.min(MAX_TIMEOUT_NANOS, settings.tokenNanos())));
     }
 
     /** Returns the frames that ask all members to rely on the token timeout for the duration of one. */
@@ -159,6 +193,7 @@ final class FailureDetector {
     /** Sends what is due, and returns the members that have failed. */
     List<Integer> tick(long now) {
         runningNanos = runningAt(now);
+        falseExclusions.decay(now);
         if (!isActive()) {
             restart(now);
             return List.of();
@@ -202,19 +237,21 @@ final class FailureDetector {
         return rollCall;
     }
 
+    /** Returns the members whose failure this node confirms. */
     private List<Integer> missing() {
-        return rollCall == null ? List.of() : rollCall.silent(MISSING_AFTER_NANOS, runningNanos);
+        long extensionNanos = timeoutNanos() - FAILED_AFTER_NANOS;
+        return rollCall == null ? List.of() : rollCall.silent(MISSING_AFTER_NANOS + extensionNanos, runningNanos);
     }
 
     /** Members that are not a majority wait twice as long, because the fault is more likely their own. */
     private List<Integer> verdict(RollCall call, long predecessorSilenceNanos) {
-        var missing = missing();
+        var missing = call.silent(MISSING_AFTER_NANOS, runningNanos);
+        long timeoutNanos = timeoutNanos();
         boolean majority = 2 * missing.size() < others.size() + 1;
-        boolean conclusive = predecessorSilenceNanos >= (majority ? 1 : 2) * FAILED_AFTER_NANOS
+        boolean conclusive = predecessorSilenceNanos >= (majority ? 1 : 2) * timeoutNanos
                 && missing.contains(predecessor)
                 && missing.stream()
-                        .allMatch(node ->
-                                node == predecessor || call.silenceNanos(node, runningNanos) >= FAILED_AFTER_NANOS)
+                        .allMatch(node -> node == predecessor || call.silenceNanos(node, runningNanos) >= timeoutNanos)
                 && call.confirms(missing);
         return conclusive ? missing : List.of();
     }

@@ -80,6 +80,10 @@ final class GatherState {
         return candidates.knows(node);
     }
 
+    boolean hasFailed(int node) {
+        return candidates.hasFailed(node);
+    }
+
     /** Adds a node of another ring as a candidate. */
     void found(int node) {
         candidates.add(node);
@@ -176,17 +180,26 @@ final class GatherState {
      *
      * @param timeoutNanos measured in join intervals, so that a stalled node first reads the packets that arrived in
      *     the meantime
+     * @param graceNanos added unless the network reported the nodes as unreachable, because this node was stalled
      * @param tokenIsLost whether no node had the token for a full token timeout
      */
-    boolean misses(long timeoutNanos, boolean tokenIsLost) {
-        if (unansweredJoins * settings.joinNanos() < timeoutNanos) {
+    boolean misses(long timeoutNanos, long graceNanos, boolean tokenIsLost) {
+        long overdueNanos = unansweredJoins * settings.joinNanos() - timeoutNanos;
+        if (overdueNanos < 0) {
             return false;
         }
         var silent = candidates.silent();
         return !silent.isEmpty()
-                && (tokenIsLost || candidates.areSaidToBeGone(silent))
+                && (candidates.areSaidToBeGone(silent) || (tokenIsLost && overdueNanos >= extensionNanos(graceNanos)))
                 && candidates.haveNotBeenHeard(silent)
                 && peers.areAmongTheirOwn(silent);
+    }
+
+    /** A minority gains nothing from an early ring, and would end the quorum if the others are merely slow. */
+    private long extensionNanos(long graceNanos) {
+        int responsive = candidates.remaining().size() - candidates.silent().size();
+        boolean minority = 2 * responsive < candidates.known().size();
+        return Math.min(graceNanos + (minority ? settings.tokenNanos() / 2 : 0), settings.tokenNanos());
     }
 
     /**

@@ -35,9 +35,13 @@ final class PeriodicTimer {
         return heartbeatNanos != NEVER;
     }
 
+    long dueNanos() {
+        return Math.min(pauseCheckNanos, heartbeatNanos);
+    }
+
     /** Runs the tasks that are due when the timer expires. The earlier one always is, whatever the precision of the host's timer. */
     void expired(long now, Runnable pauseCheck, Runnable heartbeat) {
-        long reached = Math.max(now, Math.min(pauseCheckNanos, heartbeatNanos));
+        long reached = Math.max(now, dueNanos());
         if (pauseCheckNanos <= reached) {
             pauseCheck.run();
         }
@@ -48,6 +52,6 @@ final class PeriodicTimer {
     }
 
     private void arm() {
-        effects.add(new Arm(RingTimer.PAUSE, Math.min(pauseCheckNanos, heartbeatNanos)));
+        effects.add(new Arm(RingTimer.PAUSE, dueNanos()));
     }
 }

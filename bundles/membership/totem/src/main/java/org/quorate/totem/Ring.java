@@ -51,6 +51,8 @@ public final class Ring {
      */
     private static final long MOST_AHEAD = 1L << 44;
 
+    private static final long POSTPONED = Long.MAX_VALUE;
+
     private final int self;
     private final TokenPath path;
     private final TokenWatch watch;
@@ -58,6 +60,7 @@ public final class Ring {
     private final Formation formation;
     private final FailureDetector detector;
     private final Peers peers = new Peers();
+    private final OwnStalls stalls = new OwnStalls();
     private final List<RingEffect> effects = new ArrayList<>();
     private final PeriodicTimer periodic = new PeriodicTimer(effects);
 
@@ -67,6 +70,10 @@ public final class Ring {
     private long tokens;
     private boolean mergeArmed;
     private long lastTickNanos;
+    private long joinDueNanos;
+
+    /** The total of this node's stalls when the gather phase's current timeout began, or {@link #POSTPONED}. */
+    private long stalledBeforeNanos;
 
     /** Until then a join may be one that waited while this node stood still: timers may come before what is in the sockets. */
     private long doubtsNanos;
@@ -81,7 +88,7 @@ public final class Ring {
         this.path = new TokenPath(settings, effects, peers);
         this.formation = new Formation(self, path, peers, effects);
         this.watch = new TokenWatch(settings, path, effects);
-        this.detector = new FailureDetector(settings, peers, periodic, effects);
+        this.detector = new FailureDetector(settings, peers, periodic, stalls, effects);
     }
 
     /**
@@ -137,6 +144,11 @@ public final class Ring {
     /** Suspends detection by heartbeats for one token timeout, and returns the frames that the host must broadcast. */
     public List<Frame> suspendHeartbeats(long nowNanos) {
         return detector.suspend(nowNanos);
+    }
+
+    /** Returns the state of the failure detection. */
+    public DetectionStatus detection() {
+        return detector.status();
     }
 
     /** Declares a node failed if it is a member or a candidate, and returns the effects as {@link #on} does. */
@@ -369,11 +381,11 @@ public final class Ring {
         path.closePacket();
         formation.forgetToken();
         watch.stop();
-        detector.stop();
+        detector.stop(now);
         gatherState.askAll();
         disarm(RingTimer.MERGE);
         mergeArmed = false;
-        arm(RingTimer.CONSENSUS, settings.consensusNanos());
+        armGatherTimeout(RingTimer.CONSENSUS, settings.consensusNanos());
         if (phase == Phase.RECOVERY) {
             formation.restore();
         }
@@ -388,6 +400,7 @@ public final class Ring {
     private void sendJoin() {
         effects.add(new Broadcast(gatherState.join(ring().sequence())));
         arm(RingTimer.JOIN, settings.joinNanos());
+        joinDueNanos = now + settings.joinNanos();
     }
 
     private void join(Join join) {
@@ -401,6 +414,9 @@ public final class Ring {
             return; // this node's own comes back only out of an earlier life
         }
         highestSequence = Math.max(highestSequence, Math.min(join.ringSequence(), highestSequence + MOST_AHEAD));
+        if (!formation.members().contains(join.originator()) || gatherState.hasFailed(join.originator())) {
+            detector.outsiderHeard(join, now);
+        }
         switch (phase) {
             case OPERATIONAL -> {
                 if (join.failed().contains(self) || isStale(join)) {
@@ -546,6 +562,8 @@ public final class Ring {
     // ---- time
 
     private void expired(RingTimer timer) {
+        // Whichever timer comes first after a stall must know of it.
+        stalls.observe(phase == Phase.GATHER ? Math.min(joinDueNanos, periodic.dueNanos()) : periodic.dueNanos(), now);
         switch (timer) {
             case TOKEN -> tokenLost();
             case TOKEN_RETRANSMIT -> {
@@ -590,7 +608,7 @@ public final class Ring {
             case COMMIT -> gather("commit token lost");
             case RECOVERY -> gather("token lost in recovery");
             case GATHER -> {
-                if (gatherState.isWaitingForCommit()) {
+                if (gatherState.isWaitingForCommit() && !postpones(RingTimer.TOKEN)) {
                     failUnresponsive("commit token timeout");
                 }
             }
@@ -598,7 +616,7 @@ public final class Ring {
     }
 
     private void askAgain() {
-        if (gatherState.misses(patienceNanos(), watch.isLost(now))) {
+        if (gatherState.misses(patienceNanos(), stalls.graceNanos(), watch.isLost(now))) {
             failUnresponsive("no response");
             return;
         }
@@ -619,10 +637,25 @@ public final class Ring {
             return;
         }
         if (gatherState.awaitCommit()) {
-            arm(RingTimer.TOKEN, settings.tokenNanos());
-        } else {
+            armGatherTimeout(RingTimer.TOKEN, settings.tokenNanos());
+        } else if (!postpones(RingTimer.CONSENSUS)) {
             failUnresponsive("no consensus");
         }
+    }
+
+    private void armGatherTimeout(RingTimer timer, long delayNanos) {
+        stalledBeforeNanos = stalls.totalNanos();
+        arm(timer, delayNanos);
+    }
+
+    /** Restarts an expired timeout once, for the time that this node lost to stalls, up to a token timeout. Returns whether it did. */
+    private boolean postpones(RingTimer timer) {
+        if (stalls.totalNanos() <= stalledBeforeNanos) {
+            return false;
+        }
+        arm(timer, Math.min(stalls.totalNanos() - stalledBeforeNanos, settings.tokenNanos()));
+        stalledBeforeNanos = POSTPONED;
+        return true;
     }
 
     /** If it is so, the token does not come, and neither does a join. */

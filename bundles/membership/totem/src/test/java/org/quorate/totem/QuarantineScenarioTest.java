@@ -21,6 +21,9 @@ class QuarantineScenarioTest {
     private static final int STEP_MILLIS = 10;
     private static final String PAYLOAD = "x".repeat(1000);
 
+    /** Too long to count as a false exclusion, which would lengthen the heartbeat timeout. */
+    private static final long LONG_PAUSE_MILLIS = 5500;
+
     private SimulatedRing cluster = cluster(3);
 
     @Test
@@ -198,9 +201,9 @@ class QuarantineScenarioTest {
     void theCauseFollowsWhatTheProbationFinds() {
         start();
         for (int i = 0; i < 3; i++) {
-            cluster.advanceMillis(5000);
-            cluster.node(3).pauseMillis(2000);
-            cluster.advanceMillis(3000);
+            cluster.advanceMillis(1500);
+            cluster.node(3).pauseMillis(LONG_PAUSE_MILLIS);
+            cluster.advanceMillis(LONG_PAUSE_MILLIS + 1000);
         }
         assertThat(about(3, 2).cause()).isEqualTo(Cause.UNSTABLE);
 
@@ -220,14 +223,14 @@ class QuarantineScenarioTest {
         start();
         var probations = new ArrayList<Integer>();
         for (int i = 0; i < 20; i++) {
-            cluster.node(3).pauseMillis(2000);
+            cluster.node(3).pauseMillis(LONG_PAUSE_MILLIS);
             assertThat(longestStall(1, 3)).isLessThan(i < 12 ? 1500 : 100);
             var what = cluster.node(1).quarantined.get(3);
             if (what != null && !probations.contains(what.probationSeconds())) {
                 assertThat(what.cause()).isEqualTo(Cause.UNSTABLE);
                 probations.add(what.probationSeconds());
             }
-            cluster.advanceMillis(12_000);
+            cluster.advanceMillis(LONG_PAUSE_MILLIS + 10_000);
         }
         assertThat(probations).containsExactly(5, 10, 20);
 

@@ -3,9 +3,11 @@ package org.quorate.group.host;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
+import org.quorate.totem.DetectionStatus;
 
-/** Totals since the start: written by the ring thread, read by any thread. */
+/** Totals since the start, and the current heartbeat timeout: written by the ring thread, read by any thread. */
 final class Counters {
     /** What is counted; the keys are those of corosync's {@code stats.srp} where it has one. */
     enum Counter {
@@ -18,6 +20,9 @@ final class Counters {
         REPORTS("report_rx"),
         RELAYED("relayed_rx"),
         HEARTBEATS("heartbeat_rx"),
+        HEARTBEAT_TIMEOUT("heartbeat_timeout_ms"),
+        FALSE_EXCLUSIONS("false_exclusions"),
+        STALLED("stalled_total_ms"),
         SENT("frames_tx"),
         RETRANSMITS("mcast_retx"),
         RINGS("operational_entered"),
@@ -76,6 +81,13 @@ final class Counters {
                 count(ROTATIONS_WITHIN[i]);
             }
         }
+    }
+
+    /** Records the state of the failure detection. On the ring thread only. */
+    void detection(DetectionStatus status) {
+        set(Counter.HEARTBEAT_TIMEOUT, TimeUnit.NANOSECONDS.toMillis(status.timeoutNanos()));
+        set(Counter.FALSE_EXCLUSIONS, status.falseExclusions());
+        set(Counter.STALLED, TimeUnit.NANOSECONDS.toMillis(status.stalledNanos()));
     }
 
     /** On the ring thread only. */

@@ -38,6 +38,7 @@ import org.quorate.threads.Supervised;
 import org.quorate.totem.Ring;
 import org.quorate.totem.RingEffect;
 import org.quorate.totem.RingEvent;
+import org.quorate.totem.RingTimer;
 import org.quorate.totem.cpg.Cpg;
 import org.quorate.totem.frame.CommitToken;
 import org.quorate.totem.frame.Frame;
@@ -86,6 +87,7 @@ final class RingHost implements Executive.Host {
     private final QuarantineState quarantine = new QuarantineState();
     private final Receipts receipts = new Receipts();
     private final RelayLog relayLog = new RelayLog(this::schedule, this::log);
+    private final DetectionLog detectionLog = new DetectionLog(this::log);
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Queue<Frame> toSelf = new ArrayDeque<>();
     private final PendingWakeups wakeups = new PendingWakeups();
@@ -530,8 +532,18 @@ final class RingHost implements Executive.Host {
         intake.take();
         flush();
         sleep();
-        timers.expire(System.nanoTime(), timer -> event(new RingEvent.TimerExpired(timer)));
+        timers.expire(System.nanoTime(), this::expired);
         flush();
+    }
+
+    private void expired(RingTimer timer) {
+        event(new RingEvent.TimerExpired(timer));
+        if (timer == RingTimer.PAUSE) {
+            var detection = executive.ring().detection();
+            counters.detection(detection);
+            metrics.detection(detection);
+            detectionLog.update(detection, System.nanoTime());
+        }
     }
 
     private void flush() {

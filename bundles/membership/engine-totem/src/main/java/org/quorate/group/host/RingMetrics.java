@@ -3,6 +3,7 @@ package org.quorate.group.host;
 import java.util.concurrent.TimeUnit;
 import org.quorate.spi.metrics.DurationHistogram;
 import org.quorate.spi.metrics.MetricSink;
+import org.quorate.totem.DetectionStatus;
 
 /** The timings of the ring. Written by the ring thread, and read by any thread. */
 final class RingMetrics {
@@ -15,6 +16,11 @@ final class RingMetrics {
 
     private volatile boolean forming;
     private volatile long formingSinceNanos;
+    private volatile DetectionStatus detection = new DetectionStatus(0, 0, 0, 0, 0);
+
+    void detection(DetectionStatus status) {
+        detection = status;
+    }
 
     void rotated(long nanos) {
         rotations.recordNanos(nanos);
@@ -42,6 +48,18 @@ final class RingMetrics {
                 "quorate_membership_stuck",
                 "Whether a ring has been forming for more than 60 s.",
                 forming && nowNanos - formingSinceNanos > STUCK_NANOS);
+        sink.gauge(
+                "quorate_heartbeat_timeout_seconds",
+                "Silence after which this node declares a member failed; 0 without heartbeats.",
+                detection.timeoutNanos() / 1e9);
+        sink.counter(
+                "quorate_false_exclusions_total",
+                "Exclusions of members that were alive.",
+                detection.falseExclusions());
+        sink.counter(
+                "quorate_ring_stalled_seconds_total",
+                "Time by which the ring thread was late.",
+                detection.stalledNanos() / 1e9);
         sink.gauge("quorate_send_queue_messages", "Messages that wait for the ring thread.", outgoing.size());
         sink.counter(
                 "quorate_flow_control_blocked_seconds_total",
