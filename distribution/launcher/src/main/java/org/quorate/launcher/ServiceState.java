@@ -5,24 +5,32 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what a node reports to systemd; see sd_notify(3). Thread safe. */
+/** Decides what a node reports to systemd; see sd_notify(3). Its timeouts omit the time spent waiting for a processor. Thread safe. */
 final class ServiceState {
     /** A mount that fails must not cost the cluster this node's vote, so readiness is reported without it after this time. */
     static final Duration MOUNT_TIMEOUT = Duration.ofSeconds(20);
 
-    /** How long a start, or a stop that the node began itself, may take before systemd's timeouts apply. */
+    /** How long a start, or a stop that the node began itself, may make no progress before systemd's timeouts apply. */
     static final Duration TRANSITION_TIMEOUT = Duration.ofSeconds(180);
 
     private static final String KEEP_ALIVE = "WATCHDOG=1";
     private static final Duration EXTENSION = Duration.ofSeconds(10);
 
+    /** Covers the time until the next notification, which a starved machine delays too. */
+    private static final Duration TRANSITION_EXTENSION = Duration.ofSeconds(60);
+
     private final Consumer<String> systemd;
     private final LongSupplier nanos;
+    private final Progress progress;
 
     private @Nullable NodeProbe node;
     private long sinceNanos;
+    private long steps;
+    private long progressedNanos;
+    private boolean hangs;
     private boolean ready;
     private boolean ending;
     private String status = "";
@@ -33,26 +41,31 @@ final class ServiceState {
      * @param systemd receives each notification
      * @param nanos the monotonic clock
      */
-    ServiceState(Consumer<String> systemd, LongSupplier nanos) {
+    ServiceState(Consumer<String> systemd, LongSupplier nanos, Progress progress) {
         this.systemd = systemd;
         this.nanos = nanos;
-        this.sinceNanos = nanos.getAsLong();
+        this.progress = progress;
+        this.progressedNanos = progress.runningNanos();
     }
 
     /** Reports that the framework starts again in this process. To systemd that is a reload, so dependent units keep running. */
     synchronized void restarting() {
-        node = null;
-        sinceNanos = nanos.getAsLong();
+        enter(null);
         if (ready) {
-            send("restarting", List.of("RELOADING=1", "MONOTONIC_USEC=" + sinceNanos / 1000));
+            send("restarting", List.of("RELOADING=1", "MONOTONIC_USEC=" + nanos.getAsLong() / 1000));
         }
         ready = false;
     }
 
     /** Notes that all bundles have started. */
     synchronized void started(NodeProbe probe) {
+        enter(probe);
+    }
+
+    private void enter(@Nullable NodeProbe probe) {
         node = probe;
-        sinceNanos = nanos.getAsLong();
+        sinceNanos = progress.runningNanos();
+        progressedNanos = sinceNanos;
     }
 
     /** Extends the timeout that {@link #stopping} has reported. */
@@ -78,15 +91,12 @@ final class ServiceState {
         NodeProbe probe;
         synchronized (this) {
             if (node != null && node.isStopping()) {
-                node = null;
-                sinceNanos = nanos.getAsLong();
+                enter(null);
                 send("stopping", List.of());
             }
             probe = node;
             if (probe == null) {
-                if (!hasPassed(TRANSITION_TIMEOUT)) {
-                    send(status.isEmpty() ? "starting" : status, List.of(KEEP_ALIVE, extension(EXTENSION)));
-                }
+                send(status.isEmpty() ? "starting" : status, whileProgressing());
                 return false;
             }
         }
@@ -100,19 +110,43 @@ final class ServiceState {
         }
         boolean lacksMount = probe.lacksMount();
         var lines = new ArrayList<String>();
-        if (responds) {
-            lines.add(KEEP_ALIVE);
-            if (!ready && (!lacksMount || hasPassed(MOUNT_TIMEOUT))) {
-                ready = true;
-                lines.add("READY=1");
+        if (ready) {
+            if (responds) {
+                lines.add(KEEP_ALIVE);
             }
+        } else if (responds && (!lacksMount || hasPassed(MOUNT_TIMEOUT, sinceNanos))) {
+            ready = true;
+            lines.addAll(List.of(KEEP_ALIVE, "READY=1"));
+        } else {
+            lines.addAll(whileProgressing());
         }
         send(lacksMount ? "not mounted; " + text : text, lines);
         return ready;
     }
 
-    private boolean hasPassed(Duration time) {
-        return nanos.getAsLong() - sinceNanos >= time.toNanos();
+    /** Returns the assignments that keep systemd waiting for a start or stop, or none if that hangs. */
+    private List<String> whileProgressing() {
+        long current = progress.steps();
+        if (current != steps) {
+            steps = current;
+            progressedNanos = progress.runningNanos();
+        }
+        boolean hung = hangs;
+        hangs = hasPassed(TRANSITION_TIMEOUT, progressedNanos);
+        if (hangs && !hung) {
+            logHang();
+        }
+        return hangs ? List.of() : List.of(KEEP_ALIVE, extension(TRANSITION_EXTENSION));
+    }
+
+    private static void logHang() {
+        Logger.getLogger(ServiceState.class.getName())
+                .warning("the start or stop of this node has made no progress for " + TRANSITION_TIMEOUT.toSeconds()
+                        + " s, so systemd will end the process; check its disks, or start it with --safe-mode");
+    }
+
+    private boolean hasPassed(Duration time, long beganNanos) {
+        return progress.runningNanos() - beganNanos >= time.toNanos();
     }
 
     private static String extension(Duration time) {

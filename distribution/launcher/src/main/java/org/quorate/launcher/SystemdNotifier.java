@@ -1,6 +1,7 @@
 package org.quorate.launcher;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.logging.Level;
@@ -24,10 +25,11 @@ final class SystemdNotifier implements Consumer<String> {
     /** Starts to report until the process exits. Without systemd, the returned state reports nothing. */
     static ServiceState start() {
         String socket = System.getProperty(SOCKET, "");
+        var progress = new ProcessProgress(Path.of("/proc/self/task"), System::nanoTime);
         if (socket.isEmpty()) {
-            return new ServiceState(_ -> {}, System::nanoTime);
+            return new ServiceState(_ -> {}, System::nanoTime, progress);
         }
-        var state = new ServiceState(new SystemdNotifier(socket), System::nanoTime);
+        var state = new ServiceState(new SystemdNotifier(socket), System::nanoTime, progress);
         long watchdogMillis = Long.getLong(WATCHDOG_MICROS, Long.MAX_VALUE) / 1000;
         var interval =
                 Duration.ofMillis(Math.clamp(watchdogMillis / 4, MIN_INTERVAL.toMillis(), MAX_INTERVAL.toMillis()));

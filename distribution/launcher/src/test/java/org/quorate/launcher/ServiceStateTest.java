@@ -8,11 +8,27 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ServiceStateTest {
+    private static final String EXTENSION = "EXTEND_TIMEOUT_USEC=60000000";
+
     private final List<String> sent = new ArrayList<>();
     private long nanos;
+    private long starvedNanos;
+    private long steps;
     private final ServiceState state =
-            new ServiceState(text -> sent.addAll(text.lines().toList()), () -> nanos);
+            new ServiceState(text -> sent.addAll(text.lines().toList()), () -> nanos, new FakeProgress());
     private final FakeNode node = new FakeNode();
+
+    private final class FakeProgress implements Progress {
+        @Override
+        public long runningNanos() {
+            return nanos - starvedNanos;
+        }
+
+        @Override
+        public long steps() {
+            return steps;
+        }
+    }
 
     private static final class FakeNode implements NodeProbe {
         boolean stopping;
@@ -92,8 +108,45 @@ class ServiceStateTest {
     @Test
     void aRestartThatHangsGetsNoKeepAlive() {
         state.restarting();
+        poll();
         nanos += ServiceState.TRANSITION_TIMEOUT.toNanos();
         assertThat(poll()).isEmpty();
+    }
+
+    @Test
+    void aSlowStartIsExtendedUntilItsProgressEnds() {
+        for (int i = 0; i < 10; i++) {
+            nanos += ServiceState.TRANSITION_TIMEOUT.toNanos() / 2;
+            steps++;
+            assertThat(poll()).contains("WATCHDOG=1", EXTENSION);
+        }
+        nanos += ServiceState.TRANSITION_TIMEOUT.toNanos();
+        assertThat(poll()).isEmpty();
+    }
+
+    @Test
+    void waitingForAProcessorUsesUpNoTimeout() {
+        starve(Duration.ofHours(1));
+        assertThat(poll()).contains("WATCHDOG=1", EXTENSION);
+
+        node.lacksMount = true;
+        state.started(node);
+        starve(Duration.ofHours(1));
+        assertThat(poll()).contains("WATCHDOG=1", EXTENSION).doesNotContain("READY=1");
+    }
+
+    @Test
+    void aStartIsExtendedWhileItsRingIsSlowButNotIfItHangs() {
+        node.responds = false;
+        state.started(node);
+        assertThat(poll()).contains("WATCHDOG=1", EXTENSION).doesNotContain("READY=1");
+        nanos += ServiceState.TRANSITION_TIMEOUT.toNanos();
+        assertThat(poll()).isEmpty();
+    }
+
+    private void starve(Duration time) {
+        nanos += time.toNanos();
+        starvedNanos += time.toNanos();
     }
 
     @Test
