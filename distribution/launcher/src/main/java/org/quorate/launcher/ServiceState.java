@@ -66,6 +66,7 @@ final class ServiceState {
         node = probe;
         sinceNanos = progress.runningNanos();
         progressedNanos = sinceNanos;
+        hangs = false;
     }
 
     /** Extends the timeout that {@link #stopping} has reported. */
@@ -131,9 +132,8 @@ final class ServiceState {
             steps = current;
             progressedNanos = progress.runningNanos();
         }
-        boolean hung = hangs;
-        hangs = hasPassed(TRANSITION_TIMEOUT, progressedNanos);
-        if (hangs && !hung) {
+        if (!hangs && hasPassed(TRANSITION_TIMEOUT, progressedNanos)) {
+            hangs = true; // final for this phase, because the log message loads classes, which would count as progress
             logHang();
         }
         return hangs ? List.of() : List.of(KEEP_ALIVE, extension(TRANSITION_EXTENSION));

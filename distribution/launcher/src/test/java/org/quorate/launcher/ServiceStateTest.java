@@ -122,6 +122,11 @@ class ServiceStateTest {
         }
         nanos += ServiceState.TRANSITION_TIMEOUT.toNanos();
         assertThat(poll()).isEmpty();
+
+        steps++;
+        assertThat(poll()).isEmpty();
+        state.started(node);
+        assertThat(poll()).contains("READY=1");
     }
 
     @Test
