@@ -48,7 +48,7 @@ final class HaManagerText {
 
     /** Returns the problems that concern no single service, for standard error. Each line of a file gets its own line. */
     static String problems(HaStatus status) {
-        return Stream.of(status.problem().split("; (?=ha/[a-z]+\\.cfg: line )", -1))
+        return Stream.of(status.problem().split("; (?=ha/[a-z]+\\.cfg: line |\\S+ takes no services, )", -1))
                 .filter(problem -> !problem.isEmpty())
                 .map(problem -> "warning: " + Table.printable(problem) + "\n")
                 .collect(Collectors.joining());

@@ -42,6 +42,10 @@ public final class Controller {
 
     private volatile StartGate gate = StartGate.OPEN;
     private volatile boolean takesPart;
+
+    /** Why the watchdog that this node needs is unusable; empty if it is usable, or not needed. */
+    private volatile String watchdogProblem = "";
+
     private volatile Optional<Departure> shutdown = Optional.empty();
 
     /** Whether the services are being stopped for other nodes to start them. */
@@ -104,6 +108,8 @@ public final class Controller {
         if (!partition.isExclusive()) {
             contestedNanos = host.nanos();
         }
+        selfFence.ifPresent(SelfFence::inspect);
+        noteWatchdog(partition);
         try {
             if (!partition.quorate()) {
                 ring = NO_RING;
@@ -168,7 +174,7 @@ public final class Controller {
                 && plan.services().isEmpty()
                 && plan.disarm().isEmpty()) {
             ownership.release();
-            if (selfFence.filter(SelfFence::mayRun).isEmpty()) {
+            if (selfFence.filter(SelfFence::mayRun).isEmpty() && !testsWatchdog()) {
                 startup.idle(partition);
                 wanted.saveRules();
                 departed = shutdown.isPresent();
@@ -194,7 +200,8 @@ public final class Controller {
         var exclusiveFor = Duration.ofNanos(host.nanos() - contestedNanos);
         evaluateGate(partition, exclusiveFor);
         disarmed = plan.isDisarmed();
-        end = responsible && !disarmed ? promise(partition) : 0;
+        end = (responsible || testsWatchdog()) && !disarmed ? promise(partition) : 0;
+        noteWatchdog(partition);
         if (!takesPart) {
             // The status comes first, so that this node is asked about its services before it releases any claim.
             store.write(self.node(), status(partition, true));
@@ -213,7 +220,8 @@ public final class Controller {
             publish(partition); // before a service starts
         }
         if (selfFence.filter(SelfFence::isOver).isEmpty()) {
-            local.follow(plan, wanted.resources(), claims, master.sites(partition, claims), gate, !pauses());
+            var guarded = gate.withWatchdogProblem(watchdogProblem);
+            local.follow(plan, wanted.resources(), claims, master.sites(partition, claims), guarded, !pauses());
         }
         boolean paused = pauses() && stopsForShutdown(claims);
         publish(partition);
@@ -263,7 +271,7 @@ public final class Controller {
                 : 0;
         return new NodeDocument(
                 active,
-                wanted.isKnown() && !departing,
+                wanted.isKnown() && !departing && (watchdogProblem.isEmpty() || !hasOlderMaster(partition)),
                 self.boot(),
                 active || isEndedByWatchdog() ? end : 0,
                 local.reports(),
@@ -271,7 +279,16 @@ public final class Controller {
                 new NodeDocument.Startup(partition.ring(), lease, local.mayRun(), startup.seen(), startup.down()),
                 new GuestStatus(mode(), guests.types(), local.outcomes(), departing ? local.endedGuests() : Set.of()),
                 true,
-                !active && shutdown.isPresent() && departed);
+                !active && shutdown.isPresent() && departed,
+                watchdogProblem);
+    }
+
+    /** A master of release 0.1.0 or 0.2.0 ignores a watchdog problem, but gives no service to a node that is not ready. */
+    private boolean hasOlderMaster(Partition partition) {
+        return partition.nodes().stream()
+                .filter(node -> node.online() && node.name().equals(store.master()))
+                .flatMap(node -> store.node(node.name()).stream())
+                .anyMatch(status -> status.active() && status.ready() && !status.heartbeats());
     }
 
     private GuestStatus.Mode mode() {
@@ -283,6 +300,16 @@ public final class Controller {
     }
 
     // ---- watchdog
+
+    private void noteWatchdog(Partition partition) {
+        watchdogProblem =
+                selfFence.filter(_ -> partition.hasExclusiveRules()).map(SelfFence::problem).orElse("");
+    }
+
+    private boolean testsWatchdog() {
+        return !watchdogProblem.isEmpty()
+                && selfFence.filter(SelfFence::isTrialDue).isPresent();
+    }
 
     /** Starts the watchdog if it can be relied on, and returns the seconds that other nodes must wait for it. */
     private long promise(Partition partition) throws TreeException, InterruptedException {
@@ -447,7 +474,7 @@ public final class Controller {
 
     /** Returns what {@code ha:status} shows. */
     public HaStatus status() {
-        return view.status(gate);
+        return view.status(gate, watchdogProblem);
     }
 
     /** Returns what supplements {@link #status}. */

@@ -129,7 +129,8 @@ final class LocalGuests {
             case KILL -> local.stopGuest(id, 0);
             case RELEASE -> local.release(id);
             case RECEIVE -> {
-                if (ports.devices().unfencing().isEmpty()) { // otherwise the guest would lose its storage
+                // Otherwise the guest would lose its storage, or its protection.
+                if (ports.devices().unfencing().isEmpty() && gate.watchdogProblem().isEmpty()) {
                     complete(id, order);
                 }
             }

@@ -14,6 +14,7 @@ import org.quorate.ha.manager.Report;
  * @param answers by service: the last question that it answered
  * @param heartbeats whether it sends heartbeats; releases 0.1.0 and 0.2.0 do not
  * @param halted whether it has stopped all its claimed services, because its machine shuts down
+ * @param watchdogProblem why its configured watchdog is unusable, so that it takes no services; otherwise empty
  */
 public record NodeDocument(
         boolean active,
@@ -25,7 +26,8 @@ public record NodeDocument(
         Startup startup,
         GuestStatus guests,
         boolean heartbeats,
-        boolean halted) {
+        boolean halted,
+        String watchdogProblem) {
 
     /** Creates the status of a node that does not know guests. */
     public NodeDocument(
@@ -36,7 +38,7 @@ public record NodeDocument(
             Map<String, Report> reports,
             Map<String, Long> answers,
             Startup startup) {
-        this(active, ready, boot, end, reports, answers, startup, GuestStatus.NONE, false, false);
+        this(active, ready, boot, end, reports, answers, startup, GuestStatus.NONE, false, false, "");
     }
 
     /**

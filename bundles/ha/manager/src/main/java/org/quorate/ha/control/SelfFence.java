@@ -14,8 +14,11 @@ import org.quorate.ha.manager.Lease;
  * feeding its watchdog, which resets the machine. Thread safe; no method waits for the cluster or for an agent.
  */
 final class SelfFence {
-    /** Interval at which an unusable device is tried again. */
+    /** Interval at which a faulty device is started again, and at which a usable one is inspected. */
     private static final long RETRY_NANOS = Duration.ofSeconds(30).toNanos();
+
+    /** Interval at which a missing device is inspected. */
+    private static final long MISSING_NANOS = Duration.ofSeconds(5).toNanos();
 
     /** After this many failed feeds in a row, the other nodes must no longer rely on the device. */
     private static final int MAX_FAILED_FEEDS = 3;
@@ -31,7 +34,11 @@ final class SelfFence {
     private long renewedNanos;
     private boolean started;
     private String problem = "";
-    private long triedNanos;
+
+    /** Whether the device has failed in use, so that only a start can show that it works again. */
+    private boolean faulty;
+
+    private long dueNanos;
     private boolean usable;
     private int failedFeeds;
     private boolean ending;
@@ -54,46 +61,92 @@ final class SelfFence {
         this.local = local;
         this.lease = lease;
         this.renewedNanos = host.nanos() - lease.silence().toNanos();
+        this.dueNanos = host.nanos();
         try {
             this.lease = new Lease(lease.silence(), lease.stopping(), device.timeout());
             usable = true;
         } catch (IOException _) {
-            usable = false; // reported when the device is needed
+            usable = false; // reported by the first inspection
         }
+    }
+
+    /** Checks, if that is due, whether the device exists and is suitable. Does not start it. */
+    synchronized void inspect() {
+        if (started || closed || faulty || host.nanos() - dueNanos < 0) {
+            return;
+        }
+        try {
+            lease = new Lease(lease.silence(), lease.stopping(), device.timeout());
+            recovered();
+            dueNanos = host.nanos() + RETRY_NANOS;
+        } catch (IOException e) {
+            failed(e, false);
+        }
+    }
+
+    private void recovered() {
+        if (!problem.isEmpty()) {
+            host.log(Level.INFO, "the watchdog is usable again, so this node takes services");
+        }
+        problem = "";
+        usable = true;
+        faulty = false;
+    }
+
+    private void failed(IOException cause, boolean inUse) {
+        var text = cause.getMessage() == null || cause.getMessage().isBlank() ? cause.toString() : cause.getMessage();
+        if (!text.equals(problem)) {
+            host.log(
+                    Level.ERROR,
+                    "without a watchdog, only fence devices can fence this node, and it takes no services: " + text);
+        }
+        problem = text;
+        usable = false;
+        faulty = inUse;
+        dueNanos = host.nanos() + (inUse ? RETRY_NANOS : MISSING_NANOS);
+    }
+
+    /** Returns why the device is unusable; empty if nothing is known against it. */
+    synchronized String problem() {
+        return problem;
+    }
+
+    /** Returns whether a faulty device should be started to test it, even if no service needs it. */
+    synchronized boolean isTrialDue() {
+        return faulty && isDue();
     }
 
     /** Returns whether {@link #start} should be called. */
     synchronized boolean isDue() {
-        return !started && !closed && (problem.isEmpty() || host.nanos() - triedNanos > RETRY_NANOS);
+        return !started && !closed && (problem.isEmpty() || faulty && host.nanos() - dueNanos > 0);
     }
 
     synchronized void start() {
         if (!isDue()) {
             return;
         }
+        boolean opened = false;
         try {
             lease = new Lease(lease.silence(), lease.stopping(), device.timeout());
+            opened = true;
             inherited = true; // a start that fails may still have armed the device
             device.start();
             device.runningTimeout().ifPresent(this::correctTimeout);
+            if (faulty) {
+                device.feed();
+            }
             inherited = false;
             started = true;
             failedFeeds = 0;
-            problem = "";
+            recovered();
             host.record(Occurrence.of(EventTypes.WATCHDOG_ARMED, Severity.INFO, "the watchdog is armed"));
             host.log(
                     Level.INFO,
                     "the watchdog is armed while services run on this node; if the node is isolated, they stop within "
                             + end() + " s");
         } catch (IOException e) {
-            triedNanos = host.nanos();
-            var text = String.valueOf(e.getMessage());
-            if (!text.equals(problem)) {
-                host.log(Level.ERROR, "without a watchdog, only fence devices can fence this node: " + text);
-                problem = text;
-            }
+            failed(e, opened || faulty);
         }
-        usable = started;
     }
 
     private void correctTimeout(Duration actual) {
@@ -136,7 +189,10 @@ final class SelfFence {
                 host.record(Occurrence.of(EventTypes.WATCHDOG_DISARMED, Severity.INFO, "the watchdog is disarmed"));
             }
         } catch (IOException e) {
-            host.log(Level.WARNING, "the watchdog cannot be stopped: " + e.getMessage());
+            if (started || problem.isEmpty()) {
+                host.log(Level.WARNING, "the watchdog cannot be stopped: " + e.getMessage());
+                failed(e, true);
+            }
         }
         started = false;
         inherited = false;
@@ -231,10 +287,7 @@ final class SelfFence {
             host.log(Level.ERROR, "the watchdog cannot be fed, and may reset this machine: " + e.getMessage());
             if (++failedFeeds >= MAX_FAILED_FEEDS && usable) {
                 // The controller publishes that this node has no watchdog, and only then stops the device.
-                usable = false;
-                problem = String.valueOf(e.getMessage());
-                triedNanos = host.nanos();
-                host.log(Level.ERROR, "without a watchdog, only fence devices can fence this node: " + problem);
+                failed(e, true);
                 host.wake();
             }
         }

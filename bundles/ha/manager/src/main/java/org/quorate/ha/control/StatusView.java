@@ -2,6 +2,7 @@ package org.quorate.ha.control;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -28,7 +29,7 @@ record StatusView(
         Fences fences,
         Ownership ownership,
         Heartbeats heartbeats) {
-    HaStatus status(StartGate gate) {
+    HaStatus status(StartGate gate, String ownWatchdogProblem) {
         if (!ownership.problem().isEmpty()) {
             var services = wanted.resources().values().stream()
                     .map(resource -> new HaService(
@@ -38,17 +39,23 @@ record StatusView(
                             resource.requested(),
                             "belongs to another cluster"))
                     .toList();
-            return new HaStatus(self, nodes(Plan.NONE), services, problem(ownership.problem()));
+            return new HaStatus(self, nodes(Plan.NONE), services, problem(ownership.problem(), Map.of()));
         }
         var plan = ports.store().plan();
         var name = ports.store().master();
+        var watchdogs = new TreeMap<String, String>();
+        if (!name.isEmpty() && !plan.services().isEmpty()) { // otherwise the nodes do not update their status
+            master.nodes(partition()).forEach((node, view) -> watchdogs.put(node, view.watchdogProblem()));
+        }
+        watchdogs.put(self, ownWatchdogProblem);
+        watchdogs.values().removeIf(String::isEmpty);
         if (name.isEmpty()) {
-            return new HaStatus("", List.of(), List.of(), wanted.problem()); // HA is not in use
+            return new HaStatus("", List.of(), List.of(), problem("", watchdogs)); // HA is not in use
         }
         var services = plan.services().entrySet().stream()
-                .map(entry -> service(entry.getKey(), entry.getValue(), gate))
+                .map(entry -> service(entry.getKey(), entry.getValue(), gate, watchdogs.keySet()))
                 .toList();
-        return new HaStatus(name, nodes(plan), services, problem(obstacle(plan, gate)));
+        return new HaStatus(name, nodes(plan), services, problem(obstacle(plan, gate), watchdogs));
     }
 
     private Partition partition() {
@@ -132,8 +139,10 @@ record StatusView(
         return plan.isDisarmed() && !waits ? Arming.DISARMED : Arming.DISARMING;
     }
 
-    private String problem(String first) {
-        return Stream.of(first, wanted.problem())
+    private String problem(String first, Map<String, String> watchdogs) {
+        var unusable = watchdogs.entrySet().stream()
+                .map(node -> node.getKey() + " takes no services, because its watchdog is unusable: " + node.getValue());
+        return Stream.concat(Stream.of(first, wanted.problem()), unusable)
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining("; "));
     }
@@ -155,8 +164,11 @@ record StatusView(
                 .toList();
     }
 
-    private HaService service(String id, Assignment assignment, StartGate gate) {
+    private HaService service(String id, Assignment assignment, StartGate gate, Set<String> withoutWatchdog) {
         var problem = assignment.problem();
+        if (assignment.state() == ServiceState.REQUEST_START && withoutWatchdog.contains(assignment.node())) {
+            problem = "waiting for the watchdog of " + assignment.node() + (problem.isEmpty() ? "" : "; " + problem);
+        }
         if (problem.isEmpty()
                 && assignment.state() == ServiceState.REQUEST_START
                 && !assignment.node().equals(gate.elsewhere().get(id))) {

@@ -234,6 +234,9 @@ public final class Manager {
             return Assignment.of(ServiceState.ERROR, next.tried(), next.problem());
         }
         var holder = holder(service);
+        if (world.node(holder).lacksWatchdog() && !isRunning(service, holder)) {
+            return next.to(ServiceState.REQUEST_START, holder).because("no other node may run it");
+        }
         return holder.isEmpty()
                 ? next.to(ServiceState.RECOVERY, "").because("there is no node that may run it")
                 : next.to(ServiceState.STARTED, holder).because("no other node may run it");

@@ -9,13 +9,20 @@ import java.util.Map;
  * @param reports by service
  * @param answers by service: the last question that it answered
  * @param problem why it cannot be fenced; empty if nothing is known against it
+ * @param watchdogProblem why its configured watchdog is unusable, so that it takes no services; otherwise empty
  */
 public record NodeView(
-        Presence presence, boolean ready, Map<String, Report> reports, Map<String, Long> answers, String problem) {
+        Presence presence, boolean ready, Map<String, Report> reports, Map<String, Long> answers, String problem, String watchdogProblem) {
     /** Takes copies of the maps. */
     public NodeView {
         reports = Map.copyOf(reports);
         answers = Map.copyOf(answers);
+    }
+
+    /** Creates the view of a node without a watchdog problem. */
+    public NodeView(
+            Presence presence, boolean ready, Map<String, Report> reports, Map<String, Long> answers, String problem) {
+        this(presence, ready, reports, answers, problem, "");
     }
 
     /** One that says nothing. */
@@ -41,5 +48,10 @@ public record NodeView(
     /** Whether it can be given something to do, too. */
     public boolean isReady() {
         return isOnline() && ready;
+    }
+
+    /** Returns whether the watchdog that should cover its services is unusable. */
+    public boolean lacksWatchdog() {
+        return !watchdogProblem.isEmpty();
     }
 }

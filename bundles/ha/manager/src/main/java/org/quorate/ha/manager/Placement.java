@@ -37,6 +37,7 @@ final class Placement {
     static Placement of(World world, Plan plan) {
         var usable = new TreeSet<>(world.ready());
         usable.removeAll(world.maintenance(plan));
+        usable.removeIf(node -> world.node(node).lacksWatchdog());
         var placement = new Placement(world.rules(), world.resources(), usable, world.scheduler());
         world.services().forEach(service -> placement.put(service, Position.of(world, service, plan.of(service))));
         return placement;

@@ -51,6 +51,9 @@ public final class Relocations {
         if (!resource.error().isEmpty()) {
             return resource.error();
         }
+        if (world.node(node).lacksWatchdog()) {
+            return "the watchdog of " + node + " is unusable: " + world.node(node).watchdogProblem();
+        }
         if (resource.requested() != RequestedState.STARTED) {
             return "its requested state is " + word(resource.requested()) + "; run 'ha:set " + service
                     + " state=started' first";

@@ -213,6 +213,7 @@ final class Documents {
                 .add("down", array(node.startup().down()))
                 .add("heartbeats", node.heartbeats())
                 .add("halted", node.halted())
+                .add("watchdog_problem", node.watchdogProblem())
                 .add("guests", write(node.guests()))
                 .add("results", results));
     }
@@ -299,7 +300,8 @@ final class Documents {
                         strings(object, "down")),
                 readGuests(object),
                 object.getBoolean("heartbeats", false),
-                object.getBoolean("halted", false));
+                object.getBoolean("halted", false),
+                object.getString("watchdog_problem", ""));
     }
 
     // ---- ha/owner

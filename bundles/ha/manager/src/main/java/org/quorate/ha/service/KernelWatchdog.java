@@ -6,16 +6,25 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.spi.watchdog.Watchdog;
 
 /**
  * A watchdog device of the kernel. Opening it starts it, each written byte feeds it, and {@code V} before the close stops it (see the
  * kernel's {@code watchdog-api}).
+ *
+ * <p>{@code ipmi_watchdog} differs: it has module parameters instead of attributes in sysfs, starts with the first write, and supports
+ * magic close without reporting that.
  */
 final class KernelWatchdog implements Watchdog {
-    private static final Path KERNEL = Path.of("/sys/class/watchdog");
+    private static final String IPMI_PARAMETERS = "module/ipmi_watchdog/parameters";
+    private static final String IPMI_IDENTITY = "IPMI";
+
+    /** The values of the parameter {@code action} that stop the machine. */
+    private static final Set<String> IPMI_ACTIONS = Set.of("reset", "power_cycle", "power_off");
 
     /** A plain file there is what somebody wrote before there was a device. */
     private static final Path DEVICES = Path.of("/dev");
@@ -25,6 +34,8 @@ final class KernelWatchdog implements Watchdog {
     private static final int FAREWELL = 'V';
 
     private final Path path;
+    private final Path sys;
+    private final WatchdogDriver driver;
 
     // The caller serialises access.
 
@@ -35,7 +46,13 @@ final class KernelWatchdog implements Watchdog {
 
     /** Uses {@code defaultTimeout} if the kernel does not report the device's timeout. */
     KernelWatchdog(Path path, Duration defaultTimeout) {
+        this(path, defaultTimeout, Path.of("/sys"), WatchdogDriver.PACKAGED);
+    }
+
+    KernelWatchdog(Path path, Duration defaultTimeout, Path sys, WatchdogDriver driver) {
         this.path = path;
+        this.sys = sys;
+        this.driver = driver;
         this.assumed = defaultTimeout;
     }
 
@@ -50,32 +67,50 @@ final class KernelWatchdog implements Watchdog {
             }
         }
         check();
-        var seconds = ofKernel(path, "timeout");
+        var seconds = number("timeout");
         return seconds.isPresent() ? Duration.ofSeconds(seconds.getAsLong()) : assumed;
     }
 
-    private static OptionalLong ofKernel(Path path, String attribute) throws IOException {
-        var name = String.valueOf(path.getFileName());
-        var file = KERNEL.resolve(name.equals("watchdog") ? "watchdog0" : name).resolve(attribute);
+    /** Returns the directory of the device's attributes. It does not exist for a driver outside the kernel's watchdog framework. */
+    private Path attributes() throws IOException {
+        var name = name();
+        var framework = sys.resolve("class/watchdog").resolve(name.equals("watchdog") ? "watchdog0" : name);
+        return name.equals("watchdog") && !Files.exists(framework) ? sys.resolve(IPMI_PARAMETERS) : framework;
+    }
+
+    private String name() throws IOException {
+        return String.valueOf(path.toRealPath().getFileName());
+    }
+
+    private Optional<String> attribute(String name) throws IOException {
+        var file = attributes().resolve(name);
+        return Files.exists(file) ? Optional.of(Files.readString(file, US_ASCII).strip()) : Optional.empty();
+    }
+
+    private OptionalLong number(String name) throws IOException {
         try {
-            return Files.exists(file)
-                    ? OptionalLong.of(
-                            Long.decode(Files.readString(file, US_ASCII).strip()))
-                    : OptionalLong.empty();
+            return attribute(name).stream().mapToLong(Long::decode).findFirst();
         } catch (NumberFormatException e) {
-            throw new IOException(file + " has no device number", e);
+            throw new IOException(attributes().resolve(name) + " does not contain a number", e);
         }
     }
 
-    /** Refuses a device that does not exist or could not be stopped again. */
+    /** Refuses a device that does not exist, would not reset the machine, or could not be stopped again. */
     private void check() throws IOException {
+        var failure = Files.exists(path) ? "" : driver.load(path);
         if (!Files.exists(path) || path.startsWith(DEVICES) && Files.isRegularFile(path)) {
-            throw new IOException(path + " is not a device; load the module of your watchdog, or softdog");
+            throw new IOException(path + " is not a device; "
+                    + (failure.isEmpty() ? "load the module of your watchdog, or softdog" : failure));
         }
-        if (ofKernel(path, "nowayout").orElse(0) != 0) {
+        if (attribute("nowayout").filter(value -> !value.matches("[0N]")).isPresent()) {
             throw new IOException(path + " cannot be stopped once it is started; load its module with nowayout=0");
         }
-        checkOptions(ofKernel(path, "options").orElse(MAGIC_CLOSE));
+        var action = attribute("action").orElse("reset");
+        if (!IPMI_ACTIONS.contains(action)) {
+            throw new IOException(path + " would not reset the machine, because ipmi_watchdog has action=" + action
+                    + "; load the module with action=reset or action=power_cycle");
+        }
+        checkOptions(number("options").orElse(MAGIC_CLOSE));
     }
 
     private void checkOptions(long options) throws IOException {
@@ -95,7 +130,15 @@ final class KernelWatchdog implements Watchdog {
 
     @Override
     public void start() throws IOException {
-        checkOptions(open().options().orElse(MAGIC_CLOSE));
+        var opened = open();
+        if (!opened.identity().equals(IPMI_IDENTITY)) {
+            checkOptions(opened.options().orElse(MAGIC_CLOSE));
+        } else if (attribute("action").isPresent()) {
+            opened.write(FOOD);
+        } else {
+            throw new IOException("the parameters of ipmi_watchdog for " + path + " are not in "
+                    + sys.resolve(IPMI_PARAMETERS) + "; use /dev/watchdog, and check that /sys is mounted");
+        }
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -28,6 +29,8 @@ public final class WatchdogFile implements Closeable {
 
     /** The size of {@code struct watchdog_info}, which begins with the options. */
     private static final int RESULT_BYTES = 40;
+
+    private static final int IDENTITY_OFFSET = 8;
 
     private static final int EINTR = 4;
     private static final int EINVAL = 22;
@@ -77,15 +80,25 @@ public final class WatchdogFile implements Closeable {
         return query(WDIOC_GETSUPPORT);
     }
 
+    /** Returns the name that the driver gives itself; empty if it does not report one. */
+    public String identity() throws IOException {
+        return reply(WDIOC_GETSUPPORT)
+                .map(info -> info.getString(IDENTITY_OFFSET))
+                .orElse("");
+    }
+
     private OptionalInt query(long request) throws IOException {
-        long result = call((arena, errno) -> {
-            var value = arena.allocate(RESULT_BYTES, Integer.BYTES);
-            int status = (int) IOCTL.invokeExact(errno, descriptor, request, value);
-            return status < 0 ? status : Integer.toUnsignedLong(value.get(JAVA_INT, 0));
-        });
-        return result == -ENOTTY || result == -EINVAL || result == -EOPNOTSUPP
-                ? OptionalInt.empty()
-                : OptionalInt.of((int) check(result, "query", path));
+        return reply(request).stream().mapToInt(value -> value.get(JAVA_INT, 0)).findFirst();
+    }
+
+    private Optional<MemorySegment> reply(long request) throws IOException {
+        var value = Arena.ofAuto().allocate(RESULT_BYTES + 1, Integer.BYTES); // the last byte ends a string
+        long result = call((_, errno) -> (int) IOCTL.invokeExact(errno, descriptor, request, value));
+        if (result == -ENOTTY || result == -EINVAL || result == -EOPNOTSUPP) {
+            return Optional.empty();
+        }
+        check(result, "query", path);
+        return Optional.of(value);
     }
 
     /** Writes one byte, which feeds the device. After {@code V}, closing the device stops it. */

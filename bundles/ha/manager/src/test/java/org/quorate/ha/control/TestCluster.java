@@ -2,6 +2,7 @@ package org.quorate.ha.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -92,6 +93,10 @@ final class TestCluster {
         boolean hung;
         boolean stopsFail;
         boolean armed;
+
+        /** The methods of the watchdog that fail. */
+        Set<String> watchdogFaults = Set.of();
+
         private final int id;
         private final String name;
         private long heartbeats;
@@ -259,18 +264,28 @@ final class TestCluster {
             proofs.put(node, new Ports.Proof(name, version, true));
         }
 
+        private void callWatchdog(String method) throws IOException {
+            if (watchdogFaults.contains(method)) {
+                throw new IOException(method + " failed");
+            }
+        }
+
         @Override
-        public Duration timeout() {
+        public Duration timeout() throws IOException {
+            callWatchdog("timeout");
             return MINUTE;
         }
 
         @Override
-        public void start() {
+        public void start() throws IOException {
+            callWatchdog("start");
             armed = true;
         }
 
         @Override
-        public void feed() {}
+        public void feed() throws IOException {
+            callWatchdog("feed");
+        }
 
         @Override
         public void stop() {

@@ -128,7 +128,7 @@ class DocumentsTest {
                 Map.of("vm:100", new Site.Outcome(7, "no route")),
                 Set.of("vm:101"));
         var node = new NodeDocument(
-                true, true, "boot", 0, Map.of(), Map.of(), NodeDocument.Startup.NONE, guests, true, true);
+                true, true, "boot", 0, Map.of(), Map.of(), NodeDocument.Startup.NONE, guests, true, true, "it is busy");
         assertThat(Documents.readNode(Documents.write(node))).isEqualTo(node);
     }
 }

@@ -82,6 +82,16 @@ final class HaChecks {
         }
     }
 
+    /** Notes that HA starts a service, as opposed to a migration that resumes a guest. */
+    void starts(Machine machine, String service) {
+        if (world.plan.layout().hasWatchdogs() && !machine.isSeparated()) {
+            check(
+                    HaInvariant.GUARDED_START,
+                    machine.isGuarded(),
+                    () -> service + " was started on " + machine + " without a watchdog");
+        }
+    }
+
     void stopKeepsFailing(Machine machine, String service, HaStatus status) {
         boolean shown = status.services().stream()
                 .anyMatch(each -> each.id().equals(service)

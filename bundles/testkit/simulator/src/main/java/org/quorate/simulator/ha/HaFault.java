@@ -51,10 +51,12 @@ public enum HaFault {
     /** See {@link FaultClass#LOW_BANDWIDTH}. */
     LOW_BANDWIDTH,
     /** See {@link FaultClass#CPU_STARVATION}. It delays the HA logic and the feeding of the watchdog, too. */
-    CPU_STARVATION;
+    CPU_STARVATION,
+    /** For a while, a machine's watchdog is missing or cannot be opened, unless it is running. The machine may reboot first. */
+    MISSING_WATCHDOG;
 
     /** Returns whether the fault leaves a node running, but too slow. */
     boolean isSickness() {
-        return compareTo(SLOW_DISK) >= 0;
+        return compareTo(SLOW_DISK) >= 0 && compareTo(CPU_STARVATION) <= 0;
     }
 }

@@ -6,6 +6,8 @@ public enum HaInvariant {
     ONE_NODE("a service runs on at most one node"),
     /** Checked at each start. */
     STRICT_RULES("a service starts only on a node that its strict rule names"),
+    /** Checked at each start in a cluster with watchdogs. */
+    GUARDED_START("a service starts only while its node's watchdog is running"),
     /** Checked when a stop fails repeatedly in a stable, quorate ring. */
     FAILED_STOP_IS_SHOWN("a service that cannot be stopped enters the state error"),
     /** Checked at each reboot by a fence device. */

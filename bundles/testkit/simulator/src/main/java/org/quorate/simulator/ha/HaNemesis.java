@@ -110,6 +110,7 @@ final class HaNemesis {
             case SEPARATE -> !rescue && !isAnySeparated() && separate(machine, chance);
             case STAGGERED_RESTART -> !rescue && !isAnySeparated() && restartAll(machine, chance);
             case DEVICE_VOTE -> world.plan.layout().hasQuorumDevice() && moveDeviceVote(machine);
+            case MISSING_WATCHDOG -> world.plan.layout().hasWatchdogs() && breakWatchdog(machine, chance);
             case SLOW_DISK, FROZEN_DISK, PACKET_SIZE, LOW_BANDWIDTH, CPU_STARVATION ->
                 !returning
                         && world.cluster
@@ -117,6 +118,16 @@ final class HaNemesis {
                                 .sickNodes()
                                 .begin(FaultClass.valueOf(fault.name()), machine.node, chance);
         };
+    }
+
+    private boolean breakWatchdog(Machine machine, Chance chance) {
+        machine.watchdogFailsUntil = world.now() + chance.between(5000, 150_000);
+        machine.watchdogIsBusy = chance.oneIn(2);
+        if (machine.isOn() && !rescue && chance.oneIn(2)) {
+            machine.powerOff("power loss");
+            machine.powerOn();
+        }
+        return true;
     }
 
     private boolean moveDeviceVote(Machine machine) {
@@ -245,6 +256,7 @@ final class HaNemesis {
             rejoin(machine);
             machine.startsFailUntil = 0;
             machine.stopsFailUntil = 0;
+            machine.watchdogFailsUntil = 0;
             Arrays.fill(machine.deviceFailsUntil, 0);
         }
         heal();

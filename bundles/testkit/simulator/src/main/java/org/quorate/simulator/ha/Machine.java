@@ -1,5 +1,6 @@
 package org.quorate.simulator.ha;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +45,11 @@ final class Machine implements Ports.WatchdogDevice {
 
     long startsFailUntil;
     long stopsFailUntil;
+    long watchdogFailsUntil;
+
+    /** Whether a failing watchdog exists, so that only opening it shows the fault. */
+    boolean watchdogIsBusy;
+
     final long[] deviceFailsUntil = new long[FenceRun.LEVELS];
 
     private final HaWorld world;
@@ -166,13 +172,27 @@ final class Machine implements Ports.WatchdogDevice {
         world.device.decideSoon();
     }
 
+    boolean isGuarded() {
+        return feeding != 0;
+    }
+
+    private void openWatchdog() throws IOException {
+        if (!isGuarded() && world.now() < watchdogFailsUntil) {
+            throw new IOException(watchdogIsBusy ? "the device is busy" : "the device is missing");
+        }
+    }
+
     @Override
-    public Duration timeout() {
+    public Duration timeout() throws IOException {
+        if (!watchdogIsBusy) {
+            openWatchdog();
+        }
         return WATCHDOG_TIMEOUT;
     }
 
     @Override
-    public void start() {
+    public void start() throws IOException {
+        openWatchdog();
         feed();
     }
 
@@ -190,7 +210,8 @@ final class Machine implements Ports.WatchdogDevice {
     }
 
     @Override
-    public void stop() {
+    public void stop() throws IOException {
+        openWatchdog();
         feeding = 0;
     }
 

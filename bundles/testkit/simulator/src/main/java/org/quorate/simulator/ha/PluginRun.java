@@ -37,7 +37,7 @@ public final class PluginRun {
     public static PluginOutcome run(Subject subject, Timeouts timeouts, long seed) throws InterruptedException {
         var plan = HaPlan.of(seed, SECONDS);
         plan = plan.with(plan.faults().stream()
-                .filter(fault -> fault != HaFault.GUESTS && !fault.isSickness())
+                .filter(fault -> fault != HaFault.GUESTS && fault != HaFault.MISSING_WATCHDOG && !fault.isSickness())
                 .collect(Collectors.toSet()));
         if (subject instanceof Agent && plan.layout().hasWatchdogs()) {
             plan = plan.with(plan.layout().hasQuorumDevice() ? Layout.QDEVICE : Layout.MAJORITY);

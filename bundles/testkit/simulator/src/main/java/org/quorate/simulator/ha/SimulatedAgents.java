@@ -64,6 +64,7 @@ final class SimulatedAgents implements Ports.Agents {
         world.note(machine + " starts " + service);
         machine.services.put(service, world.chance.oneIn(2) ? Extent.PART : Extent.HIDDEN_PART);
         world.checks.started(machine, service);
+        world.checks.starts(machine, service);
         return () -> {
             if (world.now() < machine.startsFailUntil) {
                 var remedy = Remedy.values()[world.chance.below(Remedy.values().length)];

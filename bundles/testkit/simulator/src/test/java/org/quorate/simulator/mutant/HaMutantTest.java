@@ -95,6 +95,14 @@ class HaMutantTest {
                         HaInvariant.ONE_NODE,
                         11),
                 argumentSet(
+                        "a node without its watchdog starts services",
+                        Edit.body("ha.control.StartGate", "withWatchdogProblem", code -> code.aload(0)
+                                .areturn()),
+                        "WATCHDOG",
+                        "MISSING_WATCHDOG,OPERATOR",
+                        HaInvariant.GUARDED_START,
+                        1),
+                argumentSet(
                         "no stop after a start that fails with exit code 2 to 6",
                         Edit.call(
                                 "ha.manager.LocalState",
