@@ -102,8 +102,14 @@ final class GuestManager {
         var what = order.kind() == Kind.MOVE ? "the move to " : "the recovery on ";
         return next.ordered(order.at(Kind.BACK_OFF, here))
                 .afterTrying(
-                        order.kind() == Kind.RECOVER ? with(last.tried(), order.target()) : last.tried(),
+                        order.kind() == Kind.RECOVER || isStranded() ? with(last.tried(), order.target()) : last.tried(),
                         what + order.target() + " failed: " + outcome.problem());
+    }
+
+    /** Returns whether the guest is down on a node that refuses to start it. After a failed move, each other node is tried once. */
+    private boolean isStranded() {
+        return world.node(here).lacksWatchdog()
+                && world.report(here, service).filter(Report::isAlive).isEmpty();
     }
 
     /** Returns the node that a request has put into the assignment; otherwise the guest's own. */
@@ -222,7 +228,7 @@ final class GuestManager {
         if (report instanceof Report.Unclear(var reason)) {
             return at.to(state, here).because(here + " cannot probe it: " + reason);
         }
-        if (at.order().kind() == Kind.BACK_OFF && wish.equals(here)) {
+        if (at.order().kind() == Kind.BACK_OFF && wish.equals(here) && !isStranded()) {
             return at.to(state, here);
         }
         var home = maintenance.contains(here) && at.home().isEmpty() ? here : at.home();

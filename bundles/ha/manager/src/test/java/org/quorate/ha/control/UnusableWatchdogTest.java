@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,6 +15,7 @@ import org.quorate.ha.manager.Request;
 import org.quorate.tree.TreeException;
 
 /** A node whose configured watchdog is unusable takes no services. */
+@Tag("slow")
 class UnusableWatchdogTest {
     private final TestCluster cluster = new TestCluster(3, Fencing.WATCHDOGS);
 

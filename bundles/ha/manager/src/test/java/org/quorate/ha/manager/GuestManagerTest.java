@@ -83,6 +83,18 @@ class GuestManagerTest {
     }
 
     @Test
+    void aGuestOnANodeWithoutItsWatchdogTriesEachOtherNodeOnce() {
+        nodes.put("n2", new NodeView(Presence.ONLINE, true, Map.of(VM, new Report.Stopped()), Map.of(), "", "missing"));
+        assertNext(ServiceState.RELOCATE, "n1", Kind.MOVE);
+        fail("n2", "no route");
+        assertNext(ServiceState.RELOCATE, "n3", Kind.MOVE);
+        fail("n2", "no route");
+        assertNext(ServiceState.REQUEST_START, "n2", Kind.BACK_OFF);
+        assertThat(assertNext(ServiceState.REQUEST_START, "n2", Kind.BACK_OFF).problem())
+                .isEqualTo("the move to n3 failed: no route");
+    }
+
+    @Test
     void aStopDuringAMoveKeepsItsTimeout() {
         plan = new Request.Relocate(VM, "n3", true).in(plan);
         assertNext(ServiceState.RELOCATE, "n3", Kind.MOVE);
