@@ -34,5 +34,9 @@
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.pve.formats</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.config</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -55,6 +55,13 @@ describe('connections', () => {
     ]);
   });
 
+  test('are slow above 5 ms', () => {
+    expect(pair([cell('b')], [cell('a', { roundtrip: 5000 })])).toMatchObject([{ state: 'up' }]);
+    expect(pair([cell('b')], [cell('a', { roundtrip: 2_080_000 })])).toMatchObject([
+      { state: 'slow', roundtrip: 2_080_000, used: true },
+    ]);
+  });
+
   test('have no latency while they are down', () => {
     const down = { connected: 0, loss: 1 };
     expect(pair([cell('b', down)], [cell('a', down)])).toMatchObject([{ state: 'down', roundtrip: undefined, loss: 1 }]);

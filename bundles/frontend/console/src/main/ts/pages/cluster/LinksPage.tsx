@@ -12,7 +12,14 @@ import './cluster.css';
 import { latency, linkNumbers, STATE_NAMES, STATES, type Connection, type Matrix, type State } from './connections';
 import { useConnections } from './queries';
 
-const TONES: Record<State, Tone> = { down: 'bad', 'one-way': 'bad', lossy: 'warn', unknown: 'quiet', up: 'good' };
+const TONES: Record<State, Tone> = {
+  down: 'bad',
+  'one-way': 'bad',
+  lossy: 'warn',
+  slow: 'warn',
+  unknown: 'quiet',
+  up: 'good',
+};
 
 const COLUMNS: Column<Connection>[] = [
   { title: 'Nodes', value: ({ a, b }) => `${a} – ${b}` },
@@ -84,9 +91,9 @@ function Network({ nodes, findings, connections }: Matrix & { connections: Conne
         <Command text={shellCommand('ring:matrix')} />
       </Section>
       {findings.length > 0 && (
-        <Section title="Differences between the directions">
+        <Section title="Observations">
           <Table
-            label="Differences"
+            label="Observations"
             rows={findings}
             columns={[{ title: 'Observation', value: (text) => text, wrap: true }]}
             id={(text) => text}

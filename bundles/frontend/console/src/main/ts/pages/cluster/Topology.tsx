@@ -21,6 +21,8 @@ function caption({ state, roundtrip, loss }: Connection): string[] {
       return ['× down'];
     case 'one-way':
       return ['× one way'];
+    case 'slow':
+      return ['slow', latency(roundtrip)];
     case 'unknown':
       return ['unknown'];
     default:
@@ -128,7 +130,7 @@ export function Topology({ link, nodes, connections, selected }: Props): VNode {
 export function Legend(): VNode {
   return (
     <ul class="topology-legend" aria-label="Legend">
-      {(['up', 'lossy', 'down', 'unknown'] as const).map((state) => (
+      {(['up', 'slow', 'lossy', 'down', 'unknown'] as const).map((state) => (
         <li key={state}>
           <svg viewBox="0 0 36 8" aria-hidden="true">
             <line class={`topology-line ${state}`} x1={0} y1={4} x2={36} y2={4} />

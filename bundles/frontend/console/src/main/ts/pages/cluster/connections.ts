@@ -26,7 +26,7 @@ export interface Matrix {
 }
 
 /** Worst first. */
-export const STATES = ['down', 'one-way', 'lossy', 'unknown', 'up'] as const;
+export const STATES = ['down', 'one-way', 'lossy', 'slow', 'unknown', 'up'] as const;
 
 export type State = (typeof STATES)[number];
 
@@ -50,10 +50,14 @@ export interface Connection {
 /** The share of lost pings from which a link counts as lossy. */
 const LOSSY = 0.01;
 
+/** The round trip, in microseconds, above which a link is too slow for a cluster. */
+const SLOW = 5000;
+
 export const STATE_NAMES: Record<State, string> = {
   down: 'Down',
   'one-way': 'Down in one direction',
   lossy: 'Losing packets',
+  slow: 'Slow',
   unknown: 'Not reported',
   up: 'Up',
 };
@@ -86,7 +90,10 @@ function stateOf(views: Cell[], offline: boolean): State {
   if (working.length < views.length) {
     return working.length === 0 ? 'down' : 'one-way';
   }
-  return (worst(views, 'loss') ?? 0) >= LOSSY ? 'lossy' : 'up';
+  if ((worst(views, 'loss') ?? 0) >= LOSSY) {
+    return 'lossy';
+  }
+  return (worst(views, 'roundtrip') ?? 0) > SLOW ? 'slow' : 'up';
 }
 
 /** Returns a connection for each link and each pair of nodes, ordered by link. */
@@ -99,7 +106,7 @@ export function connectionsOf({ nodes }: Matrix): Connection[] {
     const offline = a.telling === 'absent' || b.telling === 'absent';
     const state = stateOf(views, offline);
     const measured = views.some(({ loss }) => loss !== undefined);
-    const current = state === 'up' || state === 'lossy' ? views : [];
+    const current = state === 'down' || state === 'one-way' ? [] : views;
     return {
       a: a.node,
       b: b.node,

@@ -40,6 +40,7 @@ export function Tiles({ connections, quorum }: { connections: Connection[]; quor
   const broken = connections.filter(isBroken).length;
   const unknown = connections.filter(({ state }) => state === 'unknown').length;
   const lossy = connections.filter(({ state }) => state === 'lossy').length;
+  const slow = connections.filter(({ state }) => state === 'slow').length;
   return (
     <ul class="summary-tiles" aria-label="Totals">
       <Tile title="Nodes" page="cluster" value={nodes.online} of={nodes.all} unit="online">
@@ -54,6 +55,7 @@ export function Tiles({ connections, quorum }: { connections: Connection[]; quor
         <Tile title="Connections" page="links" value={connections.length - broken - unknown} of={connections.length} unit="up">
           {broken > 0 ? <Status tone="bad">{broken} down</Status> : 'None down'}
           {lossy > 0 && `, ${lossy} with loss`}
+          {slow > 0 && `, ${slow} slow`}
           {unknown > 0 && `, ${unknown} unknown`}
         </Tile>
       )}

@@ -43,6 +43,12 @@ class DoctorTest {
             assertThat(json.exitCode()).isEqualTo(3);
             assertThat(json.output()).containsPattern("\"status\": *\"warning\"");
 
+            // The nodes share one clock, so n2 is made to publish another time. It soon replaces that with its own.
+            Await.match("CRITICAL +clocks on n[13][^\\n]*behind that of n2", () -> {
+                cluster.shell(2, "status:put quorate-clock " + (System.currentTimeMillis() + 3_600_000));
+                return doctor(1).output();
+            });
+
             Files.createFile(cluster.home(2).resolve("break"));
             Files.writeString(Files.createDirectories(cluster.file(1, "ha")).resolve("fence.cfg"), "nonsense\n");
             cluster.shell(3, "bundle:stop org.quorate.clusterfs.fuse");

@@ -173,4 +173,24 @@ class SelfFencingTest {
             Await.until("n" + node + " has stopped its watchdog", () -> last(index) == FAREWELL);
         }
     }
+
+    @Test
+    @Order(7)
+    void aNodeTakesNoServiceWhileItsWatchdogIsMissing() throws Exception {
+        Files.delete(watchdog(1));
+        cluster.shell(2, "ha:add ocf:d agent=test:File; ha:add ocf:e agent=test:File; ha:add ocf:f agent=test:File");
+        awaitStatus("(?s)n1 takes no services.*(ocf:[def] +started +n[23] .*){3}");
+        assertThat(cluster.log(1)).doesNotContainPattern("ocf:[def] runs here");
+        Await.match(
+                "WARNING +ha: n1 takes no services[^\\n]*watchdog1 is not a device",
+                () -> cluster.shell(2, "health:doctor").output());
+        assertThat(cluster.shell(2, "ha:relocate ocf:d n1").toString()).contains("the watchdog of n1 is unusable");
+
+        Files.createFile(watchdog(1));
+        Await.until(
+                "n1 takes services",
+                () -> cluster.shell(2, "ha:relocate ocf:d n1").exitCode() == 0);
+        awaitStatus("ocf:d +started +n1 ");
+        awaitFood(1);
+    }
 }

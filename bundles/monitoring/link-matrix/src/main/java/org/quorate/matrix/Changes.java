@@ -32,6 +32,7 @@ final class Changes {
                 || before.used() != after.used()
                 || before.heard() != after.heard()
                 || before.mtuBytes() != after.mtuBytes()
+                || Findings.isSlow(before) != Findings.isSlow(after)
                 || lossDiffers(before, after)
                 || timesDiffer(before, after);
     }

@@ -1,16 +1,19 @@
 package org.quorate.matrix;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.ring.LinkMatrix.Cell;
 import org.quorate.ring.LinkMatrix.Row;
 import org.quorate.ring.LinkMatrix.Telling;
 
-/** What two nodes do not see alike, in words. */
+/** Describes the links that are too slow, and those of which two nodes have different views. */
 final class Findings {
     private static final double NANOS_OF_MILLI = 1e6;
+    private static final int MAX_ROUND_TRIP_MILLIS = 5;
     private static final int PERCENT = 100;
 
     private final List<String> found = new ArrayList<>();
@@ -41,7 +44,18 @@ final class Findings {
                 there.ifPresent(cell -> one(a, b, cell));
                 back.ifPresent(cell -> one(b, a, cell));
             }
+            Stream.concat(there.stream(), back.stream())
+                    .filter(Findings::isSlow)
+                    .max(Comparator.comparingLong(Cell::roundTripNanos))
+                    .ifPresent(cell -> say(
+                            cell,
+                            "the round trip between " + a.name() + " and " + b.name() + " takes " + millis(cell)
+                                    + "; it should be below " + MAX_ROUND_TRIP_MILLIS + " ms"));
         }
+    }
+
+    static boolean isSlow(Cell cell) {
+        return cell.connected() && cell.measured() && cell.roundTripNanos() > MAX_ROUND_TRIP_MILLIS * NANOS_OF_MILLI;
     }
 
     private static Optional<Cell> cell(Row from, Row to, int link) {

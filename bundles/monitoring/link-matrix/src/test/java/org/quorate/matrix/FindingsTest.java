@@ -37,6 +37,14 @@ class FindingsTest {
     }
 
     @Test
+    void aLinkThatIsSlowInBothDirectionsIsNamed() {
+        assertThat(Findings.of(rows(cell(2, 1500, 2000 * MILLI, 0), cell(1, 1500, 2080 * MILLI, 0))))
+                .containsExactly("link 0: the round trip between n1 and n2 takes 2080.000 ms; it should be below 5 ms");
+        assertThat(Changes.matter(List.of(cell(2, 1500, 6 * MILLI, 0)), List.of(cell(2, 1500, 4 * MILLI, 0))))
+                .isTrue();
+    }
+
+    @Test
     void littleDifferencesOfTimeAndLossAreNone() {
         assertThat(Findings.of(rows(cell(2, 1500, MILLI / 10, 0), cell(1, 1500, MILLI / 2, 0.04))))
                 .isEmpty();

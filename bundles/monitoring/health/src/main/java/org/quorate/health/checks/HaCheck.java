@@ -33,6 +33,8 @@ public final class HaCheck implements HealthCheck {
 
     private static final Pattern STARTUP_FENCING = Pattern.compile("waiting for startup fencing of ([^;]+)");
 
+    private static final String NO_WATCHDOG = "\\S+ takes no services, ";
+
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
             policy = ReferencePolicy.DYNAMIC,
@@ -68,9 +70,18 @@ public final class HaCheck implements HealthCheck {
         var findings = new ArrayList<Finding>();
         if (!status.problem().isEmpty()) {
             // One finding for each line of a file, because a long message is cut.
-            for (var problem : status.problem().split("; (?=ha/[a-z]+\\.cfg: line )", -1)) {
-                findings.add(Finding.ofNode(
-                        Severity.WARNING, problem, "resolve the cause that the message names, then check ha:status"));
+            for (var problem : status.problem().split("; (?=ha/[a-z]+\\.cfg: line |" + NO_WATCHDOG + ")", -1)) {
+                findings.add(
+                        problem.matches("(?s)" + NO_WATCHDOG + ".*")
+                                ? Findings.split(
+                                        Severity.WARNING,
+                                        true,
+                                        problem,
+                                        "repair the device, or clear the setting 'watchdog' of org.quorate.ha on that node")
+                                : Finding.ofNode(
+                                        Severity.WARNING,
+                                        problem,
+                                        "resolve the cause that the message names, then check ha:status"));
             }
         }
         status.services().forEach(service -> ofService(service).ifPresent(findings::add));

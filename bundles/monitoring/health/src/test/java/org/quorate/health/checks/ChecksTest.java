@@ -276,6 +276,15 @@ class ChecksTest {
     }
 
     @Test
+    void eachNodeWithoutItsWatchdogHasAFinding() {
+        var n2 = "n2 takes no services, because its watchdog is unusable: /dev/watchdog is not a device";
+        var n3 = "n3 takes no services, because its watchdog is unusable: it is busy";
+        var findings = HaCheck.findings(new HaStatus("n1", List.of(), List.of(), n2 + "; load softdog; " + n3));
+        assertThat(lines(findings)).containsExactly("WARNING cluster " + n2, "WARNING cluster " + n3);
+        assertThat(findings.getFirst().remedy()).isEqualTo("load softdog");
+    }
+
+    @Test
     void mixedVersions() {
         assertThat(VersionCheck.findings(Map.of("n1", "0.2.0", "n2", "0.2.0"))).isEmpty();
         assertThat(lines(VersionCheck.findings(Map.of("n1", "0.2.0", "n2", "0.3.0", "n3", "0.2.0"))))

@@ -24,9 +24,24 @@ public record Bonds(Path folder) {
     /** A bridge on a VLAN on a bond, and some more. */
     private static final int MOST_DEPTH = 8;
 
+    // Bits of a port's state in IEEE 802.1AX.
+    private static final int LACP_SHORT_TIMEOUT = 0x02;
+    private static final int LACP_IN_SYNC = 0x08;
+
     /** Those of this machine. */
     public static Bonds ofMachine() {
         return new Bonds(Path.of("/sys/class/net"));
+    }
+
+    /**
+     * A weakness of one bond.
+     *
+     * @param serious whether a failed port can get healthy nodes fenced
+     */
+    public record Weakness(boolean serious, String text, String remedy) {
+        private Finding of(String node) {
+            return new Finding(Defect.BOND, false, node + ": " + text, remedy);
+        }
     }
 
     /**
@@ -35,25 +50,34 @@ public record Bonds(Path folder) {
      * @param node its name, for the text
      */
     public List<Finding> findings(String node, Collection<InetAddress> addresses) {
-        var bonds = new TreeSet<String>();
+        return weaknesses(addresses).stream().map(weakness -> weakness.of(node)).toList();
+    }
+
+    /** About one interface. */
+    List<Finding> findings(String node, String name) {
+        return below(List.of(name)).stream().map(weakness -> weakness.of(node)).toList();
+    }
+
+    /** Examines the bonds at and below the interfaces of these addresses. */
+    public List<Weakness> weaknesses(Collection<InetAddress> addresses) {
+        var names = new ArrayList<String>();
         for (var address : addresses) {
             try {
                 var found = NetworkInterface.getByInetAddress(address);
                 if (found != null) {
-                    collect(found.getName(), bonds, 0);
+                    names.add(found.getName().replaceFirst(":.*", "")); // an alias, such as bond0:1
                 }
             } catch (IOException _) {
                 // no such interface any more
             }
         }
-        return bonds.stream().flatMap(bond -> finding(node, bond).stream()).toList();
+        return below(names);
     }
 
-    /** About one interface. */
-    List<Finding> findings(String node, String name) {
+    List<Weakness> below(List<String> names) {
         var bonds = new TreeSet<String>();
-        collect(name, bonds, 0);
-        return bonds.stream().flatMap(bond -> finding(node, bond).stream()).toList();
+        names.forEach(name -> collect(name, bonds, 0));
+        return bonds.stream().flatMap(bond -> weakness(bond).stream()).toList();
     }
 
     private void collect(String name, TreeSet<String> bonds, int depth) {
@@ -79,40 +103,52 @@ public record Bonds(Path folder) {
         return names;
     }
 
-    private Optional<Finding> finding(String node, String bond) {
-        var mode = read(bond, "mode");
-        var where = node + ": interface " + bond + " is a bond of mode " + mode;
+    private Optional<Weakness> weakness(String bond) {
+        var mode = read(bond, "bonding/mode");
+        var where = "interface " + bond + " is a bond of mode " + mode;
         return switch (mode) {
             case "balance-rr", "balance-xor", "balance-tlb", "balance-alb" ->
-                Optional.of(hint(
+                Optional.of(new Weakness(
+                        true,
                         where
                                 + ": if one of its ports fails without losing carrier, nodes reach only some of their peers",
                         "use a dedicated interface for the cluster, or LACP with bond-lacp-rate fast"));
             case "broadcast" ->
-                Optional.of(hint(where + ": each packet arrives twice", "use a dedicated interface for the cluster"));
+                Optional.of(new Weakness(
+                        false, where + ": each packet arrives twice", "use a dedicated interface for the cluster"));
             case "active-backup" ->
-                Optional.of(hint(
+                Optional.of(new Weakness(
+                        false,
                         where + ": it does not fail over if a port fails without losing carrier",
                         "add a second cluster link on another interface"));
             case "802.3ad" ->
-                read(bond, "lacp_rate").equals("slow")
-                        ? Optional.of(hint(
-                                where
-                                        + " with LACP rate slow: a failed port is detected after 90 s, but nodes are fenced after about 60 s",
-                                "set bond-lacp-rate fast on the node and the switch to detect a failure in 3 s"))
-                        : Optional.empty();
+                slowSide(bond)
+                        .map(side -> new Weakness(
+                                true,
+                                where + " with LACP rate slow" + side
+                                        + ": a failed port is detected after 90 s, but nodes are fenced after about 60 s",
+                                "set bond-lacp-rate fast on the node and the switch to detect a failure in 3 s"));
             default -> Optional.empty();
         };
     }
 
-    private static Finding hint(String text, String nextStep) {
-        return new Finding(Defect.BOND, false, text, nextStep);
+    /** Returns the words for the side that has the slow LACP rate, which are empty for this machine. */
+    private Optional<String> slowSide(String bond) {
+        if (read(bond, "bonding/lacp_rate").equals("slow")) {
+            return Optional.of("");
+        }
+        return lowers(folder.resolve(bond)).stream()
+                .map(port -> read(port, "bonding_slave/ad_partner_oper_port_state"))
+                .filter(state -> state.matches("[0-9]{1,3}")
+                        && (Integer.parseInt(state) & (LACP_IN_SYNC | LACP_SHORT_TIMEOUT)) == LACP_IN_SYNC)
+                .findAny()
+                .map(_ -> " on the switch");
     }
 
-    /** Name and number; the name is wanted. */
-    private String read(String bond, String attribute) {
+    /** Returns the first word of an attribute; empty if it cannot be read. */
+    private String read(String name, String attribute) {
         try {
-            return Files.readString(folder.resolve(bond).resolve("bonding").resolve(attribute))
+            return Files.readString(folder.resolve(name).resolve(attribute))
                     .strip()
                     .split(" ")[0];
         } catch (IOException _) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.netcheck.Defect;
@@ -43,6 +44,31 @@ class BondsTest {
                                 .contains("n1: interface bond0 is a bond of mode " + mode.split(" ")[0]);
                     });
         }
+    }
+
+    @Test
+    void onlyModesThatEndangerOtherNodesAreSerious() throws IOException {
+        bond("bond0", "balance-xor 2", "slow 0");
+        bond("bond1", "active-backup 1", "slow 0");
+        bond("bond2", "802.3ad 4", "slow 0");
+        assertThat(new Bonds(folder).below(List.of("bond0", "bond1", "bond2")))
+                .extracting(Bonds.Weakness::serious)
+                .containsExactly(true, false, true);
+    }
+
+    @Test
+    void theLacpRateOfTheSwitchCountsOnceItIsInSync() throws IOException {
+        bond("bond0", "802.3ad 4", "fast 1");
+        above("bond0", "eth0");
+        var state = Files.createDirectories(folder.resolve("eth0/bonding_slave"))
+                .resolve("ad_partner_oper_port_state");
+        for (var fastOrAbsent : List.of("63", "1", "N/A")) {
+            Files.writeString(state, fastOrAbsent + "\n");
+            assertThat(new Bonds(folder).findings("n1", "bond0")).isEmpty();
+        }
+        Files.writeString(state, "61\n");
+        assertThat(new Bonds(folder).findings("n1", "bond0").getFirst().text())
+                .contains("LACP rate slow on the switch");
     }
 
     @Test

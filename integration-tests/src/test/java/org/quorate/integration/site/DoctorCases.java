@@ -1,0 +1,31 @@
+package org.quorate.integration.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** Checks what {@code quorate doctor} reports about the site's networks. */
+interface DoctorCases {
+    Site site();
+
+    @Test
+    default void doctorReportsBulkTrafficOnTheNetworkOfTheActiveLink() {
+        var n1 = site().node(1);
+        assertThat(n1.attempt("quorate doctor").output()).doesNotContain("ring-network", "clocks", "bonds");
+        n1.run("touch /etc/pve/datacenter.cfg; cp /etc/pve/datacenter.cfg /etc/pve/storage.cfg /root");
+        try {
+            n1.run("""
+                    sed '/^migration:/d' /root/datacenter.cfg >/etc/pve/datacenter.cfg
+                    echo 'migration: secure,network=10.10.10.0/24' >>/etc/pve/datacenter.cfg
+                    printf '\\nrbd: %s\\n\\tmonhost %s\\n' active 10.10.10.2 standby 10.10.20.2 >>/etc/pve/storage.cfg
+                    """);
+            n1.await(
+                    "quorate doctor",
+                    "WARNING +ring-network: link 0 shares the network 10.10.10.0/24 with migration.*"
+                            + "WARNING +ring-network: link 0 [^\\n]* the storage 'active'");
+            assertThat(n1.attempt("quorate doctor").output()).doesNotContain("the storage 'standby', so");
+        } finally {
+            n1.run("cp /root/datacenter.cfg /root/storage.cfg /etc/pve");
+        }
+    }
+}
