@@ -1,6 +1,7 @@
 package org.quorate.integration.site;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +10,9 @@ import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +22,7 @@ import org.quorate.integration.nodes.Requires;
 import org.quorate.integration.packages.Debian;
 import org.quorate.integration.packages.Packages;
 
-/** An emulated machine with Debian's kernel, systemd, the packages, a watchdog and the empty disk {@code /dev/vdb}. */
+/** An emulated machine with Debian's kernel, systemd, the packages, nested KVM, a watchdog, a BMC and the empty disk {@code /dev/vdb}. */
 public final class KernelVm implements AutoCloseable {
     /** A kernel parameter that keeps the node stopped, which saves most of a boot's time. */
     public static final String WITHOUT_NODE = "systemd.mask=quorate.service";
@@ -31,10 +35,20 @@ public final class KernelVm implements AutoCloseable {
 
     /** Creates the machine's disks in an empty directory. The machine is off. */
     public KernelVm(Path directory) throws IOException {
+        this(directory, Map.of());
+    }
+
+    /** Also adds files to the installed system, by absolute path. That is much faster than configuring a running node. */
+    public KernelVm(Path directory, Map<String, String> files) throws IOException {
         Requires.mount();
         Requires.programs("qemu-system-x86_64", "gcc", "mkfs.ext4", "socat", "unshare");
         this.directory = directory;
         Packages.copyTo(directory.resolve("share/first"));
+        for (var file : files.entrySet()) {
+            var path = directory.resolve("overlay" + file.getKey());
+            Files.createDirectories(path.getParent());
+            Files.writeString(path, file.getValue());
+        }
         Scripts.command("kernel-vm", "build", directory, Debian.selected().root())
                 .output();
     }
@@ -84,14 +98,33 @@ public final class KernelVm implements AutoCloseable {
         return answer;
     }
 
+    /** Repeats a script until its output contains the pattern, and returns that output. */
+    public String await(String script, String pattern) {
+        var expected = Pattern.compile(pattern, Pattern.DOTALL);
+        var output = new AtomicReference<>("");
+        Await.within(TIMEOUT, script + " prints " + pattern, () -> {
+            if (!isOn()) {
+                throw new AssertionError("the machine is off:\n" + console());
+            }
+            output.set(attempt(script).output());
+            return expected.matcher(output.get()).find();
+        });
+        return Objects.requireNonNull(output.get());
+    }
+
     /** Starts the self-checking writer on devices of at least 64 MiB, and waits until it has verified them and has written. */
     public WriterStatus startWriter(String... devices) {
-        run("block-writer /run/writer " + String.join(" ", devices) + " >/run/writer.log 2>&1 &");
+        run("block-writer /run/writer " + String.join(" ", devices) + " >/run/writer.log 2>&1 &\necho $! >/run/writer.pid");
         Await.within(TIMEOUT, "the writer writes", () -> {
             var status = writerStatus();
             return status.writes() > status.found();
         });
         return writerStatus();
+    }
+
+    /** Ends the writer, so that another can be started. */
+    public void stopWriter() {
+        run("read pid </run/writer.pid; kill $pid; while [ -e /proc/$pid ]; do sleep 0.1; done; rm /run/writer");
     }
 
     public WriterStatus writerStatus() {
@@ -106,9 +139,23 @@ public final class KernelVm implements AutoCloseable {
         }
     }
 
+    /** Saves the disks as a power cut at this moment would leave them. The machine is paused meanwhile, and then continues. */
+    public void saveDisks() {
+        Scripts.command("kernel-vm", "save", directory, Objects.requireNonNull(qemu).pid())
+                .output();
+    }
+
+    /** Cuts the power, and returns to the disks of {@link #saveDisks}. */
+    public void restoreDisks() throws IOException {
+        cutPower();
+        for (var disk : List.of("system.img", "data.img")) {
+            Files.move(directory.resolve("saved").resolve(disk), directory.resolve(disk), REPLACE_EXISTING);
+        }
+    }
+
     /**
      * Waits until the machine resets or powers off; either leaves it off. Returns the QMP events since the boot, each with its reason
-     * if it has one, such as {@code WATCHDOG} and {@code SHUTDOWN guest-reset}.
+     * if it has one, such as {@code SHUTDOWN guest-reset}. {@code WATCHDOG} stands for the i6300esb; the BMC causes no event of its own.
      */
     public List<String> awaitOff() throws IOException {
         Await.within(TIMEOUT, "the machine is off", () -> !isOn());
