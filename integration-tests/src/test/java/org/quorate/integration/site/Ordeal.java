@@ -67,7 +67,6 @@ final class Ordeal {
     void run() {
         forEach(vm -> {
             n1.run("qm start " + vm.id);
-            lowerPriority(vm, n1);
             vm.guest.awaitProgress();
             vm.image = vm.guest.imageChecksum();
         });
@@ -202,7 +201,6 @@ final class Ordeal {
     /** Checks that a guest has not rebooted, and that its disks hold its image and exactly its writes. */
     private static WriterStatus verify(Subject vm, Node node) {
         node.await("qm status " + vm.id, "running");
-        lowerPriority(vm, node);
         var status = vm.guest.awaitProgress();
         System.out.println(vm.id + " on " + node + ": " + status);
         assertThat(status.messages()).isEmpty();
@@ -210,14 +208,6 @@ final class Ordeal {
         assertThat(status.found()).as("writes before this boot").isEqualTo(vm.found);
         assertThat(vm.guest.imageChecksum()).isEqualTo(vm.image);
         return status;
-    }
-
-    /** Five emulated guests would otherwise leave a node too little of two cores to copy their disks as fast as they write. */
-    private static void lowerPriority(Subject vm, Node node) {
-        node.run("""
-                process=/proc/$(cat /var/lib/quorate/run/qemu/%d/pid)
-                renice -n 10 -p $(ls $process/task) >/dev/null 2>&1 || true # A thread may have exited.
-                test ! -e $process/autogroup || echo 10 >$process/autogroup || true""".formatted(vm.id));
     }
 
     /** Reads volumes of n2 from outside, so the node may be off. */

@@ -1,4 +1,5 @@
 package org.quorate.guest.lxc;
+import org.quorate.support.Workloads;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -56,7 +57,7 @@ record Programs(List<String> prefix) {
      * @throws IOException with the output, if the program fails
      */
     String run(Duration timeout, Path input, List<String> arguments) throws IOException, InterruptedException {
-        var process = builder(arguments).redirectInput(input.toFile()).start();
+        var process = Workloads.start(builder(arguments).redirectInput(input.toFile()));
         var output = new StringBuilder();
         long deadline = System.nanoTime() + timeout.toNanos();
         // A daemon may inherit the pipe, so the end of the output cannot be awaited.

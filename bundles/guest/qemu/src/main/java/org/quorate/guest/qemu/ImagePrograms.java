@@ -1,4 +1,5 @@
 package org.quorate.guest.qemu;
+import org.quorate.support.Workloads;
 
 import jakarta.json.spi.JsonProvider;
 import java.io.IOException;
@@ -31,11 +32,11 @@ public final class ImagePrograms {
                 .add("filename", volume.path().toAbsolutePath().toString())
                 .add("locking", writable ? "auto" : "off");
         var node = json.createObjectBuilder().add("driver", format).add("file", file);
-        return QEMU_NBD.builder(List.of(
+        var builder = QEMU_NBD.builder(List.of(
                         "--socket=" + socket.toAbsolutePath(),
                         "--cache=writeback",
                         writable ? "--discard=unmap" : "--read-only",
-                        "json:" + (format.equals("raw") ? node : node.addNull("backing")).build()))
-                .start();
+                        "json:" + (format.equals("raw") ? node : node.addNull("backing")).build()));
+return Workloads.startInScope(builder, "copy", "system.slice");
     }
 }

@@ -74,11 +74,4 @@ class MachinesTest {
         assertThatThrownBy(() -> new GuestFirewall(null, tree).attach(100, ports))
                 .hasMessageContainingAll("net0 has firewall=1", "firewall/100.fw", "org.quorate.firewall");
     }
-
-    @Test
-    void onlyASystemServiceGivesItsGuestsAScope() {
-        assertThat(SystemdScope.service("0::/system.slice/quorate.service\n")).contains("quorate.service");
-        assertThat(SystemdScope.service("0::/user.slice/user-0.slice/user@0.service/app.slice/a.scope\n"))
-                .isEmpty();
-    }
 }

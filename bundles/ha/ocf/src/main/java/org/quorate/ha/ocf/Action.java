@@ -19,4 +19,9 @@ enum Action {
     String timeoutKey() {
         return "op_" + word() + "_timeout";
     }
+
+    /** Returns whether the action may start processes that outlive the agent. */
+    boolean leavesProcesses() {
+        return this != STOP && this != MONITOR;
+    }
 }

@@ -117,9 +117,10 @@ public final class Agents {
             return new AgentRun(AgentRun.TIMED_OUT, "no time is left for " + action.word());
         }
         try {
-            var log = logs.resolve(primitive.type() + "-" + primitive.instance() + ".log");
+            var service = primitive.type() + "-" + primitive.instance();
+var log = logs.resolve(service + ".log");
             var run =
-                    AgentRun.of(program, action.word(), primitive.environment(agent, timeout, interval), log, timeout);
+                    AgentRun.of(program, action, service, primitive.environment(agent, timeout, interval), log, timeout);
             logDegradation(primitive.type() + ":" + primitive.instance(), run);
             return run;
         } catch (IOException e) {

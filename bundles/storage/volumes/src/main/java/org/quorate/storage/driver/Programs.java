@@ -1,4 +1,5 @@
 package org.quorate.storage.driver;
+import org.quorate.support.Workloads;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -24,8 +25,16 @@ public final class Programs {
     private static final Duration OUTPUT_TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_ERROR_CHARS = 1000;
 
-    /** A program, and the Debian package that contains it. */
-    record Program(String name, String debianPackage) {}
+    /**
+     * A program, and the Debian package that contains it.
+     *
+     * @param copies whether it transfers whole volumes
+     */
+    record Program(String name, String debianPackage, boolean copies) {
+        Program(String name, String debianPackage) {
+            this(name, debianPackage, false);
+        }
+    }
 
     private final List<Path> directories;
 
@@ -68,7 +77,7 @@ public final class Programs {
         builder.environment().put("LC_ALL", "C");
         Process process;
         try {
-            process = builder.start();
+            process = program.copies() ? Workloads.startInScope(builder, "copy", "system.slice") : Workloads.start(builder);
         } catch (IOException e) {
             throw Failures.cannot("run " + program.name(), e);
         }

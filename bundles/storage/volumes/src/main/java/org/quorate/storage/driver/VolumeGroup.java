@@ -13,7 +13,7 @@ import org.quorate.storage.driver.Programs.Program;
 /** Runs LVM's commands on one volume group. Callers pass only validated volume names. */
 record VolumeGroup(String name, Programs programs) {
     private static final Program LVM = new Program("lvm", "lvm2");
-    private static final Program BLKDISCARD = new Program("blkdiscard", "util-linux");
+    private static final Program BLKDISCARD = new Program("blkdiscard", "util-linux", true);
 
     /** Short enough for a listing and a change to finish before the cluster lock expires. */
     private static final Duration TIMEOUT = Duration.ofSeconds(45);
