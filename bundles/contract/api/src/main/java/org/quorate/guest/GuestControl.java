@@ -28,4 +28,13 @@ public interface GuestControl {
 
     /** Returns the state of a guest's process on this node, whichever node owns the guest; empty if there is none. Reserves nothing. */
     Optional<GuestActivity> activity(String type, long id) throws GuestException, InterruptedException;
+
+    /**
+     * Returns why an automatic start of a guest on this node has to wait: the machine is still starting its storage services, or a
+     * storage of the guest is missing. For a guest of another node, only shared storage counts. Reserves nothing, and blocks for up to a
+     * minute on a storage that hangs. The default finds no reason.
+     */
+    default Optional<String> startObstacle(long id) throws GuestException, InterruptedException {
+        return Optional.empty();
+    }
 }

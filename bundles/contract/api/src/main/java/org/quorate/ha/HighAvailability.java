@@ -144,6 +144,12 @@ public interface HighAvailability {
         throw unsupported("adopt services");
     }
 
+    /**
+     * Applies {@code shutdown_policy} now if the machine is shutting down, and waits until this node's services have left or stopped.
+     * Does nothing otherwise. Without this call, the policy is applied when the node stops, which can be after its storage has gone.
+     */
+    default void followMachineShutdown() {}
+
     private static HaRefusedException unsupported(String action) {
         return new HaRefusedException("this high availability provider cannot " + action);
     }

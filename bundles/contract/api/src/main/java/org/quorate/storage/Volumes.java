@@ -62,4 +62,14 @@ public interface Volumes {
 
     /** Checks {@link #requireDisposable}, and deletes a volume and its data. Does nothing if it does not exist. Refuses a host path. */
     void free(String volume) throws StorageException, InterruptedException;
+
+    /**
+     * Returns why the storage of a volume is missing on this node, such as a file system that is not mounted or does not respond. Empty
+     * if the storage is present, even without this volume, and if {@code storage.cfg} does not enable it here. The default finds no reason.
+     *
+     * @param volume as for {@link #find}
+     */
+    default Optional<String> outage(String volume) throws InterruptedException {
+        return Optional.empty();
+    }
 }

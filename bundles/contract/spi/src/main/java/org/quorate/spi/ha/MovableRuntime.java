@@ -54,4 +54,21 @@ public interface MovableRuntime extends ResourceRuntime {
      * @param timeout for the whole call, including the grace period
      */
     ResourceAnswer shutdown(String name, Duration grace, Duration timeout) throws InterruptedException;
+
+    /**
+     * Returns what this node lacks at present to run a resource, such as its storage; empty if nothing. HA asks before each start, and
+     * before this node receives the resource. While there is an obstacle, HA asks again every few seconds and counts no start attempt.
+     * Must return within two minutes. The default is empty.
+     */
+    default Optional<StartObstacle> startObstacle(String name) throws InterruptedException {
+        return Optional.empty();
+    }
+
+    /**
+     * Something that a resource has to wait for on one node.
+     *
+     * @param reason text for the operator
+     * @param movable whether {@link #move} works despite the obstacle, so that HA may take the resource to a node that has none
+     */
+    record StartObstacle(String reason, boolean movable) {}
 }

@@ -85,14 +85,38 @@ public final class FileDriver implements StorageDriver {
                 return Optional.empty();
             }
             requireAccessible(directory);
-            if (!Files.isDirectory(base)) {
+            var measured = base;
+            // The tar archive does not create the standard directory, which is usable all the same.
+            while (base.equals(paths.standard()) && Files.notExists(measured)) {
+                measured = Objects.requireNonNull(measured.getParent());
+            }
+            if (!Files.isDirectory(measured)) {
                 return Optional.empty();
             }
-            var store = Files.getFileStore(base);
+            var store = Files.getFileStore(measured);
             long total = store.getTotalSpace();
             return Optional.of(new StorageUsage(total, total - store.getUnallocatedSpace(), store.getUsableSpace()));
         } catch (IOException e) {
             throw Failures.cannot("measure " + base, e);
+        }
+    }
+
+    /** Returns whether a storage has the file of a volume. */
+    public boolean has(StorageSettings storage, String name) throws StorageException {
+        return StorageDirectory.of(storage, paths).isValid(name) && find(storage, name).isPresent();
+    }
+
+    /** Throws if a storage that lacks a volume looks like the mount point of a file system that is not mounted. */
+    public void requireMounted(StorageSettings storage) throws StorageException {
+        var directory = StorageDirectory.of(storage, paths);
+        var base = directory.base();
+        try {
+            mounts.requireConfiguredMounts(base);
+            if (!base.equals(paths.standard()) && !mounts.isMounted(base) && !new VolumeFiles(directory).hasFiles()) {
+                throw new StorageException("the directory " + base + " has no volumes; mount its file system");
+            }
+        } catch (IOException e) {
+            throw Failures.cannot("read " + base, e);
         }
     }
 

@@ -1,4 +1,5 @@
 package org.quorate.storage.driver;
+import java.nio.channels.FileChannel;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,6 +47,27 @@ public final class HostPaths {
             throw new StorageException("it is not a valid path; correct it", e);
         } catch (IOException e) {
             throw Failures.cannot("read it", e);
+        }
+    }
+
+    /** Throws if a path is missing, is an unmounted mount point, or is a block device that has no data yet. Blocks on a dead mount. */
+    public static void requirePresent(String id, Mounts mounts) throws StorageException {
+        var volume = find(id).orElseThrow(() -> new StorageException(
+                "it does not exist; connect the device, mount the file system or correct the path"));
+        var path = volume.path();
+        try {
+            if (Files.isDirectory(path)) {
+                if (VolumeFiles.children(path).isEmpty()) {
+                    mounts.requireConfiguredMounts(path);
+                }
+            } else if (!Files.isRegularFile(path) && volume.bytes() == 0) {
+                throw new StorageException("the device has the size 0; attach it, or bring its DRBD resource up");
+            } else {
+                // A DRBD device in the secondary role refuses this.
+                FileChannel.open(path).close();
+            }
+        } catch (IOException e) {
+            throw Failures.cannot("open it", e);
         }
     }
 

@@ -44,6 +44,17 @@ record VolumeFiles(StorageDirectory directory) {
         return volumes;
     }
 
+    /** Returns whether the directory of any of the storage's content types has an entry. */
+    boolean hasFiles() throws IOException, StorageException {
+        for (var content : directory.storage().content()) {
+            var parent = directory.directory(content.equals("rootdir") ? StorageDirectory.IMAGES : content);
+            if (parent.isPresent() && !children(parent.get()).isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Describes a volume under the name that the caller used. */
     Optional<Volume> find(String name) throws IOException, StorageException {
         return read(name, false).map(ListedVolume::volume);

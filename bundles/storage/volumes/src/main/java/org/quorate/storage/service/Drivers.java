@@ -98,8 +98,21 @@ final class Drivers {
         return call(storage, name, new Limits(storage, true, timeout), false, operation);
     }
 
-    Optional<Volume> hostPath(String path) throws StorageException, InterruptedException {
-        return calls.builtIn(new Limits(path, false, QUERY_TIMEOUT), () -> HostPaths.find(path));
+    /** Performs a short operation on a path, which can be on a dead mount. */
+    <T> T onPath(String path, Call<T> call) throws StorageException, InterruptedException {
+        return calls.builtIn(new Limits(path, false, QUERY_TIMEOUT), call);
+    }
+
+    /** Connects a storage, and throws unless it is present. An invalid or unknown volume name is not the storage's fault. */
+    void requirePresent(StorageSettings storage, String name) throws StorageException, InterruptedException {
+        // A network file system answers a lookup from its cache, but asks the server for the usage.
+        usage(storage, true);
+        query(storage, "find", driver -> {
+            if (driver instanceof FileDriver && !files.has(storage, name)) {
+                files.requireMounted(storage);
+            }
+            return true;
+        });
     }
 
     /** Explains why a connected storage has no usage. */

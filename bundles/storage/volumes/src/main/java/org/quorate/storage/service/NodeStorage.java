@@ -1,4 +1,5 @@
 package org.quorate.storage.service;
+import org.quorate.storage.driver.HostPaths;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -72,6 +73,7 @@ public final class NodeStorage implements Volumes, Storages {
     private final Drivers drivers;
     private final StorageLocks locks;
     private final StatusProbes probes;
+private final Mounts mounts;
 
     /** Creates the service without accessing any storage. */
     @Activate
@@ -90,6 +92,7 @@ public final class NodeStorage implements Volumes, Storages {
     NodeStorage(ClusterTree tree, String node, LocalPaths paths, Programs programs, Mounts mounts) {
         var files = new Definitions(tree, node);
         definitions = files;
+this.mounts = mounts;
         drivers = new Drivers(
                 new FileDriver(
                         paths, programs, mounts, id -> new String(files.read("priv/storage/" + id + ".pw"), UTF_8)),
@@ -156,13 +159,35 @@ public final class NodeStorage implements Volumes, Storages {
     @Override
     public Optional<Volume> find(String volume) throws StorageException, InterruptedException {
         if (isHostPath(volume)) {
-            return explained("cannot use " + volume, () -> drivers.hostPath(volume));
+            return explained("cannot use " + volume, () -> drivers.onPath(volume, () -> HostPaths.find(volume)));
         }
         var id = parse(volume);
         var storage = definitions.enabled(id.storage());
         return explained(
                 "cannot use storage '" + id.storage() + "'",
                 () -> drivers.query(storage, "find", driver -> driver.find(storage, id.name())));
+    }
+
+    @Override
+    public Optional<String> outage(String volume) throws InterruptedException {
+        var id = VolumeId.parse(volume).filter(_ -> !isHostPath(volume));
+        try {
+            if (isHostPath(volume)) {
+                drivers.onPath(volume, () -> {
+                    HostPaths.requirePresent(volume, mounts);
+                    return true;
+                });
+            } else if (id.isPresent()) {
+                var storage = definitions.config().find(id.get().storage()).filter(each -> each.isOn(definitions.node()));
+                if (storage.isPresent()) {
+                    drivers.requirePresent(Definitions.settings(storage.get()), id.get().name());
+                }
+            }
+            return Optional.empty();
+        } catch (StorageException e) {
+            var subject = id.map(each -> "storage '" + each.storage() + "'").orElse(volume);
+            return Optional.of(subject + " is not available on " + definitions.node() + ": " + e.getMessage());
+        }
     }
 
     @Override
@@ -265,7 +290,7 @@ public final class NodeStorage implements Volumes, Storages {
     }
 
     private VolumeGuard guard(Volume volume) throws StorageException {
-        return new VolumeGuard(volume, this, definitions);
+        return new VolumeGuard(volume, this, definitions, drivers);
     }
 
     private void delete(VolumeId id, Volume volume) throws StorageException, InterruptedException {

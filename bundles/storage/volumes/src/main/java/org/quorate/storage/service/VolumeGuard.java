@@ -26,10 +26,12 @@ final class VolumeGuard {
     private final Volume volume;
     private final Volumes volumes;
     private final Definitions definitions;
+private final Drivers drivers;
     private final StorageConfig storages;
     private final Map<String, Boolean> resolved = new HashMap<>();
 
-    VolumeGuard(Volume volume, Volumes volumes, Definitions definitions) throws StorageException {
+    VolumeGuard(Volume volume, Volumes volumes, Definitions definitions, Drivers drivers) throws StorageException {
+this.drivers = drivers;
         this.volume = volume;
         this.volumes = volumes;
         this.definitions = definitions;
@@ -52,7 +54,7 @@ final class VolumeGuard {
         var settings = settings();
         boolean destroyed = ownerHasLock(settings, "destroyed");
         refuse(firstUser(settings, (setting, name) -> !isOwner(setting) || !(destroyed || name.equals(volume.id()))));
-        OpenFiles.requireClosed(volume);
+        requireClosed();
     }
 
     /** Throws if any guest or process uses the volume. Catches up with the cluster first, and therefore needs quorum. */
@@ -68,7 +70,14 @@ final class VolumeGuard {
                     + volume.owner().orElseThrow() + ", which is migrating; wait for the migration");
         }
         refuse(firstUser(settings, (_, _) -> true));
-        OpenFiles.requireClosed(volume);
+        requireClosed();
+    }
+
+    private void requireClosed() throws StorageException, InterruptedException {
+        drivers.onPath(volume.path().toString(), () -> {
+            OpenFiles.requireClosed(volume);
+            return true;
+        });
     }
 
     private void refuse(Optional<String> user) throws StorageException {
@@ -149,9 +158,8 @@ final class VolumeGuard {
         var known = resolved.get(name);
         if (known == null) {
             try {
-                known = volumes.find(name)
-                        .filter(found -> contains(found.path()))
-                        .isPresent();
+                var other = volumes.find(name).map(Volume::path);
+known = other.isPresent() && drivers.onPath(other.get().toString(), () -> contains(other.get()));
             } catch (StorageException e) {
                 if (likely) {
                     throw cannotCheck(e);

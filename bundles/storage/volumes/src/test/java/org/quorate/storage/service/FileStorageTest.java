@@ -38,10 +38,9 @@ class FileStorageTest {
 
     @Test
     void localStorageIsCreatedBelowTheLocalRootByTheFirstAllocation() throws Exception {
-        assertThat(status(node, "local"))
-                .isEqualTo(new StorageStatus("local", "dir", true, Optional.empty(), Optional.empty()));
+        assertThat(status(node, "local").usage()).isPresent();
         assertThat(node.list("local")).isEmpty();
-        assertThatThrownBy(() -> node.content("local")).hasMessageContaining("cannot access the directory");
+        assertThat(node.content("local")).isEmpty();
         assertThat(directory.resolve("n1")).doesNotExist();
 
         var disk = allocate(node, "local", "", "");

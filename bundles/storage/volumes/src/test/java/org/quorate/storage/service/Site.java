@@ -74,7 +74,7 @@ final class Site {
                 name,
                 LocalPaths.below(directory.resolve(name)),
                 new Programs(path),
-                new Mounts(directory.resolve("mounts")));
+                new Mounts(directory.resolve("mounts"), directory.resolve("fstab")));
     }
 
     /** Installs a script that records its command line and then runs in the directory of the test. */
