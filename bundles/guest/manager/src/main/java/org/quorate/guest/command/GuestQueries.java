@@ -1,4 +1,5 @@
 package org.quorate.guest.command;
+import org.quorate.support.Overlapping;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -33,11 +34,8 @@ record GuestQueries(GuestType type, String node, Guests guests, Inventory invent
         arguments.takeFlag("full");
         arguments.finish();
         var summaries = new ArrayList<GuestText.Summary>();
-        for (long id : ids()) {
-            var config = find(id);
-            if (config.isPresent()) {
-                summaries.add(summary(id, config.get(), activity(id)));
-            }
+        for (var summary : Overlapping.map(ids(), this::summary)) {
+            summary.ifPresent(summaries::add);
         }
         return ProgramResult.of(ProgramResult.OK, GuestText.list(type, summaries), summaries);
     }
@@ -108,6 +106,11 @@ record GuestQueries(GuestType type, String node, Guests guests, Inventory invent
         } catch (GuestException _) {
             return Optional.of(new GuestActivity(0, "unknown", Map.of()));
         }
+    }
+
+    private Optional<GuestText.Summary> summary(long id) throws InterruptedException {
+        var config = find(id);
+        return config.isEmpty() ? Optional.empty() : Optional.of(summary(id, config.get(), activity(id)));
     }
 
     private GuestText.Summary summary(long id, GuestConfig config, Optional<GuestActivity> activity) {

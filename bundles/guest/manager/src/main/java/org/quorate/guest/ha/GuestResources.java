@@ -133,6 +133,26 @@ abstract class GuestResources implements MovableRuntime {
     }
 
     @Override
+    public Optional<StartObstacle> startObstacle(String name) throws InterruptedException {
+        try {
+            long id = id(name);
+            var reason = control.startObstacle(id);
+            return reason.isEmpty() ? Optional.empty() : Optional.of(new StartObstacle(reason.get(), isAllShared(id)));
+        } catch (GuestException _) {
+            return Optional.empty(); // The start reports it.
+        }
+    }
+
+    /** Returns whether a guest can change its node without a copy of any volume. */
+    private boolean isAllShared(long id) {
+        try {
+            return files.disks(id, Optional.empty()).filter(DiskAccess::isAllShared).isPresent();
+        } catch (TreeException | StorageException _) {
+            return false;
+        }
+    }
+
+    @Override
     public ResourceAnswer monitor(Resource resource, Duration timeout) throws InterruptedException {
         try {
             return isId(resource.name()) ? state(id(resource.name())) : new ResourceAnswer.Stopped();
@@ -244,6 +264,9 @@ abstract class GuestResources implements MovableRuntime {
             if (conflict.isPresent()) {
                 return conflict;
             }
+            if (isAllShared(id) && control.startObstacle(id).isPresent()) {
+                return handOver(id, target);
+            }
             var service = migrations()
                     .orElseThrow(() -> new GuestException(Kind.UNSUPPORTED, "this node has no migration service"));
             boolean online = live
@@ -257,6 +280,22 @@ abstract class GuestResources implements MovableRuntime {
             return Optional.empty();
         } catch (GuestException e) {
             return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Moves only the configuration of a stopped guest. A migration would fail, because it examines the volumes on this node. */
+    private Optional<String> handOver(long id, String target) throws GuestException, InterruptedException {
+        try (var guest = acquire(id, "HA move", BUSY)) {
+            if (guest.settings().containsKey("lock") || control.activity(type.id(), id).isPresent()) {
+                return Optional.of("it is locked, or has just been started");
+            }
+            var obstacle = recoveryObstacle(Long.toString(id), target);
+            if (obstacle.isEmpty()) {
+                guest.move(self, target);
+            }
+            return obstacle;
+        } catch (InterruptedException e) {
+            throw control.cancellation(e);
         }
     }
 

@@ -1,4 +1,7 @@
 package org.quorate.guest.service;
+import org.quorate.ha.HighAvailability;
+import org.quorate.support.Overlapping;
+import java.util.Optional;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,6 +41,12 @@ record BulkRequests(GuestHost host, Memberships memberships, GuestTasks tasks, B
         void run(GuestId guest, Startup startup) throws GuestException, InterruptedException;
     }
 
+    /** Decides at a guest's turn whether a start takes it. */
+    @FunctionalInterface
+    interface Admission {
+        boolean admits(GuestId guest) throws GuestException, InterruptedException;
+    }
+
     String startAll(Caller caller, Map<String, String> request) throws GuestException {
         var parameters = new Parameters(START_ALL, request);
         var selected = select(caller, parameters);
@@ -45,11 +54,12 @@ record BulkRequests(GuestHost host, Memberships memberships, GuestTasks tasks, B
         parameters.requireNoOthers();
         return tasks.run(START_ALL, "", caller.getName(), log -> {
             var guests = startable(force, selected, log);
-            start(guests, log, (guest, _) -> {
+            var failed = start(guests, log, _ -> true, (guest, _) -> {
                 try (var reserved = host.reserve(guest, "start", GuestHost.BUSY_TIMEOUT)) {
                     reserved.start(line -> log.accept(guest + ": " + line));
                 }
             });
+requireSuccess(failed, "start");
         });
     }
 
@@ -67,8 +77,30 @@ record BulkRequests(GuestHost host, Memberships memberships, GuestTasks tasks, B
         return guests;
     }
 
-    void start(List<GuestFile> guests, Consumer<String> log, Step step) throws GuestException, InterruptedException {
-        run(guests, true, log, step);
+    /** Starts guests, and names those that failed. */
+List<String> start(List<GuestFile> guests, Consumer<String> log, Admission admission, Step step) throws GuestException, InterruptedException {
+        var startups = startups(guests, log);
+        var workers = new Workers(maxWorkers(), log, this::outage);
+        int remaining = guests.size();
+        try {
+            for (var group : order(startups).start()) {
+                for (var guest : group) {
+                    remaining--;
+                    if (admission.admits(guest)) {
+                        var startup = startups.getOrDefault(guest, Startup.NONE);
+                        workers.launch(guest, "starting " + guest, () -> step.run(guest, startup));
+                        if (remaining > 0) {
+                            pauseAfter(guest, startup, workers, log);
+                        }
+                    }
+                }
+                workers.awaitTurns();
+            }
+            workers.awaitAll();
+        } finally {
+            workers.interrupt();
+        }
+        return workers.failed();
     }
 
     String stopAll(Caller caller, Map<String, String> request) throws GuestException {
@@ -77,21 +109,13 @@ record BulkRequests(GuestHost host, Memberships memberships, GuestTasks tasks, B
         var timeout = parameters.seconds("timeout", STOP_TIMEOUT);
         boolean force = parameters.flag("force-stop", true);
         parameters.requireNoOthers();
+        boolean all = Values.list(request.getOrDefault("vms", "")).isEmpty();
         return tasks.run("stopall", "", caller.getName(), log -> {
-            if (Values.list(request.getOrDefault("vms", "")).isEmpty()) {
+            if (all) {
                 boot.finish();
                 tasks.abort(START_ALL, "", "stopall");
             }
-            var guests = new ArrayList<GuestFile>();
-            for (var file : host.files().readAll(host.files().node())) {
-                if (selected.test(file.guest().id())) {
-                    boot.settle(file.guest().id());
-                    if (mayRun(file.guest()) && !isLeftToHa(file.guest(), log)) {
-                        guests.add(file);
-                    }
-                }
-            }
-            run(guests, false, log, (guest, startup) -> {
+            Step shutdown = (guest, startup) -> {
                 var down = startup.down().orElse(timeout);
                 try (var reserved = host.reserve(guest, "shutdown", down.plus(GuestHost.BUSY_TIMEOUT))) {
                     // A machine that powers off must also shut down its locked guests.
@@ -100,8 +124,24 @@ record BulkRequests(GuestHost host, Memberships memberships, GuestTasks tasks, B
                     }
                     reserved.shutdown(down, force, log);
                 }
-            });
+            };
+            // At a shutdown of the machine, the storage services stop as soon as this task has ended.
+            Runnable haServices = () -> memberships.ha().get().filter(_ -> all).ifPresent(HighAvailability::followMachineShutdown);
+            stop(stoppable(selected, log), log, shutdown, haServices);
         });
+    }
+
+    private List<GuestFile> stoppable(LongPredicate selected, Consumer<String> log) throws GuestException, InterruptedException {
+        var files = host.files().readAll(host.files().node()).stream().filter(file -> selected.test(file.guest().id())).toList();
+        files.forEach(file -> boot.settle(file.guest().id()));
+        var running = Overlapping.map(files, file -> mayRun(file.guest()));
+        var guests = new ArrayList<GuestFile>();
+        for (int i = 0; i < files.size(); i++) {
+            if (running.get(i) && !isLeftToHa(files.get(i).guest(), log)) {
+                guests.add(files.get(i));
+            }
+        }
+        return guests;
     }
 
     /** A reserved guest may be about to start. If the state is unknown, the guest's own step reports why. */
@@ -139,8 +179,34 @@ record BulkRequests(GuestHost host, Memberships memberships, GuestTasks tasks, B
         return id -> ids.isEmpty() || ids.contains(id);
     }
 
-    private void run(List<GuestFile> files, boolean starting, Consumer<String> log, Step step)
-            throws GuestException, InterruptedException {
+    /** Stops guests, and runs {@code next} as soon as only those with missing storage remain. */
+    private void stop(List<GuestFile> guests, Consumer<String> log, Step step, Runnable next) throws GuestException, InterruptedException {
+        var startups = startups(guests, log);
+        var workers = new Workers(maxWorkers(), log, this::outage);
+        try {
+            for (var group : order(startups).stop()) {
+                for (var guest : group) {
+                    workers.launch(guest, "stopping " + guest, () -> step.run(guest, startups.getOrDefault(guest, Startup.NONE)));
+                }
+                workers.awaitTurns();
+            }
+            next.run();
+            workers.awaitAll();
+        } finally {
+            workers.interrupt();
+        }
+        requireSuccess(workers.failed(), "stop");
+    }
+
+    private Optional<String> outage(GuestId guest) throws InterruptedException {
+        try {
+            return new StorageCheck(host).outage(host.files().anywhere(guest));
+        } catch (GuestException _) {
+            return Optional.empty(); // The guest's own step reports it.
+        }
+    }
+
+    private static Map<GuestId, Startup> startups(List<GuestFile> files, Consumer<String> log) {
         var startups = new HashMap<GuestId, Startup>();
         for (var file : files) {
             var startup = Startup.parse(file.settings().getOrDefault("startup", ""));
@@ -149,29 +215,16 @@ record BulkRequests(GuestHost host, Memberships memberships, GuestTasks tasks, B
             }
             startups.put(file.guest(), startup.orElse(Startup.NONE));
         }
-        var order = new StartupOrder<>(startups, Comparator.comparingLong(GuestId::id));
-        var workers = new Workers(maxWorkers(), log);
-        int remaining = files.size();
-        try {
-            for (var group : starting ? order.start() : order.stop()) {
-                for (var guest : group) {
-                    var startup = startups.getOrDefault(guest, Startup.NONE);
-                    workers.launch(
-                            guest, (starting ? "starting " : "stopping ") + guest, () -> step.run(guest, startup));
-                    if (starting && --remaining > 0) {
-                        pauseAfter(guest, startup, workers, log);
-                    }
-                }
-                workers.awaitAll();
-            }
-        } finally {
-            workers.interrupt();
-        }
-        if (!workers.failed().isEmpty()) {
-            throw new GuestException(
-                    Kind.FAILED,
-                    String.join(", ", workers.failed()) + " did not " + (starting ? "start" : "stop")
-                            + "; see the log of this task");
+        return startups;
+    }
+
+    private static StartupOrder<GuestId> order(Map<GuestId, Startup> startups) {
+        return new StartupOrder<>(startups, Comparator.comparingLong(GuestId::id));
+    }
+
+    static void requireSuccess(List<String> failed, String action) throws GuestException {
+        if (!failed.isEmpty()) {
+            throw new GuestException(Kind.FAILED, String.join(", ", failed) + " did not " + action + "; see the log of this task");
         }
     }
 

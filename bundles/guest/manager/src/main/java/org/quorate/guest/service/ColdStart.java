@@ -1,4 +1,7 @@
 package org.quorate.guest.service;
+import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.Optional;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -14,11 +17,12 @@ import org.quorate.guest.GuestException;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
-/** Starts the {@code onboot} guests once per boot of the machine, as soon as the node is quorate. */
+/** Starts the {@code onboot} guests once per boot of the machine, as soon as the node is quorate and has their storage. */
 record ColdStart(GuestHost host, BulkRequests bulk) {
     private static final Logger LOG = System.getLogger(ColdStart.class.getName());
     private static final Duration POLL = Duration.ofSeconds(1);
-    private static final int MAX_PLUGIN_POLLS = 60;
+    private static final Duration STORAGE_POLL = Duration.ofSeconds(3);
+private static final int MAX_PLUGIN_POLLS = 60;
     private static final Pattern DELAY = Pattern.compile("(?m)^startall-onboot-delay:[ \\t]*([0-9]{1,6})\\s*$");
 
     /** Blocks until the task has been started or is not needed. If the node stops first, its next run continues. */
@@ -47,7 +51,8 @@ record ColdStart(GuestHost host, BulkRequests bulk) {
 
     private void startGuests(Consumer<String> log) throws GuestException, InterruptedException {
         var boot = bulk.boot();
-        var delay = DELAY.matcher(
+awaitGate(log);
+var delay = DELAY.matcher(
                 new String(host.files().bytes("nodes/" + host.files().node() + "/config"), UTF_8));
         if (delay.find()) {
             log.accept("waiting " + delay.group(1) + " s (startall-onboot-delay)");
@@ -57,16 +62,55 @@ record ColdStart(GuestHost host, BulkRequests bulk) {
         for (int poll = 0; poll < MAX_PLUGIN_POLLS && !hasPlugins(guests); poll++) {
             bulk.pause().sleep(POLL);
         }
-        try {
-            bulk.start(guests, log, (guest, _) -> start(guest, log));
-        } catch (GuestException e) {
-            // A node that stops loses these services first. Its next run starts the remaining guests.
-            if (hasPlugins(guests)) {
-                boot.finish();
-            }
-            throw e;
+        var failed = startAsStorageAppears(guests, log);
+        // A node that stops loses these services first. Its next run starts the remaining guests.
+        if (failed.isEmpty() || hasPlugins(guests)) {
+            boot.finish();
         }
-        boot.finish();
+        BulkRequests.requireSuccess(failed, "start");
+    }
+
+    private void awaitGate(Consumer<String> log) throws InterruptedException {
+        var obstacle = host.gate().obstacle();
+        obstacle.ifPresent(reason -> report("the onboot guests wait: " + reason, log));
+        while (obstacle.isPresent()) {
+            bulk.pause().sleep(POLL);
+            obstacle = host.gate().obstacle();
+        }
+    }
+
+    /** Goes through the startup order repeatedly, each time with the guests whose storage was missing. Names those that failed. */
+private List<String> startAsStorageAppears(List<GuestFile> all, Consumer<String> log) throws GuestException, InterruptedException {
+        var failures = new ArrayList<String>();
+        var waiting = new HashMap<Long, String>();
+        var guests = all;
+        while (true) {
+            var check = new StorageCheck(host);
+            failures.addAll(bulk.start(guests, log, guest -> admit(guest, check, waiting, log), (guest, _) -> start(guest, log)));
+            if (waiting.isEmpty()) {
+                return failures;
+            }
+            bulk.pause().sleep(STORAGE_POLL);
+            guests = bulk.startable(false, id -> waiting.containsKey(id) && !bulk.boot().isSettled(id), _ -> {});
+            waiting.keySet().retainAll(guests.stream().map(file -> file.guest().id()).toList());
+        }
+    }
+
+    /** Returns whether a guest has its storage. Keeps the reasons of the waiting guests, and logs each new one. */
+    private boolean admit(GuestId guest, StorageCheck check, Map<Long, String> waiting, Consumer<String> log) throws GuestException, InterruptedException {
+        var file = host.files().read(guest, host.files().node());
+        var outage = file.isPresent() ? check.outage(file.get()) : Optional.<String>empty();
+        if (outage.isEmpty()) {
+            waiting.remove(guest.id());
+        } else if (!outage.get().equals(waiting.put(guest.id(), outage.get()))) {
+            report(guest + " waits for its storage: " + outage.get(), log);
+        }
+        return outage.isEmpty();
+    }
+
+    private static void report(String message, Consumer<String> log) {
+        LOG.log(Level.INFO, message);
+        log.accept(message);
     }
 
     /** The bundles of the runtimes and of storage may start after this one. */

@@ -1,4 +1,6 @@
 package org.quorate.guest.service;
+import org.quorate.pve.formats.StorageDefinition;
+import org.quorate.pve.formats.StorageConfig;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -81,6 +83,12 @@ final class Disks {
     /** Returns whether a volume is a disk image of the guest, and so is deleted with it. A backup of the guest is not. */
     static boolean isOwned(GuestId guest, GuestDisk disk) {
         return imageOwner(disk).equals(Optional.of(guest.id()));
+    }
+
+    /** Returns whether all nodes see the same data under a disk's name. */
+    static boolean isShared(GuestDisk disk, StorageConfig storages) {
+        return disk.flag("shared", false)
+                || disk.volumeId().flatMap(id -> storages.find(id.storage())).filter(StorageDefinition::isShared).isPresent();
     }
 
     static Optional<Long> imageOwner(GuestDisk disk) {

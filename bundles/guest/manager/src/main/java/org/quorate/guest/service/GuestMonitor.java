@@ -1,4 +1,5 @@
 package org.quorate.guest.service;
+import org.quorate.support.Overlapping;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -102,9 +103,11 @@ final class GuestMonitor {
         var processes = runtime.running();
         processes.forEach(id -> guests.add(new GuestId(type, id)));
         var published = measurements.published();
-        for (var guest : guests) {
-            var activity =
-                    processes.contains(guest.id()) ? runtime.activity(guest.id()) : Optional.<GuestActivity>empty();
+        var ordered = List.copyOf(guests);
+        var activities = Overlapping.map(ordered, guest -> processes.contains(guest.id()) ? activity(runtime, guest) : Optional.<GuestActivity>empty());
+        for (int i = 0; i < ordered.size(); i++) {
+            var guest = ordered.get(i);
+            var activity = activities.get(i);
             observe(guest, activity, recorded, published);
             // During a migration, both nodes have a process for a moment. Only a process that stays is reported.
             if (activity.isPresent()
@@ -115,6 +118,15 @@ final class GuestMonitor {
                     found.add(stray(guest));
                 }
             }
+        }
+    }
+
+    /** One process whose state cannot be read must not hide the others. */
+    private static Optional<GuestActivity> activity(ContainedRuntime runtime, GuestId guest) throws InterruptedException {
+        try {
+            return runtime.activity(guest.id());
+        } catch (GuestException _) {
+            return Optional.of(new GuestActivity(0, "unknown", Map.of()));
         }
     }
 

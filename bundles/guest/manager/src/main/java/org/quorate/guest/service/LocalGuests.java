@@ -71,7 +71,7 @@ public final class LocalGuests implements GuestControl {
                 new ProxmoxHost(Path.of("/")),
                 event -> Optional.ofNullable(events).ifPresent(log -> log.record(event)),
                 this::changed,
-                new ReplicaCheck(() -> Optional.ofNullable(replicas), home.state()));
+                new ReplicaCheck(() -> Optional.ofNullable(replicas), home.state()), BootGate.ofMachine());
         monitor = new GuestMonitor(
                 host,
                 new GuestMeasurements(() -> Optional.ofNullable(status), InstantSource.system()),
@@ -119,5 +119,15 @@ public final class LocalGuests implements GuestControl {
     @Override
     public Optional<GuestActivity> activity(String type, long id) throws GuestException, InterruptedException {
         return host.activity(GuestId.of(type, id));
+    }
+
+    @Override
+    public Optional<String> startObstacle(long id) throws GuestException, InterruptedException {
+        var file = host.files().find(id);
+        if (file.isEmpty() || host.activity(file.get().guest()).isPresent()) {
+            return Optional.empty();
+        }
+        var booting = host.gate().obstacle();
+        return booting.isPresent() ? booting : new StorageCheck(host).outage(file.get());
     }
 }

@@ -102,13 +102,26 @@ final class ReservedGuest implements GuestHandle {
         var volumes = new TreeMap<String, Volume>();
         for (var disk : disks) {
             try {
-                Disks.requireExisting(host.volumes(), guest, disk);
+                requireExisting(disk);
                 volumes.put(disk.key(), host.volumes().activate(disk.volume()));
             } catch (StorageException e) {
                 throw guest.error(Kind.FAILED, disk.key() + ": " + e.getMessage());
-            }
+            } 
         }
         return new GuestSpec(guest.id(), settings, file.config().current().lxc(), volumes);
+    }
+
+    /** Blames the storage for a missing volume if that is not mounted. */
+    private void requireExisting(GuestDisk disk) throws GuestException, StorageException, InterruptedException {
+        try {
+            Disks.requireExisting(host.volumes(), guest, disk);
+        } catch (GuestException e) {
+            throw host.volumes()
+                    .outage(disk.volume())
+                    .filter(_ -> !disk.isHostPath())
+                    .map(outage -> guest.error(e.kind(), disk.key() + ": volume " + disk.volume() + " does not exist; " + outage))
+                    .orElse(e);
+        }
     }
 
     @Override

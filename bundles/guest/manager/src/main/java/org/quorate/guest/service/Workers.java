@@ -1,4 +1,7 @@
 package org.quorate.guest.service;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.Optional;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,12 +23,27 @@ final class Workers {
         void run() throws GuestException, InterruptedException;
     }
 
+    /** Finds out why a job cannot make progress. */
+    @FunctionalInterface
+    interface Stall {
+        Optional<String> reason(GuestId guest) throws InterruptedException;
+    }
+
+    private static final Duration FIRST_STALL_CHECK = Duration.ofSeconds(2);
+private static final Duration STALL_CHECK_INTERVAL = Duration.ofSeconds(10);
+
+    private final Stall stall;
+
+    /** Each opens when its job has ended or stalled, and so no longer holds up other jobs. */
+    private final Map<GuestId, CountDownLatch> turns = new LinkedHashMap<>();
+
     private final Semaphore slots;
     private final Consumer<String> log;
     private final Map<GuestId, Thread> threads = new LinkedHashMap<>();
     private final Set<GuestId> succeeded = ConcurrentHashMap.newKeySet();
 
-    Workers(int maximum, Consumer<String> log) {
+    Workers(int maximum, Consumer<String> log, Stall stall) {
+this.stall = stall;
         slots = new Semaphore(maximum);
         this.log = log;
     }
@@ -36,8 +54,30 @@ final class Workers {
         log.accept(announcement);
         var author = Author.current().orElse(new Author("", ""));
         Runnable work = () -> ScopedValue.where(Author.CURRENT, author).run(() -> perform(guest, job));
-        threads.put(
-                guest, Thread.ofVirtual().name("quorate-guest-" + guest.id()).start(Supervised.logged(work)));
+        // A virtual thread that blocks in a file system would take one of the few carriers with it.
+        var thread = Thread.ofPlatform().daemon().name("quorate-guest-" + guest.id()).start(Supervised.logged(work));
+        var turn = new CountDownLatch(1);
+        threads.put(guest, thread);
+        turns.put(guest, turn);
+        Thread.ofVirtual().name("quorate-guest-watch").start(Supervised.logged(() -> watch(guest, thread, turn)));
+    }
+
+    /** Frees the slot of a job when it ends or stalls. */
+    private void watch(GuestId guest, Thread thread, CountDownLatch turn) {
+        try {
+            for (var delay = FIRST_STALL_CHECK; !thread.join(delay); delay = STALL_CHECK_INTERVAL) {
+                var reason = stall.reason(guest);
+                if (reason.isPresent() && thread.isAlive()) {
+                    log.accept("continuing without waiting for " + guest + ": " + reason.get());
+                    return;
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } finally {
+            slots.release();
+            turn.countDown();
+        }
     }
 
     private void perform(GuestId guest, Job job) {
@@ -48,15 +88,20 @@ final class Workers {
             log.accept("failed: " + e.getMessage());
         } catch (InterruptedException _) {
             log.accept(guest + ": aborted");
-        } finally {
-            slots.release();
-        }
+}
     }
 
-    /** Waits for one job, and returns whether it succeeded. */
+    /** Waits until one job has ended or stalled, and returns whether it succeeded. */
     boolean await(GuestId guest) throws InterruptedException {
-        Objects.requireNonNull(threads.get(guest)).join();
+        Objects.requireNonNull(turns.get(guest)).await();
         return succeeded.contains(guest);
+    }
+
+    /** Waits until every job has ended or stalled. */
+    void awaitTurns() throws InterruptedException {
+        for (var turn : turns.values()) {
+            turn.await();
+        }
     }
 
     void awaitAll() throws InterruptedException {

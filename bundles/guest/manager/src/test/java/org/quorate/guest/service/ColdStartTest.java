@@ -1,4 +1,7 @@
 package org.quorate.guest.service;
+import org.quorate.guest.GuestException;
+import org.quorate.ha.HighAvailability;
+import java.util.concurrent.CountDownLatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.guest.service.TestNode.ROOT;
@@ -110,7 +113,12 @@ class ColdStartTest {
     @Test
     void continuesIfTheNodeStoppedItsStorageServiceFirst() throws Exception {
         node.vm(100, "ide0: local:100/a.raw", "onboot: 1");
-        node.pause = _ -> node.hasStorage = false;
+        node.pause = _ -> {
+node.hasStorage = false;
+if (isLogged("VM 100 waits")) {
+throw new InterruptedException();
+}
+};
         reboot();
         coldStart();
         assertThat(node.runtime.guests).doesNotContainKey(100L);
@@ -127,5 +135,88 @@ class ColdStartTest {
         coldStart();
         assertThat(node.runtime.guests).containsOnlyKeys(101L, 102L, 103L);
         assertThat(node.config(100)).contains("lock: migrate");
+    }
+
+    private boolean isLogged(String text) {
+        return node.taskLog.stream().anyMatch(line -> line.contains(text));
+    }
+
+    private void unmountTheStorageOf(long... ids) {
+        node.volumes.unmounted.add("local");
+        for (long id : ids) {
+            node.vm(id, "ide0: local:" + id + "/a.raw", node.config(id).strip());
+        }
+    }
+
+    @Test
+    void waitsUntilSystemdHasStartedTheStorageServices() throws Exception {
+        node.jobs = "97 quorate-guests.service start waiting";
+        var startedEarly = new ArrayList<String>();
+        node.pause = _ -> {
+            if (!node.jobs.isEmpty()) {
+                startedEarly.addAll(node.runtime.calls);
+                node.jobs = "";
+            }
+        };
+        reboot();
+        coldStart();
+        assertThat(startedEarly).isEmpty();
+        assertThat(node.taskLog.getFirst()).contains("quorate-guests.service has not started");
+        assertThat(node.runtime.calls).containsExactly("start 102", "start 101", "start 103", "start 100");
+    }
+
+    @Test
+    void guestsWithoutStorageStepAsideAndStartInTheirOrderWhenItAppears() throws Exception {
+        unmountTheStorageOf(102, 103, 100);
+        node.pause = _ -> node.volumes.unmounted.clear(); // after 101, and so in the middle of the first pass
+        reboot();
+        coldStart();
+        assertThat(node.runtime.calls).containsExactly("start 101", "start 102", "start 103", "start 100");
+        assertThat(node.taskLog).containsOnlyOnce("VM 102 waits for its storage: local is not mounted");
+        assertThat(node.events).noneMatch(event -> event.startsWith("guest.failed"));
+    }
+
+    @Test
+    void aWaitEndsWhenTheGuestIsStoppedOrLeavesTheNode() throws Exception {
+        unmountTheStorageOf(100, 103);
+        node.pause = _ -> {
+            if (isLogged("VM 100 waits") && !node.config(103).isEmpty()) {
+                node.tree.move("nodes/n1/qemu-server/103.conf", "nodes/n2/qemu-server/103.conf");
+                try {
+                    node.power(100, "stop");
+                } catch (GuestException e) {
+                    throw new AssertionError(e);
+                }
+            }
+        };
+        reboot();
+        coldStart();
+        assertThat(node.runtime.guests).containsOnlyKeys(101L, 102L);
+    }
+
+    @Test
+    void aStartByHandFailsAtOnceAndNamesTheStorage() throws Exception {
+        unmountTheStorageOf(104);
+        assertThat(node.power(104, "start")).endsWith("does not exist; local is not mounted");
+    }
+
+    @Test
+    void aGuestWhoseStorageHangsHoldsUpNeitherOtherGuestsNorHaAtAShutdown() throws Exception {
+        reboot();
+        coldStart();
+        unmountTheStorageOf(100);
+        var storage = new CountDownLatch(1);
+        node.runtime.hanging.put(100L, storage);
+        var runningForHa = new ArrayList<Long>();
+        node.manager.ha = TestNode.fake(HighAvailability.class, (method, _) -> {
+            if (method.equals("followMachineShutdown")) {
+                runningForHa.addAll(node.runtime.guests.keySet());
+                storage.countDown();
+            }
+            return true;
+        });
+        assertThat(node.await(node.manager.stopAll(ROOT, Map.of()))).isEqualTo("OK");
+        assertThat(runningForHa).containsExactly(100L);
+        assertThat(node.runtime.guests).isEmpty();
     }
 }

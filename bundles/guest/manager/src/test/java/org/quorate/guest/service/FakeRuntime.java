@@ -25,6 +25,9 @@ final class FakeRuntime implements GuestRuntime {
     volatile boolean ignoresShutdown;
     volatile boolean blocksInShutdown;
 
+/** The shutdown of these guests waits for their latch. */
+final Map<Long, CountDownLatch> hanging = new ConcurrentHashMap<>();
+
     @Override
     public Optional<String> unavailable() {
         return unavailable;
@@ -61,7 +64,8 @@ final class FakeRuntime implements GuestRuntime {
     public boolean shutdown(long id, Duration timeout) throws InterruptedException {
         calls.add("shutdown " + id + " " + timeout.toSeconds());
         shuttingDown.countDown();
-        if (blocksInShutdown) {
+        hanging.getOrDefault(id, new CountDownLatch(0)).await();
+if (blocksInShutdown) {
             new CountDownLatch(1).await();
         }
         return !ignoresShutdown && guests.remove(id) != null;

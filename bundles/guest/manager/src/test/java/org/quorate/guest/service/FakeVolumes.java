@@ -16,7 +16,8 @@ import org.quorate.storage.Volumes;
 final class FakeVolumes implements Volumes {
     final Set<String> existing = ConcurrentHashMap.newKeySet();
     final Set<String> active = ConcurrentHashMap.newKeySet();
-    final Set<String> undeletable = new HashSet<>();
+    final Set<String> unmounted = ConcurrentHashMap.newKeySet();
+final Set<String> undeletable = new HashSet<>();
     volatile Runnable onActivate = () -> {};
 
     private final Map<String, String> files;
@@ -52,8 +53,13 @@ final class FakeVolumes implements Volumes {
 
     @Override
     public Optional<Volume> find(String volume) {
-        return Optional.of(volume).filter(existing::contains).map(FakeVolumes::describe);
-    }
+        return Optional.of(volume).filter(id -> existing.contains(id) && outage(id).isEmpty()).map(FakeVolumes::describe);
+}
+
+@Override
+public Optional<String> outage(String volume) {
+return Optional.of(volume.split(":", 2)[0]).filter(unmounted::contains).map(storage -> storage + " is not mounted");
+}
 
     @Override
     public Volume allocate(String storage, long guest, Optional<String> name, Optional<String> format, long bytes)

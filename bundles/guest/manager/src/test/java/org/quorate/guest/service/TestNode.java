@@ -53,9 +53,11 @@ final class TestNode {
     final FakeVolumes volumes = new FakeVolumes(tree.files);
     final FakeRuntime runtime = new FakeRuntime();
     final List<String> events = new CopyOnWriteArrayList<>();
-    final GuestHost host;
+    final List<String> taskLog = new CopyOnWriteArrayList<>();
+final GuestHost host;
     final Path root;
     volatile boolean hasStorage = true;
+volatile String jobs = "";
     GuestManager manager;
     BulkRequests.Pause pause = _ -> {};
     private final Map<String, CompletableFuture<String>> results = new ConcurrentHashMap<>();
@@ -75,7 +77,7 @@ final class TestNode {
                 new ProxmoxHost(root),
                 event -> events.add(event.type() + " " + event.number("guest", 0) + " " + event.actor()),
                 _ -> {},
-                new ReplicaCheck(Optional::empty, root));
+                new ReplicaCheck(Optional::empty, root), new BootGate(() -> jobs));
         restart();
     }
 
@@ -105,7 +107,7 @@ final class TestNode {
             results.put(upid, result);
             Thread.startVirtualThread(() -> {
                 try {
-                    ((Tasks.Work) arguments[3]).run(_ -> {});
+                    ((Tasks.Work) arguments[3]).run(taskLog::add);
                     result.complete("OK");
                 } catch (Exception e) {
                     result.complete(e instanceof GuestException ? e.getMessage() : e.toString());

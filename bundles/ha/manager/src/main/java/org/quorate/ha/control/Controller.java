@@ -269,7 +269,7 @@ public final class Controller {
                 local.reports(),
                 local.answers(),
                 new NodeDocument.Startup(partition.ring(), lease, local.mayRun(), startup.seen(), startup.down()),
-                new GuestStatus(mode(), guests.types(), local.outcomes(), departing ? local.endedGuests() : Set.of()),
+                new GuestStatus(mode(), guests.types(), local.outcomes(), departing ? local.endedGuests() : Set.of(), local.readiness()),
                 true,
                 !active && shutdown.isPresent() && departed);
     }

@@ -1,4 +1,5 @@
 package org.quorate.ha.control;
+import org.quorate.ha.manager.Readiness;
 
 import java.util.Map;
 import java.util.Set;
@@ -10,16 +11,18 @@ import org.quorate.ha.manager.Site;
  * @param types the types of guest for which the node has a runtime
  * @param outcomes by guest: the last order that the node has completed
  * @param surrendered the guests that the node has stopped for other nodes to recover
+ * @param readiness by guest: whether the node could start it; releases 0.1.0 and 0.2.0 neither write nor read this
  */
-public record GuestStatus(Mode mode, Set<String> types, Map<String, Site.Outcome> outcomes, Set<String> surrendered) {
+public record GuestStatus(Mode mode, Set<String> types, Map<String, Site.Outcome> outcomes, Set<String> surrendered, Map<String, Readiness> readiness) {
     /** Of a node of release 0.1.0. */
-    public static final GuestStatus NONE = new GuestStatus(Mode.UNSUPPORTED, Set.of(), Map.of(), Set.of());
+    public static final GuestStatus NONE = new GuestStatus(Mode.UNSUPPORTED, Set.of(), Map.of(), Set.of(), Map.of());
 
     /** Takes copies. */
     public GuestStatus {
         types = Set.copyOf(types);
         outcomes = Map.copyOf(outcomes);
         surrendered = Set.copyOf(surrendered);
+readiness = Map.copyOf(readiness);
     }
 
     /** What the node is doing. */

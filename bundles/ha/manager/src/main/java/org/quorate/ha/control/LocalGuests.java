@@ -1,4 +1,6 @@
 package org.quorate.ha.control;
+import org.quorate.ha.control.StartChecks.Purpose;
+import org.quorate.ha.manager.Readiness;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -35,6 +37,7 @@ final class LocalGuests {
     private final Place self;
     private final Ports ports;
     private final LocalServices local;
+private final StartChecks checks;
     private final Map<String, Phase> phases = new TreeMap<>();
     private final Map<String, Site.Outcome> outcomes = new ConcurrentHashMap<>();
 
@@ -45,13 +48,20 @@ final class LocalGuests {
         this.self = self;
         this.ports = ports;
         this.local = local;
+this.checks = new StartChecks(ports);
     }
 
     /** Forgets the services that no longer exist. */
     void retain(Set<String> services) {
         phases.keySet().retainAll(services);
         outcomes.keySet().retainAll(services);
-    }
+checks.retain(services);
+}
+
+/** Returns whether this node could start the guests that wait. Thread safe. */
+Map<String, Readiness> readiness() {
+return checks.results();
+}
 
     /** Returns the last order for each guest that this node has completed. */
     Map<String, Site.Outcome> outcomes() {
@@ -116,7 +126,9 @@ final class LocalGuests {
         var last = outcomes.get(id);
         var state = Objects.requireNonNull(local.idle(id));
         boolean completed = last != null && last.id() == order.id();
-        switch (GuestDuty.of(assignment, resource.requested(), site, claims, self, state, completed)) {
+        var duty = GuestDuty.of(assignment, resource.requested(), site, claims, self, state, completed);
+tendCheck(id, duty, site, order);
+switch (duty) {
             case NONE -> call(id, Duty.NONE, assignment, resource);
             case PROBE -> call(id, Duty.PROBE, assignment, resource);
             case CLAIM -> {
@@ -124,12 +136,20 @@ final class LocalGuests {
                     ports.store().claim(id, self, resource.options());
                 }
             }
-            case START -> call(id, local.mayStart(id, gate) ? Duty.START : Duty.NONE, assignment, resource);
+            case START -> {
+boolean starts = local.mayStart(id, gate) && checks.passes(id, Purpose.START);
+if (starts) {
+checks.forget(id);
+}
+call(id, starts ? Duty.START : Duty.NONE, assignment, resource);
+}
             case STOP -> local.stopGuest(id, order.stopSeconds());
             case KILL -> local.stopGuest(id, 0);
             case RELEASE -> local.release(id);
             case RECEIVE -> {
-                if (ports.devices().unfencing().isEmpty()) { // otherwise the guest would lose its storage
+                // Without unfencing, the guest would lose its storage.
+if (ports.devices().unfencing().isEmpty() && (completed || checks.passes(id, Purpose.RECEIVE))) {
+checks.forget(id);
                     complete(id, order);
                 }
             }
@@ -148,6 +168,24 @@ final class LocalGuests {
         }
     }
 
+    /** Continues or ends the check of a guest that this node is not about to start or receive. */
+    private void tendCheck(String id, GuestDuty duty, Site site, Order order) {
+        if (duty == GuestDuty.START || duty == GuestDuty.RECEIVE) {
+            return;
+        }
+        if (!site.node().equals(self.node())) {
+            if (site.readinessOf(site.node()).seeksNode()) {
+                checks.passes(id, Purpose.OFFER);
+            } else {
+                checks.follow(id);
+            }
+        } else if (order.kind() == Order.Kind.MOVE) {
+            checks.restartWait(id); // This delays the next move if this one fails.
+        } else {
+            checks.forget(id);
+        }
+    }
+
     private void complete(String id, Order order) {
         local.forget(id);
         outcomes.put(id, new Site.Outcome(order.id(), ""));
@@ -157,14 +195,14 @@ final class LocalGuests {
         var order = assignment.order();
         var obstacle = !claims.getFirst().isOf(self)
                 ? claims.getFirst().node() + " still has a claim on it"
-                : site.hasCompleted(order.target(), order) ? gate.hold() : order.target() + " does not respond";
+                : site.hasCompleted(order.target(), order) ? gate.hold() : site.obstacles().getOrDefault(order.target(), order.target() + " does not respond");
         if (obstacle.isEmpty()) {
             execute(
                     id,
                     order,
                     "moves to " + order.target(),
                     done -> guests().move(id, order.target(), !order.restart(), done));
-        } else if (age(id, assignment, site) > READY_NANOS) {
+        } else if (!site.readinessOf(order.target()).isReady() || age(id, assignment, site) > READY_NANOS) {
             outcomes.put(id, new Site.Outcome(order.id(), obstacle));
         }
     }

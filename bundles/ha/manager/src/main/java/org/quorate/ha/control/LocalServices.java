@@ -1,4 +1,5 @@
 package org.quorate.ha.control;
+import org.quorate.ha.manager.Readiness;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -197,6 +198,11 @@ final class LocalServices {
     /** Returns the last order for each guest that this node has completed. */
     Map<String, Site.Outcome> outcomes() {
         return guests.outcomes();
+    }
+
+    /** Returns whether this node could start the guests that wait. */
+    Map<String, Readiness> readiness() {
+        return guests.readiness();
     }
 
     /** Returns the guests that {@link #end} has stopped. */

@@ -1,4 +1,5 @@
 package org.quorate.ha.control;
+import org.quorate.spi.ha.MovableRuntime.StartObstacle;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -113,6 +114,11 @@ public record Ports(Host host, HaStore store, Agents agents, Devices devices, Op
         /** Lists the nodes that a guest prefers for its recovery, the best first. */
         default List<String> recoveryOrder(String service) {
             return List.of();
+        }
+
+        /** Finds out what this node lacks to start a guest. May overlap other calls, and may call {@code done} at once. */
+        default void checkStart(String service, Consumer<Optional<StartObstacle>> done) {
+            done.accept(Optional.empty());
         }
 
         /** Moves a guest of this node. Unless it moves live, it is stopped first and not started again. */

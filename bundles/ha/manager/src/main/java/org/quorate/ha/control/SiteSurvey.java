@@ -1,4 +1,5 @@
 package org.quorate.ha.control;
+import org.quorate.ha.manager.Readiness;
 
 import java.util.Collection;
 import java.util.HashMap;
@@ -44,19 +45,27 @@ record SiteSurvey(Ports ports, Fences fences) {
         var type = id.substring(0, id.indexOf(':'));
         var obstacles = new HashMap<String, String>();
         var outcomes = new HashMap<String, Site.Outcome>();
+var readiness = new HashMap<String, Readiness>();
         for (var name : partition.names()) {
             var status = documents.containsKey(name) ? documents.get(name).guests() : null;
             if (status != null && status.outcomes().containsKey(id)) {
                 outcomes.put(name, status.outcomes().get(id));
             }
-            if (status != null && !status.types().contains(type)) {
+            var checked = status == null ? null : status.readiness().get(id);
+if (checked != null) {
+readiness.put(name, checked);
+if (!checked.isReady() && !name.equals(node)) {
+obstacles.put(name, checked.obstacle());
+}
+}
+if (status != null && !status.types().contains(type)) {
                 obstacles.put(name, "no plugin for services of type '" + type + "'");
             } else if (standing == Standing.VACATED && !name.equals(node)) {
                 ports.agents().guests().recoveryObstacle(id, name).ifPresent(reason -> obstacles.put(name, reason));
             }
         }
         var order = standing == Standing.VACATED ? ports.agents().guests().recoveryOrder(id) : List.<String>of();
-        return new Site(node, standing, obstacles, outcomes, order);
+        return new Site(node, standing, obstacles, outcomes, order, readiness);
     }
 
     private Standing standing(

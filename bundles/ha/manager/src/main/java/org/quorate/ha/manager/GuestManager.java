@@ -19,7 +19,9 @@ import org.quorate.spi.ha.ResourceAnswer.Remedy;
  * the outcome, and then goes by the location of the configuration, whatever the outcome says.
  */
 final class GuestManager {
-    private final World world;
+    private static final String WAITS = "it waits to start: ";
+
+private final World world;
     private final Placement placement;
     private final Set<String> maintenance;
     private final String service;
@@ -80,7 +82,10 @@ final class GuestManager {
         var wish = wish(last);
         at = at.ordered(
                 at.order().withRestart(!wish.equals(here) && last.order().restart()));
-        return starts ? start(at, wish) : stop(at, wish, before.order().stopSeconds());
+        if (at.problem().startsWith(WAITS)) {
+at = at.because("");
+}
+return starts ? waitOrLeave(start(at, wish)) : stop(at, wish, before.order().stopSeconds());
     }
 
     private boolean isUnderWay(Order order) {
@@ -95,7 +100,11 @@ final class GuestManager {
     private Assignment concluded(Assignment last) {
         var order = last.order();
         var next = last.to(ServiceState.REQUEST_START, last.node().equals(order.target()) ? here : last.node());
-        var outcome = site.outcomes().get(order.actor());
+        // A node that has just booted may lack its storage. The guest then returns later.
+if (order.kind() == Kind.MOVE && last.home().equals(order.target()) && site.readinessOf(order.target()).isReady()) {
+next = next.withHome("");
+}
+var outcome = site.outcomes().get(order.actor());
         if (here.equals(order.target()) || outcome == null || outcome.id() != order.id()) {
             return next.ordered(order.at(Kind.STAY, here));
         }
@@ -226,7 +235,7 @@ final class GuestManager {
             return at.to(state, here);
         }
         var home = maintenance.contains(here) && at.home().isEmpty() ? here : at.home();
-        boolean returns = placement.isUsable(home);
+        boolean returns = placement.isUsable(home) && (home.equals(here) || site.readinessOf(home).isReady());
         var excluded = new TreeSet<>(wish.equals(here) ? at.tried() : Set.of());
         excluded.remove(here);
         boolean free = Position.isStarting(at)
@@ -248,7 +257,22 @@ final class GuestManager {
         }
         return chosen.get().equals(here)
                 ? next.to(state, here)
-                : order(Kind.MOVE, ServiceState.RELOCATE, next, chosen.get());
+                : order(Kind.MOVE, ServiceState.RELOCATE, chosen.get().equals(home) ? at.withHome(home) : next, chosen.get());
+    }
+
+    /** Explains a start that has to wait. A long wait ends on a node that has reported no obstacle; no attempt is counted. */
+    private Assignment waitOrLeave(Assignment at) {
+        var own = site.readinessOf(here);
+        if (own.isReady() || at.state() != ServiceState.REQUEST_START || at.order().isPending() || !world.holdOf(service).isEmpty()) {
+            return at;
+        }
+        var waiting = at.because(WAITS + own.obstacle());
+        var unready = new TreeSet<>(world.nodes().keySet());
+        unready.removeIf(node -> Readiness.READY.equals(site.readiness().get(node)));
+        return choose("", "", unready)
+                .filter(node -> own.seeksNode() && !unready.contains(node))
+                .map(node -> order(Kind.MOVE, ServiceState.RELOCATE, waiting, node))
+                .orElse(waiting);
     }
 
     /** Tries another node or, if there is none, the same one again, until {@code max_relocate} is used up. */

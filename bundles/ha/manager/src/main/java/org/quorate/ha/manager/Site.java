@@ -10,19 +10,26 @@ import java.util.Map;
  * @param obstacles by node: why the guest cannot go there, or why its own node cannot manage it
  * @param outcomes by node: the last order that the node has completed
  * @param recoveryOrder the nodes that have copies of its disks, the newest first
+ * @param readiness by node: its last check for a start, while the guest waits or the node lacks something
  */
 public record Site(
         String node,
         Standing standing,
         Map<String, String> obstacles,
         Map<String, Outcome> outcomes,
-        List<String> recoveryOrder) {
+        List<String> recoveryOrder, Map<String, Readiness> readiness) {
     /** Copies the collections. */
     public Site {
         obstacles = Map.copyOf(obstacles);
         outcomes = Map.copyOf(outcomes);
         recoveryOrder = List.copyOf(recoveryOrder);
-    }
+readiness = Map.copyOf(readiness);
+}
+
+/** Returns what a node has reported; ready if it has reported nothing. */
+public Readiness readinessOf(String name) {
+return readiness.getOrDefault(name, Readiness.READY);
+}
 
     /** Whether the guest may be taken from its node. */
     public enum Standing {

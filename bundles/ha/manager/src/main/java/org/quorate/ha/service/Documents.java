@@ -1,4 +1,5 @@
 package org.quorate.ha.service;
+import org.quorate.ha.manager.Readiness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -222,10 +223,12 @@ final class Documents {
         new TreeMap<>(guests.outcomes())
                 .forEach((id, outcome) -> outcomes.add(
                         id, JSON.createObjectBuilder().add("uid", outcome.id()).add(PROBLEM, outcome.problem())));
-        return JSON.createObjectBuilder()
+        var readiness = JSON.createObjectBuilder();
+new TreeMap<>(guests.readiness()).forEach((id, each) -> readiness.add(id, JSON.createObjectBuilder().add(PROBLEM, each.obstacle()).add("seeks_node", each.seeksNode())));
+return JSON.createObjectBuilder()
                 .add(MODE, word(guests.mode()))
                 .add("types", array(guests.types()))
-                .add("outcomes", outcomes)
+                .add("outcomes", outcomes).add("readiness", readiness)
                 .add("surrendered", array(guests.surrendered()));
     }
 
@@ -237,11 +240,13 @@ final class Documents {
         objects(guests, "outcomes")
                 .forEach((id, outcome) ->
                         outcomes.put(id, new Site.Outcome(number(outcome, "uid"), outcome.getString(PROBLEM, ""))));
-        return new GuestStatus(
+        var readiness = new TreeMap<String, Readiness>();
+objects(guests, "readiness").forEach((id, each) -> readiness.put(id, new Readiness(each.getString(PROBLEM, ""), each.getBoolean("seeks_node", false))));
+return new GuestStatus(
                 word(GuestStatus.Mode.class, guests, MODE).orElse(GuestStatus.Mode.ACTIVE),
                 strings(guests, "types"),
                 outcomes,
-                strings(guests, "surrendered"));
+                strings(guests, "surrendered"), readiness);
     }
 
     private static JsonArray array(Set<String> strings) {

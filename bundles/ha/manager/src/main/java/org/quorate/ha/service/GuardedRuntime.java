@@ -1,4 +1,5 @@
 package org.quorate.ha.service;
+import org.quorate.spi.ha.MovableRuntime.StartObstacle;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ import org.quorate.spi.ha.RuntimeMetadata;
  */
 final class GuardedRuntime {
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(5);
+private static final Duration OBSTACLE_TIMEOUT = Duration.ofMinutes(2);
 
     /** Lets a runtime that observes its timeout report the reason itself. */
     private static final Duration GRACE = Duration.ofSeconds(2);
@@ -250,6 +252,10 @@ final class GuardedRuntime {
                 "MovableRuntime.recoveryOrder",
                 QUERY_TIMEOUT,
                 () -> List.copyOf(movable().recoveryOrder(name)));
+    }
+
+    Optional<StartObstacle> startObstacle(String name) throws PluginFaultException, InterruptedException {
+        return PluginCalls.call(origin, "MovableRuntime.startObstacle", OBSTACLE_TIMEOUT, () -> movable().startObstacle(name).filter(each -> !each.reason().isEmpty()));
     }
 
     /** Returns why the move failed; empty if it succeeded. */

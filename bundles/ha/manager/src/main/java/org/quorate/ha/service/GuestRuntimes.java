@@ -1,4 +1,6 @@
 package org.quorate.ha.service;
+import org.quorate.threads.Supervised;
+import org.quorate.spi.ha.MovableRuntime.StartObstacle;
 
 import java.time.Duration;
 import java.util.List;
@@ -121,6 +123,26 @@ final class GuestRuntimes implements Ports.Guests {
             Thread.currentThread().interrupt();
             return List.of();
         }
+    }
+
+    /** A runtime that is missing or fails has no obstacle, so that the start reports the fault. */
+    @Override
+    public void checkStart(String service, Consumer<Optional<StartObstacle>> done) {
+        Thread.ofVirtual().name("quorate-ha-check").start(Supervised.logged(() -> {
+            Optional<StartObstacle> obstacle = Optional.empty();
+            try {
+                var runtime = runtimes.await(Runtimes.type(service)).filter(GuardedRuntime::isMovable);
+                if (runtime.isPresent()) {
+                    obstacle = runtime.get().startObstacle(Runtimes.name(service));
+                }
+            } catch (PluginFaultException _) {
+                // it has been reported
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            } finally {
+                done.accept(obstacle);
+            }
+        }));
     }
 
     @Override

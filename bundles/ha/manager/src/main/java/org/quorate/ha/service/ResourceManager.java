@@ -364,6 +364,13 @@ public final class ResourceManager implements HighAvailability, MetricSource {
         }
     }
 
+    @Override
+    public void followMachineShutdown() {
+        if (devices.hasProofs()) {
+            shutdown.runIfMachineEnds();
+        }
+    }
+
     private void sayGoodbye() {
         try {
             controller.announceExit();

@@ -13,7 +13,7 @@ import org.quorate.ha.control.Controller;
 import org.quorate.ha.control.Departure;
 import org.quorate.node.NodeIdentity;
 
-/** Applies {@code shutdown_policy} when the process exits because its machine shuts down. Also stops the services of a node that was
+/** Applies {@code shutdown_policy} when the machine shuts down. Also stops the services of a node that was
  * removed from the cluster, because no other node can fence it. Thread safe. */
 final class Shutdown {
     private static final System.Logger LOG = System.getLogger(ResourceManager.class.getName());
@@ -26,7 +26,7 @@ final class Shutdown {
     private final String self;
     private final Duration migration;
     private final Duration stop;
-    private final AtomicBoolean begun = new AtomicBoolean();
+    private boolean begun;
     private final CompletableFuture<Boolean> evacuated = new CompletableFuture<>();
     private final CompletableFuture<Boolean> departed = new CompletableFuture<>();
 
@@ -59,9 +59,18 @@ final class Shutdown {
         }
     }
 
+    /** Does the same as {@link #run} before the process exits, while the storage services still run. */
+    synchronized void runIfMachineEnds() {
+        if (!begun && MachineEnd.now() != MachineEnd.NONE) {
+            run();
+        }
+    }
+
     /** Waits until the services have left or stopped, if the machine shuts down. Only the first call does anything. */
-    void run() {
-        if (!begun.compareAndSet(false, true) || !files.areUsed()) {
+    synchronized void run() {
+        boolean first = !begun;
+        begun = true;
+        if (!first || !files.areUsed()) {
             return;
         }
         if (isRemoved() && !controller.servicesOn(self).isEmpty()) {

@@ -37,7 +37,10 @@ final class TestCluster {
 
     final MemoryStore.Files files = new MemoryStore.Files();
     final Map<String, Ports.Proof> proofs = new HashMap<>();
-    private final List<Node> nodes = new ArrayList<>();
+    /** The node of each guest. */
+final Map<String, String> locations = new HashMap<>();
+
+private final List<Node> nodes = new ArrayList<>();
     private final List<Runnable> pending = new ArrayList<>();
     private final Fencing fencing;
     private final Set<Partition.Trait> traits;
@@ -86,7 +89,8 @@ final class TestCluster {
     /** A machine and its process. */
     final class Node implements Ports.Host, Ports.Agents, Ports.Devices, Ports.WatchdogDevice {
         final Set<String> services = new TreeSet<>();
-        final MemoryStore store = new MemoryStore(files);
+        final TestGuests guests = new TestGuests(this, locations, pending::add);
+final MemoryStore store = new MemoryStore(files);
         Controller controller;
         boolean member;
         boolean hung;
@@ -209,6 +213,11 @@ final class TestCluster {
         }
 
         @Override
+public Ports.Guests guests() {
+return guests;
+}
+
+@Override
         public boolean isMissing(String service) {
             return false;
         }
@@ -221,7 +230,8 @@ final class TestCluster {
         @Override
         public void begin(Duty duty, String service, Map<String, String> options, Consumer<ResourceAnswer> done) {
             if (duty == Duty.START) {
-                services.add(service);
+assertThat(guests.lacks(service)).as("a start of %s without storage", service).isFalse();
+services.add(service);
                 assertThat(hosts(service)).containsExactly(name);
             } else if (duty == Duty.STOP && !stopsFail) {
                 services.remove(service);

@@ -48,7 +48,7 @@ class GuestManagerTest {
     }
 
     private Site site() {
-        return new Site("n2", standing, obstacles, outcomes, recoveryOrder);
+        return new Site("n2", standing, obstacles, outcomes, recoveryOrder, Map.of());
     }
 
     private Assignment assertNext(ServiceState state, String node, Kind kind) {

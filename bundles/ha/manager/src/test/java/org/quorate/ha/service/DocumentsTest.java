@@ -1,4 +1,5 @@
 package org.quorate.ha.service;
+import org.quorate.ha.manager.Readiness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -126,7 +127,7 @@ class DocumentsTest {
                 GuestStatus.Mode.EVACUATED,
                 Set.of("vm"),
                 Map.of("vm:100", new Site.Outcome(7, "no route")),
-                Set.of("vm:101"));
+                Set.of("vm:101"), Map.of("vm:102", new Readiness("not mounted", true), "vm:103", Readiness.READY));
         var node = new NodeDocument(
                 true, true, "boot", 0, Map.of(), Map.of(), NodeDocument.Startup.NONE, guests, true, true);
         assertThat(Documents.readNode(Documents.write(node))).isEqualTo(node);
