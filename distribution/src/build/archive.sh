@@ -70,6 +70,7 @@ stop_node() {
     "$distribution/bin/quorate" demo --stop --dir "$home/$1" >>"$home/out" 2>&1
 }
 
+{ start_node node-rest && stop_node node-rest; } &
 if start_node node --no-rest; then
     # With the options of bin/quorate, which the JVM compares.
     "$java" -XX:AOTCacheOutput="$home/client.aot" -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
@@ -78,7 +79,7 @@ if start_node node --no-rest; then
 fi
 install_cache client
 install_cache node
-start_node node-rest && stop_node node-rest
+wait
 install_cache node-rest
 
 if $complete; then

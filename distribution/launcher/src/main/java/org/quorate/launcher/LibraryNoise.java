@@ -34,7 +34,7 @@ record LibraryNoise(BooleanSupplier stopping) implements Filter {
     @Override
     public boolean isLoggable(LogRecord record) {
         var name = String.valueOf(record.getLoggerName());
-        return !isNoise(name, record.getLevel())
+        return !(isNoise(name, record.getLevel()) || reportsStoppedApi(record))
                 || namesRestPort(record)
                 || Logger.getLogger(name).isLoggable(Level.FINE);
     }
@@ -43,6 +43,11 @@ record LibraryNoise(BooleanSupplier stopping) implements Filter {
     private static boolean namesRestPort(LogRecord record) {
         return "org.apache.felix.http".equals(record.getLoggerName())
                 && String.valueOf(record.getMessage()).startsWith("Started");
+    }
+
+    /** The HTTP service warns about {@code rest:stop}. */
+    private static boolean reportsStoppedApi(LogRecord record) {
+        return String.valueOf(record.getMessage()).startsWith("Jetty not started (HTTP and HTTPS disabled)");
     }
 
     private boolean isNoise(String name, Level level) {

@@ -61,7 +61,7 @@ interface BootCases {
 
             var processes = "pgrep 'qemu-system|^sleep'";
             var before = node.run(processes);
-            node.run("systemctl restart quorate drbd; dpkg --install /share/first/quorate.deb");
+            node.run("systemctl restart quorate drbd; dpkg --install /share/first/quorate_*.deb");
             site().awaitHealthy();
             assertThat(node.run(processes)).isEqualTo(before);
             node.run("systemctl restart quorate-guests");

@@ -6,7 +6,7 @@ import java.util.List;
  * Holds each node's report on its links to the other nodes.
  *
  * @param rows one row per configured node, in ascending order of unsigned node id
- * @param findings one sentence for each pair of nodes whose views of a link differ
+ * @param findings one sentence for each pair of nodes whose link is too slow, or whose views of it differ
  */
 public record LinkMatrix(List<Row> rows, List<String> findings) {
     /** Copies the lists. */
@@ -47,7 +47,7 @@ public record LinkMatrix(List<Row> rows, List<String> findings) {
      * @param used whether messages to the peer use this link
      * @param heard whether packets arrive from the peer on this link, even if the peer is unreachable
      * @param mtuBytes largest packet size known to reach the peer
-     * @param roundTripNanos mean round-trip time in nanoseconds
+     * @param roundTripNanos typical round-trip time of the recent pings in nanoseconds
      * @param jitterNanos mean deviation of the round-trip time in nanoseconds
      * @param lossShare fraction of recent pings without a reply, from 0 to 1
      */

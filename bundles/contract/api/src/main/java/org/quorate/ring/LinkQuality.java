@@ -7,7 +7,7 @@ package org.quorate.ring;
  * @param heard whether packets arrive from the peer on this link, even if local pings get no reply
  * @param mtuBytes largest packet size known to reach the peer, including IP headers
  * @param dataBytes message payload per packet, in bytes
- * @param roundTripNanos mean round-trip time in nanoseconds; 0 before the first reply
+ * @param roundTripNanos typical round-trip time of the recent pings in nanoseconds; 0 before the first reply
  * @param jitterNanos mean deviation of the round-trip time in nanoseconds
  * @param lossShare fraction of recent pings without a reply, from 0 to 1
  * @param sent packets sent since startup

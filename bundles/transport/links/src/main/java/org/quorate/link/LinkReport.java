@@ -13,7 +13,7 @@ import java.util.Map;
  * @param mtuBytes size of the packets that are known to arrive, headers of IP included
  * @param mtuKnown whether that was found out or configured; else it is what every path takes
  * @param dataBytes how much of a frame goes into one packet
- * @param roundTripNanos mean of the round trips
+ * @param roundTripNanos median of the recent round trips
  * @param jitterNanos their mean deviation
  * @param lossShare how many of the last pings since it is up were not answered, from 0 to 1
  * @param timesDown how often it went down

@@ -1,5 +1,6 @@
 package org.quorate.link;
 
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -33,6 +34,9 @@ final class Monitor {
 
     /** Pings that can still be answered, and of which the loss is counted. */
     private static final int HISTORY = 64;
+
+    /** Round trips of which the median is reported. */
+    private static final int RECENT = 31;
 
     /** Times the timeout for a link that was never measured. */
     private static final int UNMEASURED_PATIENCE = 10;
@@ -68,6 +72,8 @@ final class Monitor {
     private boolean wasMeasured;
     private long meanNanos;
     private long smoothNanos;
+    private final long[] recentNanos = new long[RECENT];
+    private long measured;
     private long jitterNanos;
 
     Monitor(LinkSettings.Link settings, long now) {
@@ -147,6 +153,13 @@ final class Monitor {
 
     long meanNanos() {
         return meanNanos;
+    }
+
+    /** Returns the median of the last round trips. Unlike the mean, it ignores a late reply and follows a lasting change soon. */
+    long medianNanos() {
+        var sorted = Arrays.copyOf(recentNanos, (int) Math.min(measured, RECENT));
+        Arrays.sort(sorted);
+        return sorted.length == 0 ? 0 : sorted[(sorted.length - 1) / 2];
     }
 
     long jitterNanos() {
@@ -345,6 +358,8 @@ final class Monitor {
 
     /** The mean as libknet takes it, and for quick decisions the one of TCP (RFC 6298). */
     private void measure(long took) {
+        measured = samples == 0 ? 0 : measured;
+        recentNanos[(int) (measured++ % RECENT)] = took;
         samples = Math.min(samples + 1, settings.precision());
         wasMeasured |= samples > settings.pongCount();
         if (samples == 1) {

@@ -88,7 +88,7 @@ final class PeerLink {
                 path.bytes(),
                 path.isKnown(),
                 path.dataBytes(envelope),
-                monitor.meanNanos(),
+                monitor.medianNanos(),
                 monitor.jitterNanos(),
                 monitor.lossShare(),
                 monitor.timesDown(),

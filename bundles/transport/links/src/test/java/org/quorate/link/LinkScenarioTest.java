@@ -237,6 +237,23 @@ class LinkScenarioTest {
     }
 
     @Test
+    void theReportedRoundTripIgnoresABurstAndFollowsALastingChange() {
+        var net = new SimulatedNetwork(1, 2);
+        var paths = net.between(1, 2, 0);
+        paths.forEach(path -> path.latencyNanos = MILLI);
+        net.start(AS_IS, 1, 2);
+        net.advanceMillis(60_000);
+        paths.forEach(path -> path.latencyNanos = 200 * MILLI);
+        net.advanceMillis(3000);
+        assertThat(net.node(1).report(2, 0).roundTripNanos()).isEqualTo(2 * MILLI);
+        net.advanceMillis(30_000);
+        assertThat(net.node(1).report(2, 0).roundTripNanos()).isEqualTo(400 * MILLI);
+        paths.forEach(path -> path.latencyNanos = MILLI);
+        net.advanceMillis(30_000);
+        assertThat(net.node(1).report(2, 0).roundTripNanos()).isEqualTo(2 * MILLI);
+    }
+
+    @Test
     void ofEqualLinksTheMuchFasterOneIsUsedAndItIsNotLeftForALittle() {
         var net = new SimulatedNetwork(1, 2);
         net.between(1, 2, 0).forEach(path -> path.latencyNanos = 4 * MILLI);

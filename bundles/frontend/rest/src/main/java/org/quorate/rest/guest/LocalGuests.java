@@ -1,4 +1,5 @@
 package org.quorate.rest.guest;
+import org.quorate.support.Overlapping;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,16 +43,15 @@ record LocalGuests(
     }
 
     List<GuestReplies.Summary> list(Caller caller) throws InterruptedException {
-        var summaries = new ArrayList<GuestReplies.Summary>();
-        for (var guest : inventory.guests(caller)) {
-            if (guest.node().equals(node) && guest.type().equals(type.id())) {
-                var config = find(guest.id());
-                if (config.isPresent()) {
-                    summaries.add(summary(guest, config.get(), state(guest)));
-                }
-            }
-        }
-        return summaries;
+        var guests = inventory.guests(caller).stream()
+                .filter(guest -> guest.node().equals(node) && guest.type().equals(type.id()))
+                .toList();
+        return Overlapping.map(guests, this::summary).stream().flatMap(Optional::stream).toList();
+    }
+
+    private Optional<GuestReplies.Summary> summary(Guest guest) throws InterruptedException {
+        var config = find(guest.id());
+        return config.isEmpty() ? Optional.empty() : Optional.of(summary(guest, config.get(), state(guest)));
     }
 
     GuestReplies.Status status(long vmid) throws InterruptedException {

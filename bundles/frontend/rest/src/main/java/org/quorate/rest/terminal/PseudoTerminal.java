@@ -1,4 +1,5 @@
 package org.quorate.rest.terminal;
+import org.quorate.support.Workloads;
 
 import java.io.File;
 import java.io.IOException;
@@ -64,7 +65,7 @@ final class PseudoTerminal implements TerminalChannel {
             var line = new ArrayList<>(LAUNCHER);
             line.add("/dev/pts/" + check(Libc.unlockSlave(master), "unlock the pseudoterminal"));
             line.addAll(command);
-            return new PseudoTerminal(master, builder(line).start());
+            return new PseudoTerminal(master, Workloads.start(builder(line)));
         } catch (IOException | RuntimeException e) {
             Libc.close(master);
             throw e;

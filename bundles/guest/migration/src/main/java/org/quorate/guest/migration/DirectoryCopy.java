@@ -1,4 +1,5 @@
 package org.quorate.guest.migration;
+import org.quorate.support.Workloads;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -70,7 +71,7 @@ final class DirectoryCopy {
             label = volume.id() + ": " + program.getFirst();
             var builder = new ProcessBuilder(command).directory(volume.path().toFile());
             builder.environment().remove("TAR_OPTIONS");
-            process = builder.start();
+            process = Workloads.startInScope(builder, "copy", "system.slice");
             Thread.ofPlatform().daemon().name("quorate-migration-tar").start(Supervised.logged(this::readErrors));
         }
 

@@ -52,7 +52,7 @@ public final class MigrationService implements Migrations {
     private final Migrator migrator;
     private final ServiceRegistration<PeerService> registration;
     private final ScheduledThreadPoolExecutor recovery = Supervised.executor(
-            Thread.ofVirtual().name("quorate-migration-recovery").factory());
+            Thread.ofPlatform().daemon().name("quorate-migration-recovery").factory());
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
     /** Starts to settle the migrations that the journal lists. */

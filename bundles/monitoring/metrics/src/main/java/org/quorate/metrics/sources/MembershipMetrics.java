@@ -63,7 +63,7 @@ public final class MembershipMetrics implements MetricSource {
         sink.counter(
                 "quorate_link_received_packets_total", "Valid packets received.", (double) link.received(), labels);
         if (connected && link.roundTripNanos() > 0) {
-            sink.gauge("quorate_link_rtt_seconds", "Mean round-trip time.", link.roundTripNanos() / 1e9, labels);
+            sink.gauge("quorate_link_rtt_seconds", "Recent round-trip time.", link.roundTripNanos() / 1e9, labels);
         }
         if (connected && link.mtuBytes() > 0) {
             sink.gauge("quorate_link_mtu_bytes", "Largest packet known to reach the peer.", link.mtuBytes(), labels);

@@ -17,7 +17,9 @@ import org.quorate.ring.ClusterRing;
 /** Provides the liveness and the status text that the launcher reports to systemd. */
 record LauncherProbes(BundleContext context) {
     private static final String PROBE = "quorate.probe";
-    private static final Duration RING_TIMEOUT = Duration.ofSeconds(2);
+
+    /** A late reply also counts: systemd must restart a node that hangs, but not one that is starved. */
+    private static final Duration RING_TIMEOUT = Duration.ofSeconds(20);
 
     void register() {
         context.registerService(

@@ -1,4 +1,5 @@
 package org.quorate.tasks.service;
+import org.quorate.threads.Supervised;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -80,10 +81,11 @@ public final class ProcessTasks implements Tasks {
         deleteOldLogs();
         var task = ThreadTask.create(Files.createDirectories(directory), identity.name(), type, subject, user);
         publish();
-        Thread.startVirtualThread(() -> {
+        // A task can block in a file system. On a virtual thread, it would take one of the few carriers with it.
+        Thread.ofPlatform().daemon().name("quorate-task").start(Supervised.logged(() -> {
             task.perform(work);
-            publish();
-        });
+publish();
+}));
         return task.upid().toString();
     }
 

@@ -58,7 +58,7 @@ public final class ReplicationService implements Replications, HealthCheck, Metr
 
     /** A storage that hangs must not hold up the jobs of other storages. */
     private final ScheduledExecutorService surveyor = Supervised.executor(
-            Thread.ofVirtual().name("quorate-replica-survey").factory());
+            Thread.ofPlatform().daemon().name("quorate-replica-survey").factory());
 
     private volatile List<Finding> surveyed = List.of();
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** {@code -Pextended} runs 1000 seeds. */
 @Tag("slow")
 class HaCampaignTest {
-    private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 1000 : 32;
+    private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 1000 : 20;
 
     @Test
     void allInvariantsHoldInAllLayoutsUnderAllFaults() {

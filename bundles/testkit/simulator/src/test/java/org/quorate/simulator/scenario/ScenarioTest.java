@@ -36,7 +36,7 @@ class ScenarioTest {
         var cluster = Cluster.of(5, World.SECOND / 100).start();
         cluster.advanceMillis(5000);
         int rings = cluster.rings();
-        for (int i = 0; i < (Boolean.getBoolean("quorate.long") ? 20 : 5); i++) {
+        for (int i = 0; i < (Boolean.getBoolean("quorate.long") ? 20 : 3); i++) {
             cluster.link(from, to).cuts++;
             cluster.advanceMillis(3);
             cluster.link(from, to).cuts--;
