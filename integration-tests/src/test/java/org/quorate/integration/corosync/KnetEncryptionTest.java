@@ -41,7 +41,13 @@ class KnetEncryptionTest extends KnetCheckpoints {
     }
 
     @ParameterizedTest
-    @CsvSource({"aes128,sha384,openssl,128", "none,none,nss,128", "none,sha1,openssl,256", "aes256,sha512,openssl,4096", "aes192,md5,nss,4096"})
+    @CsvSource({
+        "aes128,sha384,openssl,128",
+        "none,none,nss,128",
+        "none,sha1,openssl,256",
+        "aes256,sha512,openssl,4096",
+        "aes192,md5,nss,4096"
+    })
     @Tag("extended")
     void checkpoint11WithTheOtherCiphersAndHashes(String cipher, String hash, String model, int keyBytes)
             throws IOException {

@@ -119,7 +119,9 @@ class PackageFilesTest {
             var port = new Program(Path.of(quorate));
             Await.within(Duration.ofMinutes(20), "the node serves its API", () -> {
                 assertThat(node.isAlive()).as(Files.readString(output)).isTrue();
-                return port.run("shell", "--home", home, "-c", "rest:port").output().matches("[1-9]\\d+\\s*");
+                return port.run("shell", "--home", home, "-c", "rest:port")
+                        .output()
+                        .matches("[1-9]\\d+\\s*");
             });
             run(quorate, "wait-quorate", "--home", home, "--timeout", "100");
             run(quorate, "export", "--home", home, home + ".db");
@@ -199,7 +201,8 @@ class PackageFilesTest {
         var link = Pattern.compile("]\\((?!https?:)([^)#\\s]+)[^)]*\\)");
         var targets = new ArrayList<Path>();
         try (var files = Files.walk(manual)) {
-            for (var page : files.filter(file -> file.toString().endsWith(".md")).toList()) {
+            for (var page :
+                    files.filter(file -> file.toString().endsWith(".md")).toList()) {
                 link.matcher(Files.readString(page))
                         .results()
                         .forEach(match ->

@@ -103,8 +103,10 @@ class DebianPackagesTest {
                 Architecture: all
                 Maintainer: Operator <%s>
                 Description: %s
-                """.formatted(version, OPERATOR, description));
-        Command.of("dpkg-deb", "--nocheck", "--build", files.toString(), files + ".deb").output();
+                """.formatted(
+                        version, OPERATOR, description));
+        Command.of("dpkg-deb", "--nocheck", "--build", files.toString(), files + ".deb")
+                .output();
         return files + ".deb";
     }
 
@@ -130,7 +132,6 @@ class DebianPackagesTest {
                 export APT_CONFIG="$PWD/apt.conf" LC_ALL=C
                 apt-get --error-on=any update
                 apt-get download "$1"
-                """, directory.toString(), name)
-                .run();
+                """, directory.toString(), name).run();
     }
 }

@@ -56,7 +56,9 @@ interface BootCases {
             host.addDaemon();
             node.run("qm start 150; ha-manager add vm:151");
             node.await("ha-manager status", "ocf:daemon \\(n3, started.*vm:151 \\(n3, started");
-            assertThat(host.priorities("/run/daemon.pid")).startsWith("0 0 none").contains("/system.slice/quorate-ocf-daemon-");
+            assertThat(host.priorities("/run/daemon.pid"))
+                    .startsWith("0 0 none")
+                    .contains("/system.slice/quorate-ocf-daemon-");
             assertThat(host.priorities("/var/lib/quorate/run/qemu/150/pid")).startsWith("0 0 none");
 
             var processes = "pgrep 'qemu-system|^sleep'";
@@ -125,14 +127,18 @@ interface BootCases {
             node.run("qm start 150; qm start 155");
             host.hangLateStorage();
 
-            var blocked = List.of(
-                    node.start("qm start 152"), node.start("qm destroy 153"), node.start("pvesm list late"));
+            var blocked =
+                    List.of(node.start("qm start 152"), node.start("qm destroy 153"), node.start("pvesm list late"));
             node.run("ha-manager add vm:154; ha-manager add vm:151");
-            node.await("ha-manager status", "vm:151 \\(n3, started.*storage 'late' is not available on n3: it does not respond");
+            node.await(
+                    "ha-manager status",
+                    "vm:151 \\(n3, started.*storage 'late' is not available on n3: it does not respond");
             blocked.forEach(job -> assertThat(job.finish().output()).contains("does not respond"));
             assertThat(node.run("qm stop 150; qm start 150; qm list; pvesh get /nodes/n3/qemu --output-format json"))
                     .contains("155");
-            assertThat(node.run("pvesm status")).containsPattern("late +dir +inactive").containsPattern("shared +dir +active");
+            assertThat(node.run("pvesm status"))
+                    .containsPattern("late +dir +inactive")
+                    .containsPattern("shared +dir +active");
             node.await("quorate doctor", "storage 'late' is inactive: it does not respond");
             node.run("systemctl restart quorate");
             assertThat(node.run("journalctl -b -u quorate")).doesNotContain("did not finish within", "timed out");

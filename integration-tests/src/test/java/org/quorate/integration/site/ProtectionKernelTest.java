@@ -26,10 +26,7 @@ class ProtectionKernelTest {
                     node=$(used system.slice/quorate.service) guests=$(used machine.slice)
                     until [ $(($(used machine.slice) - guests)) -gt 5000000 ]; do sleep 2; done
                     echo $(($(used system.slice/quorate.service) - node))
-                    echo $(($(used machine.slice) - guests))""")
-                    .lines()
-                    .map(Long::parseLong)
-                    .toList();
+                    echo $(($(used machine.slice) - guests))""").lines().map(Long::parseLong).toList();
             // The slices' weights are 3 to 1. Without them, the node would get at most as much as the guests.
             assertThat(microseconds.getFirst()).isGreaterThan(microseconds.getLast() * 3 / 2);
 

@@ -8,7 +8,8 @@ import java.util.stream.Collectors;
  * and no operating system. Closing removes all of that.
  */
 final class StorageHost implements AutoCloseable {
-    private static final String RUNNING = "pgrep -a qemu-system | grep -oP 'qemu/\\K15.(?=/pid)' | sort | xargs || true";
+    private static final String RUNNING =
+            "pgrep -a qemu-system | grep -oP 'qemu/\\K15.(?=/pid)' | sort | xargs || true";
 
     private final Site site;
     private final Node node;
@@ -65,7 +66,9 @@ final class StorageHost implements AutoCloseable {
     /** Reboots, and returns when the node is quorate and can write while DRBD's units are still starting. */
     void rebootWithStorageHeld() {
         node.attempt("rm -f /root/storage-stops; touch /root/hold-storage /run/before-reboot; systemctl reboot");
-        node.await("test ! -e /run/before-reboot; hostname >/etc/pve/local/probe; rm /etc/pve/local/probe; echo written", "^written");
+        node.await(
+                "test ! -e /run/before-reboot; hostname >/etc/pve/local/probe; rm /etc/pve/local/probe; echo written",
+                "^written");
     }
 
     void releaseStorage() {
@@ -87,7 +90,9 @@ final class StorageHost implements AutoCloseable {
 
     /** Returns the nice value, OOM score, I/O class and control groups of a process. */
     String priorities(String pidFile) {
-        return node.run("pid=$(cat %s); echo $(ps -o ni= $pid) $(cat /proc/$pid/oom_score_adj) $(ionice -p $pid) $(cat /proc/$pid/cgroup)".formatted(pidFile));
+        return node.run(
+                "pid=$(cat %s); echo $(ps -o ni= $pid) $(cat /proc/$pid/oom_score_adj) $(ionice -p $pid) $(cat /proc/$pid/cgroup)"
+                        .formatted(pidFile));
     }
 
     /** Covers the disk of a VM on {@code late} with a FUSE file. */

@@ -42,9 +42,10 @@ public final class Systemd {
      * @throws IOException with the output, if the program fails
      */
     public static String run(List<String> command) throws IOException, InterruptedException {
-        var builder = new ProcessBuilder(command).redirectInput(new File("/dev/null")).redirectErrorStream(true);
-builder.environment().remove("NOTIFY_SOCKET"); // systemd's programs would report their exit in the node's name
-var process = builder.start();
+        var builder =
+                new ProcessBuilder(command).redirectInput(new File("/dev/null")).redirectErrorStream(true);
+        builder.environment().remove("NOTIFY_SOCKET"); // systemd's programs would report their exit in the node's name
+        var process = builder.start();
         try {
             if (!process.waitFor(TIMEOUT)) {
                 throw new InterruptedIOException(

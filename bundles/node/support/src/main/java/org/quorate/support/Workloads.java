@@ -51,6 +51,11 @@ public final class Workloads {
         }
     }
 
+    /** Returns whether an exit status and the last line of output mean that the program never ran, as without its interpreter. */
+    public static boolean failedToExecute(int status, String lastLine) {
+        return (status == 126 || status == 127) && lastLine.startsWith("ionice: ");
+    }
+
     private static Process start(ProcessBuilder builder, List<String> scope) throws IOException {
         var original = builder.command();
         var program = Path.of(original.getFirst());

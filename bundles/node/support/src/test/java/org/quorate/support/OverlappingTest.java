@@ -21,6 +21,7 @@ class OverlappingTest {
 
     @Test
     void aFailureReachesTheCaller() {
-        assertThatThrownBy(() -> Overlapping.map(List.of("1", "x"), Integer::valueOf)).isInstanceOf(NumberFormatException.class);
+        assertThatThrownBy(() -> Overlapping.map(List.of("1", "x"), Integer::valueOf))
+                .isInstanceOf(NumberFormatException.class);
     }
 }

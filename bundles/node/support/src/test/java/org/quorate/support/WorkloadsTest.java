@@ -54,7 +54,8 @@ class WorkloadsTest {
         for (var group : List.of("0::/system.slice/", "1:name=systemd:/a.slice/a-b.slice/", "0::/")) {
             assertThat(Systemd.service(group + "quorate.service\n")).contains("quorate.service");
         }
-        assertThat(Systemd.service("0::/user.slice/user-0.slice/user@0.service\n")).isEmpty();
+        assertThat(Systemd.service("0::/user.slice/user-0.slice/user@0.service\n"))
+                .isEmpty();
         assertThat(Systemd.service("0::/system.slice/docker-1.scope\n")).isEmpty();
     }
 }

@@ -20,7 +20,7 @@ class CampaignTest {
 
     @Test
     void allInvariantsHoldUnderAllFaults() throws InterruptedException {
-        int hours = Integer.getInteger("quorate.simulate.hours", Boolean.getBoolean("quorate.long") ? 300 : 1);
+        int hours = Integer.getInteger("quorate.simulate.hours", Boolean.getBoolean("quorate.long") ? 300 : 2);
         long seeds = hours * 3600L / SECONDS;
         int threads = Runtime.getRuntime().availableProcessors();
         long begun = System.nanoTime();

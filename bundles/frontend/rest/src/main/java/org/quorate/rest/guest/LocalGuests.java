@@ -1,8 +1,6 @@
 package org.quorate.rest.guest;
-import org.quorate.support.Overlapping;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +15,7 @@ import org.quorate.pve.formats.GuestType;
 import org.quorate.pve.formats.SectionFile;
 import org.quorate.pve.formats.SectionSyntax;
 import org.quorate.rest.response.ApiException;
+import org.quorate.support.Overlapping;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
@@ -46,7 +45,9 @@ record LocalGuests(
         var guests = inventory.guests(caller).stream()
                 .filter(guest -> guest.node().equals(node) && guest.type().equals(type.id()))
                 .toList();
-        return Overlapping.map(guests, this::summary).stream().flatMap(Optional::stream).toList();
+        return Overlapping.map(guests, this::summary).stream()
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     private Optional<GuestReplies.Summary> summary(Guest guest) throws InterruptedException {

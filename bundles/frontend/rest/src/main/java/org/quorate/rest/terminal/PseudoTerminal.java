@@ -1,5 +1,4 @@
 package org.quorate.rest.terminal;
-import org.quorate.support.Workloads;
 
 import java.io.File;
 import java.io.IOException;
@@ -12,6 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.IntSupplier;
+import org.quorate.support.Workloads;
 import org.quorate.terminal.TerminalChannel;
 
 /** A program in a session of its own, with a pseudoterminal as its controlling terminal. */

@@ -1,5 +1,4 @@
 package org.quorate.guest.lxc;
-import org.quorate.support.Workloads;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.quorate.support.Workloads;
 
 /**
  * Runs the host's programs, without a shell and without the node's environment.

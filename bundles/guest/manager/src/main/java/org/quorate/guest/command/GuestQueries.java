@@ -1,5 +1,4 @@
 package org.quorate.guest.command;
-import org.quorate.support.Overlapping;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +16,7 @@ import org.quorate.pve.formats.GuestSize;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.ProgramResult;
+import org.quorate.support.Overlapping;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 

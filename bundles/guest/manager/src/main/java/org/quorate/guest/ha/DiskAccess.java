@@ -1,7 +1,7 @@
 package org.quorate.guest.ha;
-import java.util.ArrayList;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.pve.formats.FormatException;
@@ -71,13 +71,16 @@ record DiskAccess(
     /** Returns whether every volume is shared, including unused ones and those of pending changes and snapshots. */
     boolean isAllShared() {
         try {
-            var disks = new ArrayList<>(GuestDisk.all(guest.type(), guest.current().asText()));
+            var disks =
+                    new ArrayList<>(GuestDisk.all(guest.type(), guest.current().asText()));
             disks.addAll(GuestDisk.all(guest.type(), guest.pending()));
             for (var snapshot : guest.snapshots().values()) {
                 disks.addAll(GuestDisk.all(guest.type(), snapshot.values()));
             }
             return disks.stream()
-                    .allMatch(disk -> disk.isEmpty() || disk.flag("shared", false) || storage(disk).filter(StorageDefinition::isShared).isPresent());
+                    .allMatch(disk -> disk.isEmpty()
+                            || disk.flag("shared", false)
+                            || storage(disk).filter(StorageDefinition::isShared).isPresent());
         } catch (FormatException _) {
             return false;
         }

@@ -146,7 +146,9 @@ abstract class GuestResources implements MovableRuntime {
     /** Returns whether a guest can change its node without a copy of any volume. */
     private boolean isAllShared(long id) {
         try {
-            return files.disks(id, Optional.empty()).filter(DiskAccess::isAllShared).isPresent();
+            return files.disks(id, Optional.empty())
+                    .filter(DiskAccess::isAllShared)
+                    .isPresent();
         } catch (TreeException | StorageException _) {
             return false;
         }
@@ -286,7 +288,8 @@ abstract class GuestResources implements MovableRuntime {
     /** Moves only the configuration of a stopped guest. A migration would fail, because it examines the volumes on this node. */
     private Optional<String> handOver(long id, String target) throws GuestException, InterruptedException {
         try (var guest = acquire(id, "HA move", BUSY)) {
-            if (guest.settings().containsKey("lock") || control.activity(type.id(), id).isPresent()) {
+            if (guest.settings().containsKey("lock")
+                    || control.activity(type.id(), id).isPresent()) {
                 return Optional.of("it is locked, or has just been started");
             }
             var obstacle = recoveryObstacle(Long.toString(id), target);

@@ -1,11 +1,11 @@
 package org.quorate.guest.service;
-import java.util.concurrent.atomic.AtomicLong;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.quorate.support.Systemd;
 
 /**
@@ -24,7 +24,7 @@ final class BootGate {
 
     private final Jobs jobs;
     private volatile boolean open;
-private final AtomicLong queries = new AtomicLong();
+    private final AtomicLong queries = new AtomicLong();
 
     BootGate(Jobs jobs) {
         this.jobs = jobs;

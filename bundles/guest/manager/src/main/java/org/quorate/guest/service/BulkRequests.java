@@ -1,7 +1,4 @@
 package org.quorate.guest.service;
-import org.quorate.ha.HighAvailability;
-import org.quorate.support.Overlapping;
-import java.util.Optional;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -18,8 +16,10 @@ import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.guest.order.Startup;
 import org.quorate.guest.order.StartupOrder;
+import org.quorate.ha.HighAvailability;
 import org.quorate.pve.formats.DatacenterConfig;
 import org.quorate.pve.formats.Values;
+import org.quorate.support.Overlapping;
 
 /** Starts or stops the guests of this node in their {@code startup} order. The failure of one guest does not end a run. */
 record BulkRequests(GuestHost host, Memberships memberships, GuestTasks tasks, BootRecord boot, Pause pause) {
@@ -59,7 +59,7 @@ record BulkRequests(GuestHost host, Memberships memberships, GuestTasks tasks, B
                     reserved.start(line -> log.accept(guest + ": " + line));
                 }
             });
-requireSuccess(failed, "start");
+            requireSuccess(failed, "start");
         });
     }
 
@@ -78,7 +78,8 @@ requireSuccess(failed, "start");
     }
 
     /** Starts guests, and names those that failed. */
-List<String> start(List<GuestFile> guests, Consumer<String> log, Admission admission, Step step) throws GuestException, InterruptedException {
+    List<String> start(List<GuestFile> guests, Consumer<String> log, Admission admission, Step step)
+            throws GuestException, InterruptedException {
         var startups = startups(guests, log);
         var workers = new Workers(maxWorkers(), log, this::outage);
         int remaining = guests.size();
@@ -126,13 +127,17 @@ List<String> start(List<GuestFile> guests, Consumer<String> log, Admission admis
                 }
             };
             // At a shutdown of the machine, the storage services stop as soon as this task has ended.
-            Runnable haServices = () -> memberships.ha().get().filter(_ -> all).ifPresent(HighAvailability::followMachineShutdown);
+            Runnable haServices =
+                    () -> memberships.ha().get().filter(_ -> all).ifPresent(HighAvailability::followMachineShutdown);
             stop(stoppable(selected, log), log, shutdown, haServices);
         });
     }
 
-    private List<GuestFile> stoppable(LongPredicate selected, Consumer<String> log) throws GuestException, InterruptedException {
-        var files = host.files().readAll(host.files().node()).stream().filter(file -> selected.test(file.guest().id())).toList();
+    private List<GuestFile> stoppable(LongPredicate selected, Consumer<String> log)
+            throws GuestException, InterruptedException {
+        var files = host.files().readAll(host.files().node()).stream()
+                .filter(file -> selected.test(file.guest().id()))
+                .toList();
         files.forEach(file -> boot.settle(file.guest().id()));
         var running = Overlapping.map(files, file -> mayRun(file.guest()));
         var guests = new ArrayList<GuestFile>();
@@ -180,13 +185,17 @@ List<String> start(List<GuestFile> guests, Consumer<String> log, Admission admis
     }
 
     /** Stops guests, and runs {@code next} as soon as only those with missing storage remain. */
-    private void stop(List<GuestFile> guests, Consumer<String> log, Step step, Runnable next) throws GuestException, InterruptedException {
+    private void stop(List<GuestFile> guests, Consumer<String> log, Step step, Runnable next)
+            throws GuestException, InterruptedException {
         var startups = startups(guests, log);
         var workers = new Workers(maxWorkers(), log, this::outage);
         try {
             for (var group : order(startups).stop()) {
                 for (var guest : group) {
-                    workers.launch(guest, "stopping " + guest, () -> step.run(guest, startups.getOrDefault(guest, Startup.NONE)));
+                    workers.launch(
+                            guest,
+                            "stopping " + guest,
+                            () -> step.run(guest, startups.getOrDefault(guest, Startup.NONE)));
                 }
                 workers.awaitTurns();
             }
@@ -224,7 +233,8 @@ List<String> start(List<GuestFile> guests, Consumer<String> log, Admission admis
 
     static void requireSuccess(List<String> failed, String action) throws GuestException {
         if (!failed.isEmpty()) {
-            throw new GuestException(Kind.FAILED, String.join(", ", failed) + " did not " + action + "; see the log of this task");
+            throw new GuestException(
+                    Kind.FAILED, String.join(", ", failed) + " did not " + action + "; see the log of this task");
         }
     }
 

@@ -1,15 +1,15 @@
 package org.quorate.guest.service;
-import java.util.HashMap;
-import java.util.ArrayList;
-import java.util.Optional;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.quorate.access.UserConfig;
@@ -22,7 +22,7 @@ record ColdStart(GuestHost host, BulkRequests bulk) {
     private static final Logger LOG = System.getLogger(ColdStart.class.getName());
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final Duration STORAGE_POLL = Duration.ofSeconds(3);
-private static final int MAX_PLUGIN_POLLS = 60;
+    private static final int MAX_PLUGIN_POLLS = 60;
     private static final Pattern DELAY = Pattern.compile("(?m)^startall-onboot-delay:[ \\t]*([0-9]{1,6})\\s*$");
 
     /** Blocks until the task has been started or is not needed. If the node stops first, its next run continues. */
@@ -51,8 +51,8 @@ private static final int MAX_PLUGIN_POLLS = 60;
 
     private void startGuests(Consumer<String> log) throws GuestException, InterruptedException {
         var boot = bulk.boot();
-awaitGate(log);
-var delay = DELAY.matcher(
+        awaitGate(log);
+        var delay = DELAY.matcher(
                 new String(host.files().bytes("nodes/" + host.files().node() + "/config"), UTF_8));
         if (delay.find()) {
             log.accept("waiting " + delay.group(1) + " s (startall-onboot-delay)");
@@ -80,24 +80,29 @@ var delay = DELAY.matcher(
     }
 
     /** Goes through the startup order repeatedly, each time with the guests whose storage was missing. Names those that failed. */
-private List<String> startAsStorageAppears(List<GuestFile> all, Consumer<String> log) throws GuestException, InterruptedException {
+    private List<String> startAsStorageAppears(List<GuestFile> all, Consumer<String> log)
+            throws GuestException, InterruptedException {
         var failures = new ArrayList<String>();
         var waiting = new HashMap<Long, String>();
         var guests = all;
         while (true) {
             var check = new StorageCheck(host);
-            failures.addAll(bulk.start(guests, log, guest -> admit(guest, check, waiting, log), (guest, _) -> start(guest, log)));
+            failures.addAll(bulk.start(
+                    guests, log, guest -> admit(guest, check, waiting, log), (guest, _) -> start(guest, log)));
             if (waiting.isEmpty()) {
                 return failures;
             }
             bulk.pause().sleep(STORAGE_POLL);
-            guests = bulk.startable(false, id -> waiting.containsKey(id) && !bulk.boot().isSettled(id), _ -> {});
-            waiting.keySet().retainAll(guests.stream().map(file -> file.guest().id()).toList());
+            guests = bulk.startable(
+                    false, id -> waiting.containsKey(id) && !bulk.boot().isSettled(id), _ -> {});
+            waiting.keySet()
+                    .retainAll(guests.stream().map(file -> file.guest().id()).toList());
         }
     }
 
     /** Returns whether a guest has its storage. Keeps the reasons of the waiting guests, and logs each new one. */
-    private boolean admit(GuestId guest, StorageCheck check, Map<Long, String> waiting, Consumer<String> log) throws GuestException, InterruptedException {
+    private boolean admit(GuestId guest, StorageCheck check, Map<Long, String> waiting, Consumer<String> log)
+            throws GuestException, InterruptedException {
         var file = host.files().read(guest, host.files().node());
         var outage = file.isPresent() ? check.outage(file.get()) : Optional.<String>empty();
         if (outage.isEmpty()) {

@@ -1,6 +1,4 @@
 package org.quorate.guest.service;
-import org.quorate.pve.formats.StorageDefinition;
-import org.quorate.pve.formats.StorageConfig;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +11,8 @@ import org.quorate.pve.formats.FormatException;
 import org.quorate.pve.formats.GuestConfig;
 import org.quorate.pve.formats.GuestDisk;
 import org.quorate.pve.formats.GuestType;
+import org.quorate.pve.formats.StorageConfig;
+import org.quorate.pve.formats.StorageDefinition;
 import org.quorate.pve.formats.VolumeId;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.Volume;
@@ -88,7 +88,10 @@ final class Disks {
     /** Returns whether all nodes see the same data under a disk's name. */
     static boolean isShared(GuestDisk disk, StorageConfig storages) {
         return disk.flag("shared", false)
-                || disk.volumeId().flatMap(id -> storages.find(id.storage())).filter(StorageDefinition::isShared).isPresent();
+                || disk.volumeId()
+                        .flatMap(id -> storages.find(id.storage()))
+                        .filter(StorageDefinition::isShared)
+                        .isPresent();
     }
 
     static Optional<Long> imageOwner(GuestDisk disk) {

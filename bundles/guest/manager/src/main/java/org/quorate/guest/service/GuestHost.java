@@ -30,7 +30,8 @@ record GuestHost(
         ProxmoxHost proxmox,
         Consumer<Occurrence> events,
         Consumer<GuestId> changed,
-        ReplicaCheck replicas, BootGate gate) {
+        ReplicaCheck replicas,
+        BootGate gate) {
     /** How long an operator's request waits for another operation on the same guest. */
     static final Duration BUSY_TIMEOUT = Duration.ofSeconds(10);
 

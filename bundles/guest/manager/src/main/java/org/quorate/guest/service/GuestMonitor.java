@@ -1,5 +1,4 @@
 package org.quorate.guest.service;
-import org.quorate.support.Overlapping;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -17,6 +16,7 @@ import org.quorate.guest.GuestException;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
 import org.quorate.pve.formats.GuestType;
+import org.quorate.support.Overlapping;
 
 /** Polls the runtimes: publishes measurements, cleans up after guests that have exited, and collects findings. One thread polls. */
 final class GuestMonitor {
@@ -104,7 +104,9 @@ final class GuestMonitor {
         processes.forEach(id -> guests.add(new GuestId(type, id)));
         var published = measurements.published();
         var ordered = List.copyOf(guests);
-        var activities = Overlapping.map(ordered, guest -> processes.contains(guest.id()) ? activity(runtime, guest) : Optional.<GuestActivity>empty());
+        var activities = Overlapping.map(
+                ordered,
+                guest -> processes.contains(guest.id()) ? activity(runtime, guest) : Optional.<GuestActivity>empty());
         for (int i = 0; i < ordered.size(); i++) {
             var guest = ordered.get(i);
             var activity = activities.get(i);
@@ -122,7 +124,8 @@ final class GuestMonitor {
     }
 
     /** One process whose state cannot be read must not hide the others. */
-    private static Optional<GuestActivity> activity(ContainedRuntime runtime, GuestId guest) throws InterruptedException {
+    private static Optional<GuestActivity> activity(ContainedRuntime runtime, GuestId guest)
+            throws InterruptedException {
         try {
             return runtime.activity(guest.id());
         } catch (GuestException _) {

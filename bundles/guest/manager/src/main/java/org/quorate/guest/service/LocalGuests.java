@@ -71,7 +71,8 @@ public final class LocalGuests implements GuestControl {
                 new ProxmoxHost(Path.of("/")),
                 event -> Optional.ofNullable(events).ifPresent(log -> log.record(event)),
                 this::changed,
-                new ReplicaCheck(() -> Optional.ofNullable(replicas), home.state()), BootGate.ofMachine());
+                new ReplicaCheck(() -> Optional.ofNullable(replicas), home.state()),
+                BootGate.ofMachine());
         monitor = new GuestMonitor(
                 host,
                 new GuestMeasurements(() -> Optional.ofNullable(status), InstantSource.system()),

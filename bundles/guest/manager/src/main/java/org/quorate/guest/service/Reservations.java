@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
@@ -20,6 +21,12 @@ public final class Reservations {
 
     /** The threads whose last reservation was cancelled. */
     private final Set<Thread> cancelled = Collections.newSetFromMap(new WeakHashMap<>());
+
+    /**
+     * By guest: the lock that keeps a reservation with its thread during an interrupt. Interrupting a thread that is blocked in a file
+     * channel waits for that file system, so it must not hold this object's monitor.
+     */
+    private final Map<Long, Object> interrupts = new ConcurrentHashMap<>();
 
     /** An operation, and the thread that last used its reservation; null while the reservation is being passed to another thread. */
     private record Holder(String operation, @Nullable Thread thread, boolean cancelled) {}
@@ -60,19 +67,35 @@ public final class Reservations {
     }
 
     /** Records which thread a cancellation interrupts. */
-    synchronized void passTo(GuestId guest, @Nullable Thread thread) {
-        holders.computeIfPresent(guest.id(), (_, held) -> new Holder(held.operation(), thread, held.cancelled()));
+    void passTo(GuestId guest, @Nullable Thread thread) {
+        synchronized (interruptLock(guest)) {
+            synchronized (this) {
+                holders.computeIfPresent(
+                        guest.id(), (_, held) -> new Holder(held.operation(), thread, held.cancelled()));
+            }
+        }
+    }
+
+    private Object interruptLock(GuestId guest) {
+        return interrupts.computeIfAbsent(guest.id(), _ -> new Object());
     }
 
     /** Interrupts the operation that holds a guest, unless it is exempt, and returns its name. */
-    synchronized Optional<String> cancel(GuestId guest, Set<String> exempt) {
+    Optional<String> cancel(GuestId guest, Set<String> exempt) {
+        synchronized (interruptLock(guest)) {
+            var held = markCancelled(guest, exempt);
+            held.map(Holder::thread).ifPresent(Thread::interrupt);
+            return held.map(Holder::operation);
+        }
+    }
+
+    private synchronized Optional<Holder> markCancelled(GuestId guest, Set<String> exempt) {
         var held = holders.get(guest.id());
         if (held == null || exempt.contains(held.operation())) {
             return Optional.empty();
         }
         holders.put(guest.id(), new Holder(held.operation(), held.thread(), true));
-        Optional.ofNullable(held.thread()).ifPresent(Thread::interrupt);
-        return Optional.of(held.operation());
+        return Optional.of(held);
     }
 
     synchronized boolean isCancelled(GuestId guest) {
@@ -80,7 +103,13 @@ public final class Reservations {
         return held != null && held.cancelled();
     }
 
-    synchronized void release(GuestId guest) {
+    void release(GuestId guest) {
+        synchronized (interruptLock(guest)) {
+            remove(guest);
+        }
+    }
+
+    private synchronized void remove(GuestId guest) {
         var held = holders.remove(guest.id());
         if (held != null && held.cancelled() && Thread.currentThread().equals(held.thread())) {
             Thread.interrupted(); // The cancellation must not reach the thread's next job.

@@ -106,7 +106,7 @@ final class ReservedGuest implements GuestHandle {
                 volumes.put(disk.key(), host.volumes().activate(disk.volume()));
             } catch (StorageException e) {
                 throw guest.error(Kind.FAILED, disk.key() + ": " + e.getMessage());
-            } 
+            }
         }
         return new GuestSpec(guest.id(), settings, file.config().current().lxc(), volumes);
     }
@@ -119,7 +119,8 @@ final class ReservedGuest implements GuestHandle {
             throw host.volumes()
                     .outage(disk.volume())
                     .filter(_ -> !disk.isHostPath())
-                    .map(outage -> guest.error(e.kind(), disk.key() + ": volume " + disk.volume() + " does not exist; " + outage))
+                    .map(outage -> guest.error(
+                            e.kind(), disk.key() + ": volume " + disk.volume() + " does not exist; " + outage))
                     .orElse(e);
         }
     }

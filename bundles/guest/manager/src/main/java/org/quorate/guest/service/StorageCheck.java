@@ -26,10 +26,13 @@ final class StorageCheck {
         var volumes = host.storage().get();
         for (var disk : disks(file)) {
             if (volumes.isEmpty()) {
-                return Optional.of("node " + host.files().node() + " has no storage service; start the bundle org.quorate.storage");
+                return Optional.of("node " + host.files().node()
+                        + " has no storage service; start the bundle org.quorate.storage");
             }
             var storage = disk.volumeId().map(VolumeId::storage).orElse(disk.volume());
-            var outage = outages.containsKey(storage) ? Optional.of(outages.get(storage)) : volumes.get().outage(disk.volume());
+            var outage = outages.containsKey(storage)
+                    ? Optional.of(outages.get(storage))
+                    : volumes.get().outage(disk.volume());
             if (outage.isPresent()) {
                 outages.put(storage, outage.get());
                 return outage;
@@ -41,7 +44,9 @@ final class StorageCheck {
     private List<GuestDisk> disks(GuestFile file) throws GuestException {
         var disks = Disks.valid(file.guest().type(), file.config().next().values());
         // A drive of the host may be empty.
-        disks.removeIf(disk -> disk.isEmpty() || disk.isUnused() || (disk.isCdrom() && disk.volume().startsWith("/dev/")));
+        disks.removeIf(disk -> disk.isEmpty()
+                || disk.isUnused()
+                || (disk.isCdrom() && disk.volume().startsWith("/dev/")));
         if (!file.node().equals(host.files().node())) {
             var storages = StorageConfig.parse(host.files().bytes(StorageConfig.FILE));
             disks.removeIf(disk -> !Disks.isShared(disk, storages));

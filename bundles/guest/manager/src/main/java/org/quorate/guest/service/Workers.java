@@ -1,14 +1,14 @@
 package org.quorate.guest.service;
-import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
-import java.util.Optional;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.quorate.guest.GuestException;
@@ -30,7 +30,7 @@ final class Workers {
     }
 
     private static final Duration FIRST_STALL_CHECK = Duration.ofSeconds(2);
-private static final Duration STALL_CHECK_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration STALL_CHECK_INTERVAL = Duration.ofSeconds(10);
 
     private final Stall stall;
 
@@ -43,7 +43,7 @@ private static final Duration STALL_CHECK_INTERVAL = Duration.ofSeconds(10);
     private final Set<GuestId> succeeded = ConcurrentHashMap.newKeySet();
 
     Workers(int maximum, Consumer<String> log, Stall stall) {
-this.stall = stall;
+        this.stall = stall;
         slots = new Semaphore(maximum);
         this.log = log;
     }
@@ -55,7 +55,8 @@ this.stall = stall;
         var author = Author.current().orElse(new Author("", ""));
         Runnable work = () -> ScopedValue.where(Author.CURRENT, author).run(() -> perform(guest, job));
         // A virtual thread that blocks in a file system would take one of the few carriers with it.
-        var thread = Thread.ofPlatform().daemon().name("quorate-guest-" + guest.id()).start(Supervised.logged(work));
+        var thread =
+                Thread.ofPlatform().daemon().name("quorate-guest-" + guest.id()).start(Supervised.logged(work));
         var turn = new CountDownLatch(1);
         threads.put(guest, thread);
         turns.put(guest, turn);
@@ -88,7 +89,7 @@ this.stall = stall;
             log.accept("failed: " + e.getMessage());
         } catch (InterruptedException _) {
             log.accept(guest + ": aborted");
-}
+        }
     }
 
     /** Waits until one job has ended or stalled, and returns whether it succeeded. */

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 class BootGateTest {
     @Test
     void opensWhenTheStartJobHasEndedAndAsksNoMore() throws Exception {
-        var replies = List.of("9 quorate-guests.service start waiting", "9 quorate-guests.service start running", "").iterator();
+        var replies = List.of("9 quorate-guests.service start waiting", "9 quorate-guests.service start running", "")
+                .iterator();
         var gate = new BootGate(replies::next);
         assertThat(gate.obstacle()).isPresent();
         assertThat(gate.obstacle()).isPresent();

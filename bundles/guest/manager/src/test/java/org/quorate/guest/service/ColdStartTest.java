@@ -1,7 +1,4 @@
 package org.quorate.guest.service;
-import org.quorate.guest.GuestException;
-import org.quorate.ha.HighAvailability;
-import java.util.concurrent.CountDownLatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.guest.service.TestNode.ROOT;
@@ -11,8 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.guest.GuestException;
+import org.quorate.ha.HighAvailability;
 
 class ColdStartTest {
     private final TestNode node;
@@ -114,11 +114,11 @@ class ColdStartTest {
     void continuesIfTheNodeStoppedItsStorageServiceFirst() throws Exception {
         node.vm(100, "ide0: local:100/a.raw", "onboot: 1");
         node.pause = _ -> {
-node.hasStorage = false;
-if (isLogged("VM 100 waits")) {
-throw new InterruptedException();
-}
-};
+            node.hasStorage = false;
+            if (isLogged("VM 100 waits")) {
+                throw new InterruptedException();
+            }
+        };
         reboot();
         coldStart();
         assertThat(node.runtime.guests).doesNotContainKey(100L);

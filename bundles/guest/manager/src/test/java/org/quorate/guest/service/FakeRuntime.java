@@ -25,8 +25,8 @@ final class FakeRuntime implements GuestRuntime {
     volatile boolean ignoresShutdown;
     volatile boolean blocksInShutdown;
 
-/** The shutdown of these guests waits for their latch. */
-final Map<Long, CountDownLatch> hanging = new ConcurrentHashMap<>();
+    /** The shutdown of these guests waits for their latch. */
+    final Map<Long, CountDownLatch> hanging = new ConcurrentHashMap<>();
 
     @Override
     public Optional<String> unavailable() {
@@ -65,7 +65,7 @@ final Map<Long, CountDownLatch> hanging = new ConcurrentHashMap<>();
         calls.add("shutdown " + id + " " + timeout.toSeconds());
         shuttingDown.countDown();
         hanging.getOrDefault(id, new CountDownLatch(0)).await();
-if (blocksInShutdown) {
+        if (blocksInShutdown) {
             new CountDownLatch(1).await();
         }
         return !ignoresShutdown && guests.remove(id) != null;

@@ -17,7 +17,7 @@ final class FakeVolumes implements Volumes {
     final Set<String> existing = ConcurrentHashMap.newKeySet();
     final Set<String> active = ConcurrentHashMap.newKeySet();
     final Set<String> unmounted = ConcurrentHashMap.newKeySet();
-final Set<String> undeletable = new HashSet<>();
+    final Set<String> undeletable = new HashSet<>();
     volatile Runnable onActivate = () -> {};
 
     private final Map<String, String> files;
@@ -53,13 +53,17 @@ final Set<String> undeletable = new HashSet<>();
 
     @Override
     public Optional<Volume> find(String volume) {
-        return Optional.of(volume).filter(id -> existing.contains(id) && outage(id).isEmpty()).map(FakeVolumes::describe);
-}
+        return Optional.of(volume)
+                .filter(id -> existing.contains(id) && outage(id).isEmpty())
+                .map(FakeVolumes::describe);
+    }
 
-@Override
-public Optional<String> outage(String volume) {
-return Optional.of(volume.split(":", 2)[0]).filter(unmounted::contains).map(storage -> storage + " is not mounted");
-}
+    @Override
+    public Optional<String> outage(String volume) {
+        return Optional.of(volume.split(":", 2)[0])
+                .filter(unmounted::contains)
+                .map(storage -> storage + " is not mounted");
+    }
 
     @Override
     public Volume allocate(String storage, long guest, Optional<String> name, Optional<String> format, long bytes)

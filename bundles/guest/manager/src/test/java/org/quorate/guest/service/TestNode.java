@@ -54,10 +54,10 @@ final class TestNode {
     final FakeRuntime runtime = new FakeRuntime();
     final List<String> events = new CopyOnWriteArrayList<>();
     final List<String> taskLog = new CopyOnWriteArrayList<>();
-final GuestHost host;
+    final GuestHost host;
     final Path root;
     volatile boolean hasStorage = true;
-volatile String jobs = "";
+    volatile String jobs = "";
     GuestManager manager;
     BulkRequests.Pause pause = _ -> {};
     private final Map<String, CompletableFuture<String>> results = new ConcurrentHashMap<>();
@@ -77,7 +77,8 @@ volatile String jobs = "";
                 new ProxmoxHost(root),
                 event -> events.add(event.type() + " " + event.number("guest", 0) + " " + event.actor()),
                 _ -> {},
-                new ReplicaCheck(Optional::empty, root), new BootGate(() -> jobs));
+                new ReplicaCheck(Optional::empty, root),
+                new BootGate(() -> jobs));
         restart();
     }
 

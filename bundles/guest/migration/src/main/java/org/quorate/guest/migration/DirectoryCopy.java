@@ -1,5 +1,4 @@
 package org.quorate.guest.migration;
-import org.quorate.support.Workloads;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -9,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.quorate.storage.Volume;
+import org.quorate.support.Workloads;
 import org.quorate.threads.Supervised;
 
 /** Copies a container's directory volume with GNU tar, which preserves owners, links, devices, holes and extended attributes. */

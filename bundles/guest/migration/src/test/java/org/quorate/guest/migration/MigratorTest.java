@@ -144,11 +144,11 @@ class MigratorTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "'' | tls -, tls -",
-                "migration: insecure,network=192.0.2.0/24 | tls 192.0.2.0/24, tcp 192.0.2.0/24",
-                "migration: type=insecur | tls -, tls -"
+                "'' | tls -, tls 127.0.0.1/32",
+                "migration: insecure,network=192.0.2.0/24 | tls 192.0.2.0/24, tcp 127.0.0.1/32",
+                "migration: type=insecur | tls -, tls 127.0.0.1/32"
             })
-    void onlyDataCanBeUnencrypted(String options, String connections) throws Exception {
+    void dataFollowsTheControlConnectionAndOnlyDataCanBeUnencrypted(String options, String connections) throws Exception {
         cluster.files.put("datacenter.cfg", options);
         cluster.migrate(Map.of());
         assertThat(String.join(", ", cluster.connections)).isEqualTo(connections);

@@ -1,5 +1,4 @@
 package org.quorate.guest.qemu;
-import org.quorate.support.Workloads;
 
 import jakarta.json.spi.JsonProvider;
 import java.io.IOException;
@@ -9,6 +8,7 @@ import java.util.List;
 import org.quorate.guest.qemu.config.Host;
 import org.quorate.guest.qemu.config.VmConfig;
 import org.quorate.storage.Volume;
+import org.quorate.support.Workloads;
 
 /** Runs QEMU's programs for disk images. */
 public final class ImagePrograms {
@@ -33,10 +33,10 @@ public final class ImagePrograms {
                 .add("locking", writable ? "auto" : "off");
         var node = json.createObjectBuilder().add("driver", format).add("file", file);
         var builder = QEMU_NBD.builder(List.of(
-                        "--socket=" + socket.toAbsolutePath(),
-                        "--cache=writeback",
-                        writable ? "--discard=unmap" : "--read-only",
-                        "json:" + (format.equals("raw") ? node : node.addNull("backing")).build()));
-return Workloads.startInScope(builder, "copy", "system.slice");
+                "--socket=" + socket.toAbsolutePath(),
+                "--cache=writeback",
+                writable ? "--discard=unmap" : "--read-only",
+                "json:" + (format.equals("raw") ? node : node.addNull("backing")).build()));
+        return Workloads.startInScope(builder, "copy", "system.slice");
     }
 }

@@ -52,14 +52,17 @@ record Launcher(
         Files.writeString(files.layout(), layout.id() + "\n");
         Files.createFile(files.incomplete());
         try {
-            Program.QEMU.runMachine(guest.id(), arguments(host), TIMEOUT).lines().forEach(log);
+            Program.QEMU
+                    .runMachine(guest.id(), arguments(host), TIMEOUT)
+                    .lines()
+                    .forEach(log);
         } catch (IOException e) {
             throw new IOException((e.getMessage() + " " + files.lastMessages().replace("\n", "; ")).strip(), e);
         }
         files.lastMessages().lines().forEach(log);
         if (MachineProcess.find(files.pid()).isEmpty()) {
-throw new IOException("QEMU exited at once. " + files.lastMessages());
-}
+            throw new IOException("QEMU exited at once. " + files.lastMessages());
+        }
         for (var nic : config.nics()) {
             taps.connect(nic, Objects.requireNonNull(host.taps().get(nic.key())));
         }

@@ -1,5 +1,4 @@
 package org.quorate.guest.qemu;
-import org.quorate.support.Workloads;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.support.Workloads;
 
 /** Runs a program of this machine without a shell, and without the node's environment, descriptors or working directory. */
 record Program(String name, String debianPackage) {
@@ -19,7 +19,6 @@ record Program(String name, String debianPackage) {
     static final Program QEMU_IMG = new Program("qemu-img", "qemu-utils");
     static final Program IP = new Program("ip", "iproute2");
     static final Program BRIDGE = new Program("bridge", "iproute2");
-    
 
     private static final String SYSTEM_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
@@ -55,19 +54,20 @@ record Program(String name, String debianPackage) {
      * @throws IOException with the output, if the program fails or times out
      */
     String run(List<String> arguments, Duration timeout) throws IOException, InterruptedException {
-return run(arguments, timeout, Workloads::start);
-}
+        return run(arguments, timeout, Workloads::start);
+    }
 
-/** As {@link #run(List, Duration)}, for a program that leaves the process of a VM behind. */
-String runMachine(long id, List<String> arguments, Duration timeout) throws IOException, InterruptedException {
-return run(arguments, timeout, builder -> Workloads.startInScope(builder, "vm-" + id, "machine.slice"));
-}
+    /** As {@link #run(List, Duration)}, for a program that leaves the process of a VM behind. */
+    String runMachine(long id, List<String> arguments, Duration timeout) throws IOException, InterruptedException {
+        return run(arguments, timeout, builder -> Workloads.startInScope(builder, "vm-" + id, "machine.slice"));
+    }
 
-private interface Starter {
-Process start(ProcessBuilder builder) throws IOException;
-}
+    private interface Starter {
+        Process start(ProcessBuilder builder) throws IOException;
+    }
 
-private String run(List<String> arguments, Duration timeout, Starter starter) throws IOException, InterruptedException {
+    private String run(List<String> arguments, Duration timeout, Starter starter)
+            throws IOException, InterruptedException {
         // A pipe would stay open in a daemon, and a read from it has no timeout.
         var output = Files.createTempFile("quorate-qemu", ".out");
         try {

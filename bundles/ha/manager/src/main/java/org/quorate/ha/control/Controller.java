@@ -277,7 +277,12 @@ public final class Controller {
                 local.reports(),
                 local.answers(),
                 new NodeDocument.Startup(partition.ring(), lease, local.mayRun(), startup.seen(), startup.down()),
-                new GuestStatus(mode(), guests.types(), local.outcomes(), departing ? local.endedGuests() : Set.of(), local.readiness()),
+                new GuestStatus(
+                        mode(),
+                        guests.types(),
+                        local.outcomes(),
+                        departing ? local.endedGuests() : Set.of(),
+                        local.readiness()),
                 true,
                 !active && shutdown.isPresent() && departed,
                 watchdogProblem);
@@ -302,8 +307,10 @@ public final class Controller {
     // ---- watchdog
 
     private void noteWatchdog(Partition partition) {
-        watchdogProblem =
-                selfFence.filter(_ -> partition.hasExclusiveRules()).map(SelfFence::problem).orElse("");
+        watchdogProblem = selfFence
+                .filter(_ -> partition.hasExclusiveRules())
+                .map(SelfFence::problem)
+                .orElse("");
     }
 
     private boolean testsWatchdog() {

@@ -1,8 +1,8 @@
 package org.quorate.ha.control;
-import org.quorate.ha.manager.Readiness;
 
 import java.util.Map;
 import java.util.Set;
+import org.quorate.ha.manager.Readiness;
 import org.quorate.ha.manager.Site;
 
 /**
@@ -13,7 +13,12 @@ import org.quorate.ha.manager.Site;
  * @param surrendered the guests that the node has stopped for other nodes to recover
  * @param readiness by guest: whether the node could start it; releases 0.1.0 and 0.2.0 neither write nor read this
  */
-public record GuestStatus(Mode mode, Set<String> types, Map<String, Site.Outcome> outcomes, Set<String> surrendered, Map<String, Readiness> readiness) {
+public record GuestStatus(
+        Mode mode,
+        Set<String> types,
+        Map<String, Site.Outcome> outcomes,
+        Set<String> surrendered,
+        Map<String, Readiness> readiness) {
     /** Of a node of release 0.1.0. */
     public static final GuestStatus NONE = new GuestStatus(Mode.UNSUPPORTED, Set.of(), Map.of(), Set.of(), Map.of());
 
@@ -22,7 +27,7 @@ public record GuestStatus(Mode mode, Set<String> types, Map<String, Site.Outcome
         types = Set.copyOf(types);
         outcomes = Map.copyOf(outcomes);
         surrendered = Set.copyOf(surrendered);
-readiness = Map.copyOf(readiness);
+        readiness = Map.copyOf(readiness);
     }
 
     /** What the node is doing. */

@@ -1,6 +1,4 @@
 package org.quorate.ha.control;
-import org.quorate.ha.control.StartChecks.Purpose;
-import org.quorate.ha.manager.Readiness;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -14,6 +12,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.ha.ServiceState;
 import org.quorate.ha.config.ResourceConfig;
+import org.quorate.ha.control.StartChecks.Purpose;
 import org.quorate.ha.manager.Assignment;
 import org.quorate.ha.manager.Claim;
 import org.quorate.ha.manager.Duty;
@@ -21,6 +20,7 @@ import org.quorate.ha.manager.GuestDuty;
 import org.quorate.ha.manager.LocalState.Condition;
 import org.quorate.ha.manager.Order;
 import org.quorate.ha.manager.Place;
+import org.quorate.ha.manager.Readiness;
 import org.quorate.ha.manager.Site;
 import org.quorate.tree.TreeException;
 
@@ -37,7 +37,7 @@ final class LocalGuests {
     private final Place self;
     private final Ports ports;
     private final LocalServices local;
-private final StartChecks checks;
+    private final StartChecks checks;
     private final Map<String, Phase> phases = new TreeMap<>();
     private final Map<String, Site.Outcome> outcomes = new ConcurrentHashMap<>();
 
@@ -48,20 +48,20 @@ private final StartChecks checks;
         this.self = self;
         this.ports = ports;
         this.local = local;
-this.checks = new StartChecks(ports);
+        this.checks = new StartChecks(ports);
     }
 
     /** Forgets the services that no longer exist. */
     void retain(Set<String> services) {
         phases.keySet().retainAll(services);
         outcomes.keySet().retainAll(services);
-checks.retain(services);
-}
+        checks.retain(services);
+    }
 
-/** Returns whether this node could start the guests that wait. Thread safe. */
-Map<String, Readiness> readiness() {
-return checks.results();
-}
+    /** Returns whether this node could start the guests that wait. Thread safe. */
+    Map<String, Readiness> readiness() {
+        return checks.results();
+    }
 
     /** Returns the last order for each guest that this node has completed. */
     Map<String, Site.Outcome> outcomes() {
@@ -127,8 +127,8 @@ return checks.results();
         var state = Objects.requireNonNull(local.idle(id));
         boolean completed = last != null && last.id() == order.id();
         var duty = GuestDuty.of(assignment, resource.requested(), site, claims, self, state, completed);
-tendCheck(id, duty, site, order);
-switch (duty) {
+        tendCheck(id, duty, site, order);
+        switch (duty) {
             case NONE -> call(id, Duty.NONE, assignment, resource);
             case PROBE -> call(id, Duty.PROBE, assignment, resource);
             case CLAIM -> {
@@ -137,12 +137,12 @@ switch (duty) {
                 }
             }
             case START -> {
-boolean starts = local.mayStart(id, gate) && checks.passes(id, Purpose.START);
-if (starts) {
-checks.forget(id);
-}
-call(id, starts ? Duty.START : Duty.NONE, assignment, resource);
-}
+                boolean starts = local.mayStart(id, gate) && checks.passes(id, Purpose.START);
+                if (starts) {
+                    checks.forget(id);
+                }
+                call(id, starts ? Duty.START : Duty.NONE, assignment, resource);
+            }
             case STOP -> local.stopGuest(id, order.stopSeconds());
             case KILL -> local.stopGuest(id, 0);
             case RELEASE -> local.release(id);
@@ -197,7 +197,9 @@ call(id, starts ? Duty.START : Duty.NONE, assignment, resource);
         var order = assignment.order();
         var obstacle = !claims.getFirst().isOf(self)
                 ? claims.getFirst().node() + " still has a claim on it"
-                : site.hasCompleted(order.target(), order) ? gate.hold() : site.obstacles().getOrDefault(order.target(), order.target() + " does not respond");
+                : site.hasCompleted(order.target(), order)
+                        ? gate.hold()
+                        : site.obstacles().getOrDefault(order.target(), order.target() + " does not respond");
         if (obstacle.isEmpty()) {
             execute(
                     id,

@@ -1,5 +1,4 @@
 package org.quorate.ha.control;
-import org.quorate.ha.manager.Readiness;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -21,6 +20,7 @@ import org.quorate.ha.manager.LocalState;
 import org.quorate.ha.manager.LocalState.Condition;
 import org.quorate.ha.manager.Place;
 import org.quorate.ha.manager.Plan;
+import org.quorate.ha.manager.Readiness;
 import org.quorate.ha.manager.Report;
 import org.quorate.ha.manager.Site;
 import org.quorate.ha.manager.Sites;

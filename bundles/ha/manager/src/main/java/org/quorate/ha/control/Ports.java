@@ -1,5 +1,4 @@
 package org.quorate.ha.control;
-import org.quorate.spi.ha.MovableRuntime.StartObstacle;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -12,6 +11,7 @@ import java.util.function.Consumer;
 import org.quorate.events.Occurrence;
 import org.quorate.ha.manager.Duty;
 import org.quorate.ha.manager.Loads;
+import org.quorate.spi.ha.MovableRuntime.StartObstacle;
 import org.quorate.spi.ha.ResourceAnswer;
 
 /**

@@ -1,5 +1,4 @@
 package org.quorate.ha.control;
-import org.quorate.ha.manager.Readiness;
 
 import java.util.Collection;
 import java.util.HashMap;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.ha.manager.Claim;
+import org.quorate.ha.manager.Readiness;
 import org.quorate.ha.manager.Site;
 import org.quorate.ha.manager.Site.Standing;
 import org.quorate.ha.manager.Sites;
@@ -45,20 +45,20 @@ record SiteSurvey(Ports ports, Fences fences) {
         var type = id.substring(0, id.indexOf(':'));
         var obstacles = new HashMap<String, String>();
         var outcomes = new HashMap<String, Site.Outcome>();
-var readiness = new HashMap<String, Readiness>();
+        var readiness = new HashMap<String, Readiness>();
         for (var name : partition.names()) {
             var status = documents.containsKey(name) ? documents.get(name).guests() : null;
             if (status != null && status.outcomes().containsKey(id)) {
                 outcomes.put(name, status.outcomes().get(id));
             }
             var checked = status == null ? null : status.readiness().get(id);
-if (checked != null) {
-readiness.put(name, checked);
-if (!checked.isReady() && !name.equals(node)) {
-obstacles.put(name, checked.obstacle());
-}
-}
-if (status != null && !status.types().contains(type)) {
+            if (checked != null) {
+                readiness.put(name, checked);
+                if (!checked.isReady() && !name.equals(node)) {
+                    obstacles.put(name, checked.obstacle());
+                }
+            }
+            if (status != null && !status.types().contains(type)) {
                 obstacles.put(name, "no plugin for services of type '" + type + "'");
             } else if (standing == Standing.VACATED && !name.equals(node)) {
                 ports.agents().guests().recoveryObstacle(id, name).ifPresent(reason -> obstacles.put(name, reason));

@@ -95,7 +95,8 @@ final class StartChecks {
     synchronized Map<String, Readiness> results() {
         var results = new TreeMap<String, Readiness>();
         checks.forEach((id, check) -> {
-            boolean overdue = check.purpose == Purpose.START && ports.host().nanos() - check.sinceNanos >= MOVE_AFTER_NANOS;
+            boolean overdue =
+                    check.purpose == Purpose.START && ports.host().nanos() - check.sinceNanos >= MOVE_AFTER_NANOS;
             check.obstacle.ifPresent(each -> results.put(id, new Readiness(each.reason(), overdue && each.movable())));
             if (check.isReady() && check.purpose == Purpose.OFFER) {
                 results.put(id, Readiness.READY);
@@ -113,7 +114,10 @@ final class StartChecks {
 
     private synchronized void ended(String id, Check check, Optional<StartObstacle> obstacle) {
         if (obstacle.isPresent() && !obstacle.equals(check.obstacle)) {
-            ports.host().log(Level.WARNING, id + " cannot start here yet: " + obstacle.get().reason());
+            ports.host()
+                    .log(
+                            Level.WARNING,
+                            id + " cannot start here yet: " + obstacle.get().reason());
         }
         // A result that arrives within passes() needs no further poll.
         boolean wakes = !check.calling && (!check.known || !obstacle.equals(check.obstacle));

@@ -21,7 +21,7 @@ import org.quorate.spi.ha.ResourceAnswer.Remedy;
 final class GuestManager {
     private static final String WAITS = "it waits to start: ";
 
-private final World world;
+    private final World world;
     private final Placement placement;
     private final Set<String> maintenance;
     private final String service;
@@ -83,9 +83,11 @@ private final World world;
         at = at.ordered(
                 at.order().withRestart(!wish.equals(here) && last.order().restart()));
         if (at.problem().startsWith(WAITS)) {
-at = at.because("");
-}
-return starts ? waitOrLeave(start(at, wish)) : stop(at, wish, before.order().stopSeconds());
+            at = at.because("");
+        }
+        return starts
+                ? waitOrLeave(start(at, wish))
+                : stop(at, wish, before.order().stopSeconds());
     }
 
     private boolean isUnderWay(Order order) {
@@ -101,17 +103,21 @@ return starts ? waitOrLeave(start(at, wish)) : stop(at, wish, before.order().sto
         var order = last.order();
         var next = last.to(ServiceState.REQUEST_START, last.node().equals(order.target()) ? here : last.node());
         // A node that has just booted may lack its storage. The guest then returns later.
-if (order.kind() == Kind.MOVE && last.home().equals(order.target()) && site.readinessOf(order.target()).isReady()) {
-next = next.withHome("");
-}
-var outcome = site.outcomes().get(order.actor());
+        if (order.kind() == Kind.MOVE
+                && last.home().equals(order.target())
+                && site.readinessOf(order.target()).isReady()) {
+            next = next.withHome("");
+        }
+        var outcome = site.outcomes().get(order.actor());
         if (here.equals(order.target()) || outcome == null || outcome.id() != order.id()) {
             return next.ordered(order.at(Kind.STAY, here));
         }
         var what = order.kind() == Kind.MOVE ? "the move to " : "the recovery on ";
         return next.ordered(order.at(Kind.BACK_OFF, here))
                 .afterTrying(
-                        order.kind() == Kind.RECOVER || isStranded() ? with(last.tried(), order.target()) : last.tried(),
+                        order.kind() == Kind.RECOVER || isStranded()
+                                ? with(last.tried(), order.target())
+                                : last.tried(),
                         what + order.target() + " failed: " + outcome.problem());
     }
 
@@ -241,7 +247,8 @@ var outcome = site.outcomes().get(order.actor());
             return at.to(state, here);
         }
         var home = maintenance.contains(here) && at.home().isEmpty() ? here : at.home();
-        boolean returns = placement.isUsable(home) && (home.equals(here) || site.readinessOf(home).isReady());
+        boolean returns = placement.isUsable(home)
+                && (home.equals(here) || site.readinessOf(home).isReady());
         var excluded = new TreeSet<>(wish.equals(here) ? at.tried() : Set.of());
         excluded.remove(here);
         boolean free = Position.isStarting(at)
@@ -263,13 +270,20 @@ var outcome = site.outcomes().get(order.actor());
         }
         return chosen.get().equals(here)
                 ? next.to(state, here)
-                : order(Kind.MOVE, ServiceState.RELOCATE, chosen.get().equals(home) ? at.withHome(home) : next, chosen.get());
+                : order(
+                        Kind.MOVE,
+                        ServiceState.RELOCATE,
+                        chosen.get().equals(home) ? at.withHome(home) : next,
+                        chosen.get());
     }
 
     /** Explains a start that has to wait. A long wait ends on a node that has reported no obstacle; no attempt is counted. */
     private Assignment waitOrLeave(Assignment at) {
         var own = site.readinessOf(here);
-        if (own.isReady() || at.state() != ServiceState.REQUEST_START || at.order().isPending() || !world.holdOf(service).isEmpty()) {
+        if (own.isReady()
+                || at.state() != ServiceState.REQUEST_START
+                || at.order().isPending()
+                || !world.holdOf(service).isEmpty()) {
             return at;
         }
         var waiting = at.because(WAITS + own.obstacle());

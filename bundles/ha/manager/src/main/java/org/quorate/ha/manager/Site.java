@@ -17,19 +17,20 @@ public record Site(
         Standing standing,
         Map<String, String> obstacles,
         Map<String, Outcome> outcomes,
-        List<String> recoveryOrder, Map<String, Readiness> readiness) {
+        List<String> recoveryOrder,
+        Map<String, Readiness> readiness) {
     /** Copies the collections. */
     public Site {
         obstacles = Map.copyOf(obstacles);
         outcomes = Map.copyOf(outcomes);
         recoveryOrder = List.copyOf(recoveryOrder);
-readiness = Map.copyOf(readiness);
-}
+        readiness = Map.copyOf(readiness);
+    }
 
-/** Returns what a node has reported; ready if it has reported nothing. */
-public Readiness readinessOf(String name) {
-return readiness.getOrDefault(name, Readiness.READY);
-}
+    /** Returns what a node has reported; ready if it has reported nothing. */
+    public Readiness readinessOf(String name) {
+        return readiness.getOrDefault(name, Readiness.READY);
+    }
 
     /** Whether the guest may be taken from its node. */
     public enum Standing {

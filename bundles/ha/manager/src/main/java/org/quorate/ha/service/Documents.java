@@ -1,5 +1,4 @@
 package org.quorate.ha.service;
-import org.quorate.ha.manager.Readiness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -27,6 +26,7 @@ import org.quorate.ha.manager.Assignment;
 import org.quorate.ha.manager.Disarm;
 import org.quorate.ha.manager.Order;
 import org.quorate.ha.manager.Plan;
+import org.quorate.ha.manager.Readiness;
 import org.quorate.ha.manager.Report;
 import org.quorate.ha.manager.Site;
 import org.quorate.spi.ha.ResourceAnswer.Remedy;
@@ -225,11 +225,15 @@ final class Documents {
                 .forEach((id, outcome) -> outcomes.add(
                         id, JSON.createObjectBuilder().add("uid", outcome.id()).add(PROBLEM, outcome.problem())));
         var readiness = JSON.createObjectBuilder();
-new TreeMap<>(guests.readiness()).forEach((id, each) -> readiness.add(id, JSON.createObjectBuilder().add(PROBLEM, each.obstacle()).add("seeks_node", each.seeksNode())));
-return JSON.createObjectBuilder()
+        new TreeMap<>(guests.readiness())
+                .forEach((id, each) -> readiness.add(
+                        id,
+                        JSON.createObjectBuilder().add(PROBLEM, each.obstacle()).add("seeks_node", each.seeksNode())));
+        return JSON.createObjectBuilder()
                 .add(MODE, word(guests.mode()))
                 .add("types", array(guests.types()))
-                .add("outcomes", outcomes).add("readiness", readiness)
+                .add("outcomes", outcomes)
+                .add("readiness", readiness)
                 .add("surrendered", array(guests.surrendered()));
     }
 
@@ -242,12 +246,15 @@ return JSON.createObjectBuilder()
                 .forEach((id, outcome) ->
                         outcomes.put(id, new Site.Outcome(number(outcome, "uid"), outcome.getString(PROBLEM, ""))));
         var readiness = new TreeMap<String, Readiness>();
-objects(guests, "readiness").forEach((id, each) -> readiness.put(id, new Readiness(each.getString(PROBLEM, ""), each.getBoolean("seeks_node", false))));
-return new GuestStatus(
+        objects(guests, "readiness")
+                .forEach((id, each) -> readiness.put(
+                        id, new Readiness(each.getString(PROBLEM, ""), each.getBoolean("seeks_node", false))));
+        return new GuestStatus(
                 word(GuestStatus.Mode.class, guests, MODE).orElse(GuestStatus.Mode.ACTIVE),
                 strings(guests, "types"),
                 outcomes,
-                strings(guests, "surrendered"), readiness);
+                strings(guests, "surrendered"),
+                readiness);
     }
 
     private static JsonArray array(Set<String> strings) {

@@ -1,5 +1,4 @@
 package org.quorate.ha.service;
-import org.quorate.spi.ha.MovableRuntime.StartObstacle;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +15,7 @@ import org.quorate.containment.PluginOrigin;
 import org.quorate.ha.ServiceType;
 import org.quorate.ha.manager.Duty;
 import org.quorate.spi.ha.MovableRuntime;
+import org.quorate.spi.ha.MovableRuntime.StartObstacle;
 import org.quorate.spi.ha.Operation;
 import org.quorate.spi.ha.OptionProblem;
 import org.quorate.spi.ha.Resource;
@@ -33,7 +33,7 @@ import org.quorate.spi.ha.RuntimeMetadata;
  */
 final class GuardedRuntime {
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(5);
-private static final Duration OBSTACLE_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration OBSTACLE_TIMEOUT = Duration.ofMinutes(2);
 
     /** Lets a runtime that observes its timeout report the reason itself. */
     private static final Duration GRACE = Duration.ofSeconds(2);
@@ -255,7 +255,13 @@ private static final Duration OBSTACLE_TIMEOUT = Duration.ofMinutes(2);
     }
 
     Optional<StartObstacle> startObstacle(String name) throws PluginFaultException, InterruptedException {
-        return PluginCalls.call(origin, "MovableRuntime.startObstacle", OBSTACLE_TIMEOUT, () -> movable().startObstacle(name).filter(each -> !each.reason().isEmpty()));
+        return PluginCalls.call(
+                origin,
+                "MovableRuntime.startObstacle",
+                OBSTACLE_TIMEOUT,
+                () -> movable()
+                        .startObstacle(name)
+                        .filter(each -> !each.reason().isEmpty()));
     }
 
     /** Returns why the move failed; empty if it succeeded. */

@@ -1,6 +1,4 @@
 package org.quorate.ha.service;
-import org.quorate.threads.Supervised;
-import org.quorate.spi.ha.MovableRuntime.StartObstacle;
 
 import java.time.Duration;
 import java.util.List;
@@ -14,8 +12,10 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.quorate.containment.PluginFaultException;
 import org.quorate.ha.control.Ports;
+import org.quorate.spi.ha.MovableRuntime.StartObstacle;
 import org.quorate.spi.ha.ResourceAnswer;
 import org.quorate.spi.ha.ResourceAnswer.Remedy;
+import org.quorate.threads.Supervised;
 
 /** Passes the operations on guests to the runtime of their type. Thread safe. */
 final class GuestRuntimes implements Ports.Guests {

@@ -39,9 +39,9 @@ final class TestCluster {
     final MemoryStore.Files files = new MemoryStore.Files();
     final Map<String, Ports.Proof> proofs = new HashMap<>();
     /** The node of each guest. */
-final Map<String, String> locations = new HashMap<>();
+    final Map<String, String> locations = new HashMap<>();
 
-private final List<Node> nodes = new ArrayList<>();
+    private final List<Node> nodes = new ArrayList<>();
     private final List<Runnable> pending = new ArrayList<>();
     private final Fencing fencing;
     private final Set<Partition.Trait> traits;
@@ -91,7 +91,7 @@ private final List<Node> nodes = new ArrayList<>();
     final class Node implements Ports.Host, Ports.Agents, Ports.Devices, Ports.WatchdogDevice {
         final Set<String> services = new TreeSet<>();
         final TestGuests guests = new TestGuests(this, locations, pending::add);
-final MemoryStore store = new MemoryStore(files);
+        final MemoryStore store = new MemoryStore(files);
         Controller controller;
         boolean member;
         boolean hung;
@@ -218,11 +218,11 @@ final MemoryStore store = new MemoryStore(files);
         }
 
         @Override
-public Ports.Guests guests() {
-return guests;
-}
+        public Ports.Guests guests() {
+            return guests;
+        }
 
-@Override
+        @Override
         public boolean isMissing(String service) {
             return false;
         }
@@ -235,8 +235,10 @@ return guests;
         @Override
         public void begin(Duty duty, String service, Map<String, String> options, Consumer<ResourceAnswer> done) {
             if (duty == Duty.START) {
-assertThat(guests.lacks(service)).as("a start of %s without storage", service).isFalse();
-services.add(service);
+                assertThat(guests.lacks(service))
+                        .as("a start of %s without storage", service)
+                        .isFalse();
+                services.add(service);
                 assertThat(hosts(service)).containsExactly(name);
             } else if (duty == Duty.STOP && !stopsFail) {
                 services.remove(service);

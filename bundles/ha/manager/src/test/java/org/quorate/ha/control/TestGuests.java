@@ -49,7 +49,8 @@ final class TestGuests implements Ports.Guests {
     @Override
     public void checkStart(String service, Consumer<Optional<StartObstacle>> done) {
         if (!checksHang) {
-            later.execute(() -> done.accept(Optional.of(new StartObstacle("nas is not mounted", shared)).filter(_ -> !hasStorage)));
+            later.execute(() -> done.accept(
+                    Optional.of(new StartObstacle("nas is not mounted", shared)).filter(_ -> !hasStorage)));
         }
     }
 

@@ -1,5 +1,4 @@
 package org.quorate.ha.service;
-import org.quorate.ha.manager.Readiness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,6 +19,7 @@ import org.quorate.ha.manager.Assignment;
 import org.quorate.ha.manager.Disarm;
 import org.quorate.ha.manager.Order;
 import org.quorate.ha.manager.Plan;
+import org.quorate.ha.manager.Readiness;
 import org.quorate.ha.manager.Report;
 import org.quorate.ha.manager.Site;
 import org.quorate.spi.ha.ResourceAnswer.Remedy;
@@ -127,7 +127,8 @@ class DocumentsTest {
                 GuestStatus.Mode.EVACUATED,
                 Set.of("vm"),
                 Map.of("vm:100", new Site.Outcome(7, "no route")),
-                Set.of("vm:101"), Map.of("vm:102", new Readiness("not mounted", true), "vm:103", Readiness.READY));
+                Set.of("vm:101"),
+                Map.of("vm:102", new Readiness("not mounted", true), "vm:103", Readiness.READY));
         var node = new NodeDocument(
                 true, true, "boot", 0, Map.of(), Map.of(), NodeDocument.Startup.NONE, guests, true, true, "it is busy");
         assertThat(Documents.readNode(Documents.write(node))).isEqualTo(node);

@@ -1,5 +1,4 @@
 package org.quorate.ha.ocf;
-import org.quorate.support.Workloads;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.quorate.spi.ha.ResourceAnswer.Failed;
 import org.quorate.spi.ha.ResourceAnswer.Remedy;
+import org.quorate.support.Workloads;
 
 /**
  * The result of an action.
@@ -47,13 +47,18 @@ record AgentRun(int status, String reason) {
     private static final Pattern LOGGED = Pattern.compile("^[A-Z][a-z]{2} [ \\d]\\d \\d\\d:\\d\\d:\\d\\d [A-Z]+: ");
 
     /** Runs an action. An agent that exceeds the timeout is terminated with its descendants. */
-    static AgentRun of(Path program, Action action, String service, Map<String, String> environment, Path log, Duration timeout)
+    static AgentRun of(
+            Path program, Action action, String service, Map<String, String> environment, Path log, Duration timeout)
             throws IOException, InterruptedException {
         Files.write(log, new byte[0]);
         var builder = builder(program, action.word(), environment)
                 .redirectOutput(Redirect.appendTo(log.toFile()))
                 .redirectErrorStream(true);
-        int status = await(action.leavesProcesses() ? Workloads.startInScope(builder, service, "system.slice") : Workloads.start(builder), timeout);
+        int status = await(
+                action.leavesProcesses()
+                        ? Workloads.startInScope(builder, service, "system.slice")
+                        : Workloads.start(builder),
+                timeout);
         return new AgentRun(
                 status,
                 status == TIMED_OUT

@@ -1,5 +1,6 @@
 package org.quorate.ha.ocf;
 
+import org.quorate.support.Workloads;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
@@ -118,9 +119,12 @@ public final class Agents {
         }
         try {
             var service = primitive.type() + "-" + primitive.instance();
-var log = logs.resolve(service + ".log");
-            var run =
-                    AgentRun.of(program, action, service, primitive.environment(agent, timeout, interval), log, timeout);
+            var log = logs.resolve(service + ".log");
+            var run = AgentRun.of(
+                    program, action, service, primitive.environment(agent, timeout, interval), log, timeout);
+            if (Workloads.failedToExecute(run.status(), run.reason())) {
+                throw new IOException(run.reason());
+            }
             logDegradation(primitive.type() + ":" + primitive.instance(), run);
             return run;
         } catch (IOException e) {

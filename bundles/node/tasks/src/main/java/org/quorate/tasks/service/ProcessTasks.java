@@ -1,5 +1,4 @@
 package org.quorate.tasks.service;
-import org.quorate.threads.Supervised;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -24,6 +23,7 @@ import org.quorate.tasks.PublishedTask;
 import org.quorate.tasks.Task;
 import org.quorate.tasks.Tasks;
 import org.quorate.tasks.Upid;
+import org.quorate.threads.Supervised;
 
 /** Runs tasks as child processes or threads, each of which writes to a file in {@code log/tasks}. */
 @Component(service = Tasks.class)
@@ -84,8 +84,8 @@ public final class ProcessTasks implements Tasks {
         // A task can block in a file system. On a virtual thread, it would take one of the few carriers with it.
         Thread.ofPlatform().daemon().name("quorate-task").start(Supervised.logged(() -> {
             task.perform(work);
-publish();
-}));
+            publish();
+        }));
         return task.upid().toString();
     }
 

@@ -86,7 +86,8 @@ public final class MachinePasswords implements MachineRealm {
         var own = System.getProperty("user.name");
         return own.equals("root") || own.equals(user)
                 ? ""
-                : "; the node runs as " + own + ", and pam_unix can check other users only for root or the group shadow";
+                : "; the node runs as " + own
+                        + ", and pam_unix can check other users only for root or the group shadow";
     }
 
     /** Removes the brackets of an IPv6 address, which PAM modules do not expect. */

@@ -122,7 +122,8 @@ final class PamProcesses {
         var result = RESULT.matcher(output);
         if (!result.find()) {
             throw new RealmException(("the process that calls PAM exited with code " + process.exitValue()
-                            + " and no result; check the modules of the PAM service " + PamProgram.SERVICE + ". " + output)
+                            + " and no result; check the modules of the PAM service " + PamProgram.SERVICE + ". "
+                            + output)
                     .strip());
         }
         return switch (result.group(1)) {

@@ -87,7 +87,8 @@ final class PamProgram {
             return describe(FAILED, "start", status);
         }
         var pam = handle.get(ADDRESS, 0);
-        // libpam calls this function instead of sleeping after a failure; getpid ignores its arguments. The node limits failed logins.
+        // libpam calls this function instead of sleeping after a failure; getpid ignores its arguments. The node limits
+        // failed logins.
         status = call("pam_set_item", pam, PAM_FAIL_DELAY, library.findOrThrow("getpid"));
         if (status == PAM_SUCCESS && !address.isEmpty()) {
             status = call("pam_set_item", pam, PAM_RHOST, ARENA.allocateFrom(address));
@@ -156,7 +157,8 @@ final class PamProgram {
     private MethodHandle link(String name, MemoryLayout result, Object... arguments) {
         var layouts = new MemoryLayout[arguments.length];
         for (int i = 0; i < layouts.length; i++) {
-            layouts[i] = arguments[i] instanceof Integer ? JAVA_INT : arguments[i] instanceof Long ? JAVA_LONG : ADDRESS;
+            layouts[i] =
+                    arguments[i] instanceof Integer ? JAVA_INT : arguments[i] instanceof Long ? JAVA_LONG : ADDRESS;
         }
         return LINKER.downcallHandle(library.findOrThrow(name), FunctionDescriptor.of(result, layouts));
     }

@@ -103,7 +103,8 @@ public final class FileDriver implements StorageDriver {
 
     /** Returns whether a storage has the file of a volume. */
     public boolean has(StorageSettings storage, String name) throws StorageException {
-        return StorageDirectory.of(storage, paths).isValid(name) && find(storage, name).isPresent();
+        return StorageDirectory.of(storage, paths).isValid(name)
+                && find(storage, name).isPresent();
     }
 
     /** Throws if a storage that lacks a volume looks like the mount point of a file system that is not mounted. */

@@ -1,7 +1,7 @@
 package org.quorate.storage.driver;
-import java.nio.channels.FileChannel;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;

@@ -1,5 +1,4 @@
 package org.quorate.storage.driver;
-import org.quorate.storage.StorageException;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -7,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.quorate.storage.StorageException;
 
 /**
  * Reads the mount table.

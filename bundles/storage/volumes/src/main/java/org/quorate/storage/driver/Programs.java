@@ -1,5 +1,4 @@
 package org.quorate.storage.driver;
-import org.quorate.support.Workloads;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -18,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.quorate.storage.StorageException;
+import org.quorate.support.Workloads;
 import org.quorate.threads.Supervised;
 
 /** Finds and runs the programs that drivers need, without a shell. */
@@ -77,7 +77,9 @@ public final class Programs {
         builder.environment().put("LC_ALL", "C");
         Process process;
         try {
-            process = program.copies() ? Workloads.startInScope(builder, "copy", "system.slice") : Workloads.start(builder);
+            process = program.copies()
+                    ? Workloads.startInScope(builder, "copy", "system.slice")
+                    : Workloads.start(builder);
         } catch (IOException e) {
             throw Failures.cannot("run " + program.name(), e);
         }

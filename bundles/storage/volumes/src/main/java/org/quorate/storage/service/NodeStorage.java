@@ -1,5 +1,4 @@
 package org.quorate.storage.service;
-import org.quorate.storage.driver.HostPaths;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -33,6 +32,7 @@ import org.quorate.storage.Storages;
 import org.quorate.storage.Volume;
 import org.quorate.storage.Volumes;
 import org.quorate.storage.driver.FileDriver;
+import org.quorate.storage.driver.HostPaths;
 import org.quorate.storage.driver.LocalPaths;
 import org.quorate.storage.driver.LvmDriver;
 import org.quorate.storage.driver.Mounts;
@@ -73,7 +73,7 @@ public final class NodeStorage implements Volumes, Storages {
     private final Drivers drivers;
     private final StorageLocks locks;
     private final StatusProbes probes;
-private final Mounts mounts;
+    private final Mounts mounts;
 
     /** Creates the service without accessing any storage. */
     @Activate
@@ -92,7 +92,7 @@ private final Mounts mounts;
     NodeStorage(ClusterTree tree, String node, LocalPaths paths, Programs programs, Mounts mounts) {
         var files = new Definitions(tree, node);
         definitions = files;
-this.mounts = mounts;
+        this.mounts = mounts;
         drivers = new Drivers(
                 new FileDriver(
                         paths, programs, mounts, id -> new String(files.read("priv/storage/" + id + ".pw"), UTF_8)),
@@ -178,9 +178,11 @@ this.mounts = mounts;
                     return true;
                 });
             } else if (id.isPresent()) {
-                var storage = definitions.config().find(id.get().storage()).filter(each -> each.isOn(definitions.node()));
+                var storage =
+                        definitions.config().find(id.get().storage()).filter(each -> each.isOn(definitions.node()));
                 if (storage.isPresent()) {
-                    drivers.requirePresent(Definitions.settings(storage.get()), id.get().name());
+                    drivers.requirePresent(
+                            Definitions.settings(storage.get()), id.get().name());
                 }
             }
             return Optional.empty();

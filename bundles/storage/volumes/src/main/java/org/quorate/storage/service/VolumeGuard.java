@@ -26,12 +26,12 @@ final class VolumeGuard {
     private final Volume volume;
     private final Volumes volumes;
     private final Definitions definitions;
-private final Drivers drivers;
+    private final Drivers drivers;
     private final StorageConfig storages;
     private final Map<String, Boolean> resolved = new HashMap<>();
 
     VolumeGuard(Volume volume, Volumes volumes, Definitions definitions, Drivers drivers) throws StorageException {
-this.drivers = drivers;
+        this.drivers = drivers;
         this.volume = volume;
         this.volumes = volumes;
         this.definitions = definitions;
@@ -159,7 +159,7 @@ this.drivers = drivers;
         if (known == null) {
             try {
                 var other = volumes.find(name).map(Volume::path);
-known = other.isPresent() && drivers.onPath(other.get().toString(), () -> contains(other.get()));
+                known = other.isPresent() && drivers.onPath(other.get().toString(), () -> contains(other.get()));
             } catch (StorageException e) {
                 if (likely) {
                     throw cannotCheck(e);

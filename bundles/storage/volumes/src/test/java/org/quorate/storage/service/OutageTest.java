@@ -32,7 +32,8 @@ class OutageTest {
 
     @Test
     void aDirectoryWithoutVolumesIsTakenForAnUnmountedMountPoint() throws Exception {
-        var expected = "storage 'nas' is not available on n1: the directory @/my nas/pve has no volumes; mount its file system";
+        var expected =
+                "storage 'nas' is not available on n1: the directory @/my nas/pve has no volumes; mount its file system";
         assertThat(outage(DISK)).isEqualTo(expected);
         Files.createDirectories(directory.resolve("my nas/pve/images"));
         assertThat(outage(DISK)).isEqualTo(expected);
@@ -76,7 +77,8 @@ class OutageTest {
     @Test
     void errorsInAGuestsConfigurationAreLeftToItsStart() throws Exception {
         site.configure("dir: off\n\tpath /off\n\tdisable\n");
-        for (var volume : new String[] {"off:100/a.raw", "unknown:100/a.raw", "nonsense", "local:100/a.raw", "local:../a"}) {
+        for (var volume :
+                new String[] {"off:100/a.raw", "unknown:100/a.raw", "nonsense", "local:100/a.raw", "local:../a"}) {
             assertThat(outage(volume)).as(volume).isEmpty();
         }
     }
