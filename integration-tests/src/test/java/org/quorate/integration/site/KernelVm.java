@@ -114,7 +114,8 @@ public final class KernelVm implements AutoCloseable {
 
     /** Starts the self-checking writer on devices of at least 64 MiB, and waits until it has verified them and has written. */
     public WriterStatus startWriter(String... devices) {
-        run("block-writer /run/writer " + String.join(" ", devices) + " >/run/writer.log 2>&1 &\necho $! >/run/writer.pid");
+        run("block-writer /run/writer " + String.join(" ", devices)
+                + " >/run/writer.log 2>&1 &\necho $! >/run/writer.pid");
         Await.within(TIMEOUT, "the writer writes", () -> {
             var status = writerStatus();
             return status.writes() > status.found();
@@ -141,7 +142,11 @@ public final class KernelVm implements AutoCloseable {
 
     /** Saves the disks as a power cut at this moment would leave them. The machine is paused meanwhile, and then continues. */
     public void saveDisks() {
-        Scripts.command("kernel-vm", "save", directory, Objects.requireNonNull(qemu).pid())
+        Scripts.command(
+                        "kernel-vm",
+                        "save",
+                        directory,
+                        Objects.requireNonNull(qemu).pid())
                 .output();
     }
 

@@ -116,7 +116,8 @@ class KernelVmTest {
     private static void theGuestRunsUnderKvm(KernelVm vm) {
         var status = WriterStatus.parse(vm.await("sleep 10; " + GUEST_WRITER, "^found=0 writes=[1-9]"));
         assertThat(status.messages()).isEmpty();
-        assertThat(vm.run("ls -l /proc/[0-9]*/fd 2>/dev/null | grep -o 'kvm-vcpu.*'")).contains("kvm-vcpu:0");
+        assertThat(vm.run("ls -l /proc/[0-9]*/fd 2>/dev/null | grep -o 'kvm-vcpu.*'"))
+                .contains("kvm-vcpu:0");
         assertThat(vm.run("cat /etc/pve/nodes/n1/lrm_status"))
                 .contains("\"watchdog\":" + (LEASE_SECONDS + STOP_SECONDS + 2 * IPMI_SECONDS + 5));
     }
@@ -162,10 +163,15 @@ class KernelVmTest {
         assertThat(vm.run("cat synced unsynced")).as("unsynced data is lost").isEqualTo("synced\n");
         vm.run("vgchange --activate y pve");
         assertIntact(vm, "/dev/pve/disk", acknowledged.volume());
-        assertIntact(vm, vm.run("losetup --find --show /srv/disks/images/100/vm-100-disk-0.raw").strip(), acknowledged.guest());
+        assertIntact(
+                vm,
+                vm.run("losetup --find --show /srv/disks/images/100/vm-100-disk-0.raw")
+                        .strip(),
+                acknowledged.guest());
         vm.run("quorate export /root/files");
         assertThat(vm.run("cat /root/files/writes").lines().map(Long::valueOf))
-                .startsWith(LongStream.rangeClosed(1, acknowledged.files()).boxed().toArray(Long[]::new));
+                .startsWith(
+                        LongStream.rangeClosed(1, acknowledged.files()).boxed().toArray(Long[]::new));
     }
 
     private static void assertIntact(KernelVm vm, String device, long acknowledged) {

@@ -302,8 +302,10 @@ public final class Controller {
     // ---- watchdog
 
     private void noteWatchdog(Partition partition) {
-        watchdogProblem =
-                selfFence.filter(_ -> partition.hasExclusiveRules()).map(SelfFence::problem).orElse("");
+        watchdogProblem = selfFence
+                .filter(_ -> partition.hasExclusiveRules())
+                .map(SelfFence::problem)
+                .orElse("");
     }
 
     private boolean testsWatchdog() {

@@ -130,7 +130,8 @@ final class LocalGuests {
             case RELEASE -> local.release(id);
             case RECEIVE -> {
                 // Otherwise the guest would lose its storage, or its protection.
-                if (ports.devices().unfencing().isEmpty() && gate.watchdogProblem().isEmpty()) {
+                if (ports.devices().unfencing().isEmpty()
+                        && gate.watchdogProblem().isEmpty()) {
                     complete(id, order);
                 }
             }

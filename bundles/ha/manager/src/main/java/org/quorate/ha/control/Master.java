@@ -305,7 +305,8 @@ final class Master {
 
     private NodeView view(Partition.Node node, NodeDocument status) {
         if (status.active() && node.online()) {
-            return new NodeView(Presence.ONLINE, status.ready(), status.reports(), status.answers(), "", status.watchdogProblem());
+            return new NodeView(
+                    Presence.ONLINE, status.ready(), status.reports(), status.answers(), "", status.watchdogProblem());
         }
         var presence = status.active() ? Presence.MISSING : Presence.RESTARTING;
         return new NodeView(presence, false, fences.unfencedReports(node.name()), Map.of(), "");

@@ -141,7 +141,8 @@ record StatusView(
 
     private String problem(String first, Map<String, String> watchdogs) {
         var unusable = watchdogs.entrySet().stream()
-                .map(node -> node.getKey() + " takes no services, because its watchdog is unusable: " + node.getValue());
+                .map(node ->
+                        node.getKey() + " takes no services, because its watchdog is unusable: " + node.getValue());
         return Stream.concat(Stream.of(first, wanted.problem()), unusable)
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining("; "));

@@ -102,7 +102,9 @@ final class GuestManager {
         var what = order.kind() == Kind.MOVE ? "the move to " : "the recovery on ";
         return next.ordered(order.at(Kind.BACK_OFF, here))
                 .afterTrying(
-                        order.kind() == Kind.RECOVER || isStranded() ? with(last.tried(), order.target()) : last.tried(),
+                        order.kind() == Kind.RECOVER || isStranded()
+                                ? with(last.tried(), order.target())
+                                : last.tried(),
                         what + order.target() + " failed: " + outcome.problem());
     }
 

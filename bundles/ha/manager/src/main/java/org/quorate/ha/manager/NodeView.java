@@ -12,7 +12,12 @@ import java.util.Map;
  * @param watchdogProblem why its configured watchdog is unusable, so that it takes no services; otherwise empty
  */
 public record NodeView(
-        Presence presence, boolean ready, Map<String, Report> reports, Map<String, Long> answers, String problem, String watchdogProblem) {
+        Presence presence,
+        boolean ready,
+        Map<String, Report> reports,
+        Map<String, Long> answers,
+        String problem,
+        String watchdogProblem) {
     /** Takes copies of the maps. */
     public NodeView {
         reports = Map.copyOf(reports);

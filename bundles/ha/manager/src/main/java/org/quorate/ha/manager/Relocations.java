@@ -52,7 +52,8 @@ public final class Relocations {
             return resource.error();
         }
         if (world.node(node).lacksWatchdog()) {
-            return "the watchdog of " + node + " is unusable: " + world.node(node).watchdogProblem();
+            return "the watchdog of " + node + " is unusable: "
+                    + world.node(node).watchdogProblem();
         }
         if (resource.requested() != RequestedState.STARTED) {
             return "its requested state is " + word(resource.requested()) + "; run 'ha:set " + service

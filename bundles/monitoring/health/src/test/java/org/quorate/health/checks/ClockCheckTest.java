@@ -49,7 +49,8 @@ class ClockCheckTest {
                     for (int id : nodes) {
                         checks.get(id - 1)
                                 .check(Duration.ofMillis(millis).toNanos())
-                                .forEach(found -> findings.add("n" + id + " " + found.severity() + " " + found.message()));
+                                .forEach(found ->
+                                        findings.add("n" + id + " " + found.severity() + " " + found.message()));
                     }
                     return String.join("; ", findings);
                 })

@@ -22,7 +22,8 @@ class RingTrafficTest {
 
     private static RingTraffic node(String management, String link0, String... standby) {
         var subnet = Subnet.parse(link0).orElseThrow();
-        var local = Stream.concat(Stream.of(subnet.address()), Stream.of(standby).map(InetAddress::ofLiteral));
+        var local =
+                Stream.concat(Stream.of(subnet.address()), Stream.of(standby).map(InetAddress::ofLiteral));
         return new RingTraffic(new TreeMap<>(Map.of(0, subnet)), local.toList(), InetAddress.ofLiteral(management));
     }
 

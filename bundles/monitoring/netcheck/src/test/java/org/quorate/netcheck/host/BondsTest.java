@@ -60,8 +60,8 @@ class BondsTest {
     void theLacpRateOfTheSwitchCountsOnceItIsInSync() throws IOException {
         bond("bond0", "802.3ad 4", "fast 1");
         above("bond0", "eth0");
-        var state = Files.createDirectories(folder.resolve("eth0/bonding_slave"))
-                .resolve("ad_partner_oper_port_state");
+        var state =
+                Files.createDirectories(folder.resolve("eth0/bonding_slave")).resolve("ad_partner_oper_port_state");
         for (var fastOrAbsent : List.of("63", "1", "N/A")) {
             Files.writeString(state, fastOrAbsent + "\n");
             assertThat(new Bonds(folder).findings("n1", "bond0")).isEmpty();

@@ -28,7 +28,13 @@ class MissingWatchdogTest {
             assertThat(world.machines.stream().flatMap(machine -> machine.services.keySet().stream()))
                     .as("seed %d", seed)
                     .containsExactlyInAnyOrderElementsOf(world.services);
-            assertThat(world.machines.getFirst().process().orElseThrow().controller.status().problem())
+            assertThat(world.machines
+                            .getFirst()
+                            .process()
+                            .orElseThrow()
+                            .controller
+                            .status()
+                            .problem())
                     .startsWith(victim + " takes no services");
         }
     }

@@ -96,8 +96,10 @@ class HaMutantTest {
                         11),
                 argumentSet(
                         "a node without its watchdog starts services",
-                        Edit.body("ha.control.StartGate", "withWatchdogProblem", code -> code.aload(0)
-                                .areturn()),
+                        Edit.body(
+                                "ha.control.StartGate",
+                                "withWatchdogProblem",
+                                code -> code.aload(0).areturn()),
                         "WATCHDOG",
                         "MISSING_WATCHDOG,OPERATOR",
                         HaInvariant.GUARDED_START,
