@@ -41,7 +41,7 @@ public final class ClockCheck implements HealthCheck {
     private static final Duration TICKET_TOLERANCE = Duration.ofMinutes(5);
 
     private static final String REMEDY =
-            "synchronize all nodes with the same time servers, for example with chrony; timedatectl shows the state";
+            "synchronize all nodes with the same time servers, using chrony or timesyncd; timedatectl shows the state";
 
     private final ClusterStatus status;
     private final IntSupplier localNodeId;
