@@ -70,7 +70,6 @@ stop_node() {
     "$distribution/bin/quorate" demo --stop --dir "$home/$1" >>"$home/out" 2>&1
 }
 
-{ start_node node-rest && stop_node node-rest; } &
 if start_node node --no-rest; then
     # With the options of bin/quorate, which the JVM compares.
     "$java" -XX:AOTCacheOutput="$home/client.aot" -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
@@ -79,7 +78,7 @@ if start_node node --no-rest; then
 fi
 install_cache client
 install_cache node
-wait
+start_node node-rest && stop_node node-rest
 install_cache node-rest
 
 if $complete; then
