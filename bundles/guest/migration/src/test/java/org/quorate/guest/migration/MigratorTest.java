@@ -148,7 +148,8 @@ class MigratorTest {
                 "migration: insecure,network=192.0.2.0/24 | tls 192.0.2.0/24, tcp 127.0.0.1/32",
                 "migration: type=insecur | tls -, tls 127.0.0.1/32"
             })
-    void dataFollowsTheControlConnectionAndOnlyDataCanBeUnencrypted(String options, String connections) throws Exception {
+    void dataFollowsTheControlConnectionAndOnlyDataCanBeUnencrypted(String options, String connections)
+            throws Exception {
         cluster.files.put("datacenter.cfg", options);
         cluster.migrate(Map.of());
         assertThat(String.join(", ", cluster.connections)).isEqualTo(connections);

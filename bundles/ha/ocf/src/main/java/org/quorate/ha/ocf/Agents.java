@@ -1,6 +1,5 @@
 package org.quorate.ha.ocf;
 
-import org.quorate.support.Workloads;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
@@ -19,6 +18,7 @@ import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 import org.quorate.node.NodeHome;
+import org.quorate.support.Workloads;
 
 /** Runs the agents of this machine for all three service types. Thread safe. */
 @Component(name = "org.quorate.ha.ocf", service = Agents.class, configurationPolicy = ConfigurationPolicy.REQUIRE)
