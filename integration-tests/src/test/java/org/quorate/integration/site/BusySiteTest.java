@@ -39,6 +39,11 @@ class BusySiteTest implements ProtectionCases {
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
         site = Site.start(directory);
+        for (var node : site.nodes()) {
+            node.run("rm /etc/systemd/system/quorate.service.d/shared-machine.conf; systemctl daemon-reload");
+            node.run("systemctl restart quorate");
+        }
+        site.awaitHealthy();
     }
 
     @Override
@@ -49,6 +54,12 @@ class BusySiteTest implements ProtectionCases {
     @Test
     void busyGuestsCauseNoMembershipChange() {
         var nodes = site.nodes();
+        var first = nodes.getFirst();
+        var kernelAllowsIt = first.attempt("setsid --wait sh -c 'echo -1 >/proc/self/autogroup'");
+        if (kernelAllowsIt.exitCode() == 0) {
+            assertThat(first.run("cat /proc/$(systemctl show -P MainPID quorate)/autogroup"))
+                    .endsWith(" nice -10\n");
+        }
         var before = ringsAndProcesses();
         // The nodes share this machine's processors, so they also share the busy processes.
         int perNode = Math.ceilDiv(BusyGuests.PER_CORE * Runtime.getRuntime().availableProcessors(), nodes.size());

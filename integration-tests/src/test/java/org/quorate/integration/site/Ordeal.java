@@ -67,6 +67,7 @@ final class Ordeal {
     void run() {
         forEach(vm -> {
             n1.run("qm start " + vm.id);
+            lowerPriority(vm, n1);
             vm.guest.awaitProgress();
             vm.image = vm.guest.imageChecksum();
         });
@@ -105,13 +106,15 @@ final class Ordeal {
 
     private void killTheSourceOfReplication(List<Subject> batch) {
         for (var vm : batch) {
-            n2.run("pvesr create-local-job %d-0 n1 --schedule 2099-01-01 --rate %d".formatted(vm.id, MIB_PER_SECOND));
+            // The repetition skips what the first run has copied, so that run must leave most of the disk.
+            n2.run("pvesr create-local-job %d-0 n1 --schedule 2099-01-01 --rate 1".formatted(vm.id));
         }
         for (var vm : batch) {
             n2.await("pvesr log %d-0".formatted(vm.id), "(scsi|virtio|sata|ide)0: comparing all blocks");
         }
         assertThat(n2.run("pvesr status").lines().filter(line -> line.contains("SYNCING")))
                 .hasSameSizeAs(batch);
+        batch.forEach(vm -> n2.run("pvesr update %d-0 --rate %d".formatted(vm.id, MIB_PER_SECOND)));
         kill(n2);
         forEach(batch, vm -> {
             var sent = Pattern.compile(vm.hardware.bus() + "0: sent (\\d+) KiB")
@@ -201,6 +204,7 @@ final class Ordeal {
     /** Checks that a guest has not rebooted, and that its disks hold its image and exactly its writes. */
     private static WriterStatus verify(Subject vm, Node node) {
         node.await("qm status " + vm.id, "running");
+        lowerPriority(vm, node);
         var status = vm.guest.awaitProgress();
         System.out.println(vm.id + " on " + node + ": " + status);
         assertThat(status.messages()).isEmpty();
@@ -208,6 +212,14 @@ final class Ordeal {
         assertThat(status.found()).as("writes before this boot").isEqualTo(vm.found);
         assertThat(vm.guest.imageChecksum()).isEqualTo(vm.image);
         return status;
+    }
+
+    /** Five emulated guests would otherwise leave a node too little of two cores to copy their disks as fast as they write. */
+    private static void lowerPriority(Subject vm, Node node) {
+        node.run("""
+                process=/proc/$(cat /var/lib/quorate/run/qemu/%d/pid)
+                renice -n 10 -p $(ls $process/task) >/dev/null 2>&1 || true # A thread may have exited.
+                test ! -e $process/autogroup || echo 10 >$process/autogroup || true""".formatted(vm.id));
     }
 
     /** Reads volumes of n2 from outside, so the node may be off. */

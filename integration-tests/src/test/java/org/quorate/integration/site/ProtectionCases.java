@@ -17,11 +17,6 @@ interface ProtectionCases {
                 .contains("OOMScoreAdjust=-900", "ControlGroup=/system.slice/quorate.service");
         assertThat(node.run(show + "system.slice").lines())
                 .contains("CPUWeight=300", "IOWeight=300", "MemoryLow=1073741824");
-        var kernelAllowsIt = node.attempt("setsid --wait sh -c 'echo -1 >/proc/self/autogroup'");
-        if (kernelAllowsIt.exitCode() == 0) {
-            assertThat(node.run("cat /proc/$(systemctl show -P MainPID quorate)/autogroup"))
-                    .endsWith(" nice -10\n");
-        }
 
         assertThat(node.run("""
                 file=/run/systemd/system/quorate.service.d/override.conf
