@@ -114,8 +114,29 @@ interface BootCases {
     }
 
     @Test
-    @Tag("extended")
     default void aFileSystemThatHangsBlocksOnlyItsOwnGuests() {
+        try (var host = new StorageHost(site())) {
+            var node = host.node();
+            host.createVm(150, "local-dir", "");
+            host.createVm(152, "late", "");
+            host.serveOverFuse(152);
+            host.hangLateStorage();
+
+            var blocked = node.start("qm start 152");
+            node.run("qm start 150");
+            assertThat(blocked.finish().output()).contains("does not respond");
+            node.run("qm stop 150; qm start 150");
+            assertThat(host.runningVms()).isEqualTo("150");
+
+            host.resumeLateStorage();
+            node.await("qm start 152; echo running", "running\n$");
+            host.awaitRunningVms(150, 152);
+        }
+    }
+
+    @Test
+    @Tag("extended")
+    default void haAndTheNodesRestartContinueWhileAFileSystemHangs() {
         try (var host = new StorageHost(site())) {
             var node = host.node();
             host.createVm(150, "local-dir", "--onboot 1");
