@@ -16,12 +16,13 @@ interface DoctorCases {
         try {
             n1.run("""
                     sed '/^migration:/d' /root/datacenter.cfg >/etc/pve/datacenter.cfg
-                    echo 'migration: secure,network=10.10.10.0/24' >>/etc/pve/datacenter.cfg
+                    printf '%s: secure,network=10.10.10.0/24\\n' migration replication >>/etc/pve/datacenter.cfg
                     printf '\\nrbd: %s\\n\\tmonhost %s\\n' active 10.10.10.2 standby 10.10.20.2 >>/etc/pve/storage.cfg
                     """);
             n1.await(
                     "quorate doctor",
                     "WARNING +ring-network: link 0 shares the network 10.10.10.0/24 with migration.*"
+                            + "with replication, so.*'replication: secure,network=CIDR'.*"
                             + "WARNING +ring-network: link 0 [^\\n]* the storage 'active'");
             assertThat(n1.attempt("quorate doctor").output()).doesNotContain("the storage 'standby', so");
         } finally {

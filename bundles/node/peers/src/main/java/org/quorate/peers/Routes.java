@@ -38,7 +38,7 @@ record Routes(String node, String management, SortedMap<Integer, InetSocketAddre
                         + (isFallback
                                 ? ", because node " + node + " is unreachable at " + management
                                         + "; check that network and the firewall"
-                                : "; to avoid that, set another migration network in datacenter.cfg"));
+                                : "; to avoid that, name another network in datacenter.cfg"));
     }
 
     static String text(InetAddress address) {

@@ -164,7 +164,7 @@ class RingPeersTest {
 
     @Test
     void aConfiguredNetworkHasNoFallback() throws Exception {
-        assertThat(route(Optional.of("127.91.242.0/24"))).contains("cluster link 0", "set another migration network");
+        assertThat(route(Optional.of("127.91.242.0/24"))).contains("cluster link 0", "name another network");
         refuseConnectionsTo("127.91.240.2");
         assertThatThrownBy(() -> route(Optional.of("127.91.240.0/24"))).hasMessageContaining("at 127.91.240.2");
     }

@@ -28,7 +28,7 @@ record RingTraffic(SortedMap<Integer, Subnet> active, List<InetAddress> local, I
     /**
      * Reports transfers between nodes.
      *
-     * @param kinds what the node transfers, such as "migration"
+     * @param kinds what the node transfers, such as "migration"; the first is also the option that selects the network
      * @param network the network that {@code datacenter.cfg} names for them
      */
     List<Finding> ofTransfers(List<String> kinds, Optional<Subnet> network) {
@@ -40,7 +40,7 @@ record RingTraffic(SortedMap<Integer, Subnet> active, List<InetAddress> local, I
                         String.join(" and ", kinds),
                         link,
                         subnet,
-                        "name another network in datacenter.cfg, as in 'migration: secure,network=CIDR'"));
+                        "name another network in datacenter.cfg, as in '" + kinds.getFirst() + ": secure,network=CIDR'"));
             }
         });
         return findings;

@@ -80,15 +80,12 @@ public final class SharedNetworkCheck implements HealthCheck {
                 .map(InetSocketAddress::getAddress)
                 .toList();
         var traffic = new RingTraffic(active, local, management.get());
-        var network = DatacenterConfig.parse(read(DatacenterConfig.FILE))
-                .migrationNetwork()
-                .flatMap(Subnet::parse);
         var storages = StorageConfig.parse(read(StorageConfig.FILE)).storages().stream()
                 .filter(storage ->
                         storage.isOn(self.name()) && !storage.section().isSet("disable"))
                 .toList();
         return Stream.concat(
-                        traffic.ofTransfers(transfers(self.name(), network.isPresent()), network).stream(),
+                        transfers(traffic, self.name()).stream(),
                         traffic.ofStorages(storages, this::resolve).stream())
                 .toList();
     }
@@ -102,16 +99,23 @@ public final class SharedNetworkCheck implements HealthCheck {
         return preferred.limit(mode.equals("passive") ? 1 : links.size()).toList();
     }
 
-    private List<String> transfers(String node, boolean configured) {
+    private List<Finding> transfers(RingTraffic traffic, String node) {
+        var options = DatacenterConfig.parse(read(DatacenterConfig.FILE));
+        var migration = options.migrationNetwork().flatMap(Subnet::parse);
+        var replication = options.replicationNetwork().flatMap(Subnet::parse);
         var kinds = new ArrayList<String>();
-        if (configured || hasEntries("nodes/" + node + "/qemu-server") || hasEntries("nodes/" + node + "/lxc")) {
+        if (migration.isPresent() || hasEntries("nodes/" + node + "/qemu-server") || hasEntries("nodes/" + node + "/lxc")) {
             kinds.add("migration");
-            if (ReplicationConfig.parse(read(ReplicationConfig.FILE)).jobs().stream()
+            if (replication.isEmpty() && ReplicationConfig.parse(read(ReplicationConfig.FILE)).jobs().stream()
                     .anyMatch(ReplicationConfig.Job::isEnabled)) {
                 kinds.add("replication");
             }
         }
-        return kinds;
+        var findings = new ArrayList<>(traffic.ofTransfers(kinds, migration));
+        if (replication.isPresent()) {
+            findings.addAll(traffic.ofTransfers(List.of("replication"), replication));
+        }
+        return findings;
     }
 
     private boolean hasEntries(String directory) {

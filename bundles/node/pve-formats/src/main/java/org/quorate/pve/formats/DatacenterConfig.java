@@ -34,7 +34,7 @@ public final class DatacenterConfig {
 
     /** The options that change the behavior of a cluster in Proxmox VE, but not here. The others apply, or are meant for clients. */
     private static final Set<String> UNAPPLIED =
-            Set.of("fencing", "http_proxy", "migration_unsecure", "notify", "replication", "u2f", "webauthn");
+            Set.of("fencing", "http_proxy", "migration_unsecure", "notify", "u2f", "webauthn");
 
     private record Option(int index, String key, String value) {}
 
@@ -101,6 +101,10 @@ public final class DatacenterConfig {
                     idle.getFirst().index() + 1,
                     "the API returns these options, but Quorate does not apply them: " + String.join(", ", keys)));
         }
+        options.stream()
+                .filter(option -> option.key().equals("replication") && option.value().contains("insecure"))
+                .forEach(option -> all.add(new FileProblem(
+                        Severity.INFO, option.index() + 1, "replication is always encrypted; 'insecure' has no effect")));
         return List.copyOf(all);
     }
 
@@ -135,6 +139,11 @@ public final class DatacenterConfig {
     /** Returns the network for guest migrations, as it is written. */
     public Optional<String> migrationNetwork() {
         return property("migration", "network", VALUE);
+    }
+
+    /** Returns the network that {@code replication} names, as it is written. Without one, replication uses the migration network. */
+    public Optional<String> replicationNetwork() {
+        return property("replication", "network", VALUE);
     }
 
     /** Returns the lowest id for a new guest. The default is 100. */

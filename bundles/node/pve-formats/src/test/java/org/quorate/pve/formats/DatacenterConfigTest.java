@@ -54,6 +54,15 @@ class DatacenterConfigTest {
     }
 
     @Test
+    void theNetworkOfReplicationAppliesButNotItsType() {
+        var config = parse("replication: insecure,network=192.0.2.0/24\n");
+        assertThat(config.replicationNetwork()).contains("192.0.2.0/24");
+        assertThat(config.migrationNetwork()).isEmpty();
+        assertThat(config.check()).singleElement().asString().contains("always encrypted");
+        assertThat(parse("replication: secure,network=192.0.2.0/24\n").check()).isEmpty();
+    }
+
+    @Test
     void aQuotedLineStillSetsTheShutdownPolicy() {
         assertThat(parse("ha: \"shutdown_policy=freeze\"\n").shutdownPolicy()).isEqualTo("freeze");
     }

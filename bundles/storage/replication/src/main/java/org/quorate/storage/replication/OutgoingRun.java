@@ -129,7 +129,8 @@ final class OutgoingRun implements Closeable {
     }
 
     private Wire connect(int request) throws IOException, TreeException, InterruptedException {
-        var network = DatacenterConfig.parse(site.read(DatacenterConfig.FILE)).migrationNetwork();
+        var options = DatacenterConfig.parse(site.read(DatacenterConfig.FILE));
+        var network = options.replicationNetwork().or(options::migrationNetwork);
         var connection = site.peers().connect(job.target(), Wire.SERVICE, true, network);
         try {
             if (request == Wire.BEGIN) {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -62,6 +63,17 @@ class ReplicationTest {
         a.fill(id, 1, 0, MIB);
         assertThat(a.replicate()).isEqualTo(MIB);
         return id;
+    }
+
+    @Test
+    void theReplicationNetworkTakesPrecedenceOverTheMigrationNetwork() throws Exception {
+        cluster.files.put("datacenter.cfg", "migration: network=192.0.2.0/24\nreplication: secure\n");
+        replicatedDisk();
+        assertThat(cluster.requestedNetwork).isEqualTo(Optional.of("192.0.2.0/24"));
+
+        cluster.files.put("datacenter.cfg", "migration: network=192.0.2.0/24\nreplication: network=198.51.100.0/24\n");
+        a.replicate();
+        assertThat(cluster.requestedNetwork).isEqualTo(Optional.of("198.51.100.0/24"));
     }
 
     @Test

@@ -77,6 +77,7 @@ final class TestCluster {
     final List<Thread> receivers = new CopyOnWriteArrayList<>();
     volatile String owner = "a";
     volatile Instant now = Instant.parse("2026-01-05T10:01:00Z");
+    volatile Object requestedNetwork = Optional.empty();
     boolean online = true;
 
     /** Runs once, when a target has read {@link #tripAt} bytes. An exception breaks the connection. */
@@ -175,7 +176,10 @@ final class TestCluster {
                     name,
                     tree,
                     guests,
-                    fake(Peers.class, (_, arguments) -> connect(node((String) arguments[0]))),
+                    fake(Peers.class, (_, arguments) -> {
+                        requestedNetwork = arguments[3];
+                        return connect(node((String) arguments[0]));
+                    }),
                     store);
             scheduler = new Scheduler(site, () -> now, _ -> online, event -> events.add(event.type()));
         }
