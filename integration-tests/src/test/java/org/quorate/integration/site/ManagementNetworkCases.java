@@ -32,11 +32,10 @@ interface ManagementNetworkCases {
         n1.run("pvesh get /nodes/n2/time");
 
         n2.faults().cut(MANAGEMENT);
-        // A connection that n1 keeps open would first have to time out.
-        var forwarded = site().node(3).start("pvesh get /nodes/n2/time");
         assertThat(n1.run("qm migrate 201 n2"))
                 .contains("cluster link 1 (" + n2.address(LINK1) + ")", "unreachable at " + address);
-        assertThat(forwarded.output()).contains("localtime");
+        // n1 still has the connection of its previous request.
+        assertThat(n1.run("pvesh get /nodes/n2/time")).contains("localtime");
         n2.run("qm destroy 200; qm destroy 201");
     }
 }

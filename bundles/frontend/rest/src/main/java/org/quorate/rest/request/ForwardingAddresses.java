@@ -1,5 +1,8 @@
 package org.quorate.rest.request;
 
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -13,6 +16,10 @@ final class ForwardingAddresses {
     /** For this time, an address that has failed is tried last, so that not every request waits for it. */
     static final Duration AVOIDED = Duration.ofMinutes(1);
 
+    /** For this time after a probe, an address is assumed to be reachable. */
+    static final Duration CONFIRMED = Duration.ofSeconds(1);
+
+    private final Map<String, Long> probedNanos = new ConcurrentHashMap<>();
     private final Map<String, Long> failedNanos = new ConcurrentHashMap<>();
     private final LongSupplier nanos;
 
@@ -38,6 +45,24 @@ final class ForwardingAddresses {
                 .distinct()
                 .sorted(Comparator.comparing(failed::containsKey))
                 .toList();
+    }
+
+    /** Returns whether an address accepts connections. A pooled connection would reveal a failed network only by a response timeout. */
+    boolean isReachable(String address, Duration timeout) {
+        var probed = probedNanos.get(address);
+        if (probed != null && nanos.getAsLong() - probed < CONFIRMED.toNanos()) {
+            return true;
+        }
+        int colon = address.lastIndexOf(':');
+        var target = new InetSocketAddress(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
+        try (var socket = new Socket()) {
+            socket.connect(target, (int) timeout.toMillis());
+            probedNanos.put(address, nanos.getAsLong());
+            return true;
+        } catch (IOException _) {
+            failed(address);
+            return false;
+        }
     }
 
     void failed(String address) {

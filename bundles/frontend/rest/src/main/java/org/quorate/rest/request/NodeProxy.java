@@ -140,6 +140,9 @@ public final class NodeProxy {
                 .client();
         var candidates = addresses.of(published, node.address(), links(node));
         for (var address : candidates) {
+            if (!address.equals(candidates.getLast()) && !addresses.isReachable(address, CONNECT_TIMEOUT)) {
+                continue;
+            }
             try {
                 var response = client.send(copy(request, address, form), BodyHandlers.ofByteArray());
                 return Response.status(response.statusCode())

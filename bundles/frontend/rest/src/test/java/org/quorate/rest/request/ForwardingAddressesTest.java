@@ -2,6 +2,10 @@ package org.quorate.rest.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -22,6 +26,20 @@ class ForwardingAddressesTest {
     @Test
     void aServerOnAnotherAddressIsTriedThereFirst() {
         assertThat(of("198.51.100.2:8006")).startsWith("198.51.100.2:8006", "192.0.2.2:8006");
+    }
+
+    @Test
+    void anAddressIsProbedAgainWhenItsConfirmationExpires() throws IOException {
+        var timeout = Duration.ofMinutes(1);
+        String address;
+        try (var server = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+            address = "127.0.0.1:" + server.getLocalPort();
+            assertThat(addresses.isReachable(address, timeout)).isTrue();
+        }
+        assertThat(addresses.isReachable(address, timeout)).isTrue();
+        nanos.addAndGet(ForwardingAddresses.CONFIRMED.toNanos());
+        assertThat(addresses.isReachable(address, timeout)).isFalse();
+        assertThat(of(address)).endsWith(address);
     }
 
     @Test
