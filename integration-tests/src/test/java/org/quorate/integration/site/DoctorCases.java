@@ -11,7 +11,8 @@ interface DoctorCases {
     @Test
     default void doctorReportsBulkTrafficOnTheNetworkOfTheActiveLink() {
         var n1 = site().node(1);
-        assertThat(n1.attempt("quorate doctor").output()).doesNotContain("ring-network", "clocks", "bonds");
+        assertThat(n1.attempt("quorate doctor").output())
+                .doesNotContain("ring-network", "clocks", "bonds", "host-name");
         n1.run("touch /etc/pve/datacenter.cfg; cp /etc/pve/datacenter.cfg /etc/pve/storage.cfg /root");
         try {
             n1.run("""
@@ -27,6 +28,18 @@ interface DoctorCases {
             assertThat(n1.attempt("quorate doctor").output()).doesNotContain("the storage 'standby', so");
         } finally {
             n1.run("cp /root/datacenter.cfg /root/storage.cfg /etc/pve");
+        }
+    }
+
+    @Test
+    default void doctorReportsAHostNameOnLoopback() {
+        var n1 = site().node(1);
+        try {
+            n1.run("sed -i.saved 's/^192.168.15.1 /127.0.1.1 /' /etc/hosts");
+            n1.await("quorate shell -c config:reload; quorate doctor", "host-name on n1: [^\\n]* 10.10.10.1\\n");
+        } finally {
+            n1.run("mv /etc/hosts.saved /etc/hosts");
+            n1.await("quorate shell -c config:reload; cat /etc/pve/.members", "192.168.15.1\"");
         }
     }
 }

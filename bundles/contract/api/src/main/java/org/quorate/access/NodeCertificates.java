@@ -40,4 +40,9 @@ public interface NodeCertificates {
      * the node has no certificate.
      */
     Optional<String> fingerprint(String node);
+
+    /** Returns why this node cannot use its {@code pveproxy-ssl.pem}; empty if it can, or has none. The default is empty. */
+    default Optional<String> customProblem() {
+        return Optional.empty();
+    }
 }

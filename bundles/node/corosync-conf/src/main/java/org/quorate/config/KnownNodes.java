@@ -20,4 +20,9 @@ public interface KnownNodes {
     default InetAddress managementAddress() {
         return members().local().addresses().firstEntry().getValue().getAddress();
     }
+
+    /** Returns whether the management address is that of the first link only because the host name has no usable one. The default is false. */
+    default boolean lacksHostAddress() {
+        return false;
+    }
 }

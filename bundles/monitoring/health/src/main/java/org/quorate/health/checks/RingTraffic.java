@@ -40,7 +40,8 @@ record RingTraffic(SortedMap<Integer, Subnet> active, List<InetAddress> local, I
                         String.join(" and ", kinds),
                         link,
                         subnet,
-                        "name another network in datacenter.cfg, as in '" + kinds.getFirst() + ": secure,network=CIDR'"));
+                        "name another network in datacenter.cfg, as in '" + kinds.getFirst()
+                                + ": secure,network=CIDR'"));
             }
         });
         return findings;

@@ -85,8 +85,7 @@ public final class SharedNetworkCheck implements HealthCheck {
                         storage.isOn(self.name()) && !storage.section().isSet("disable"))
                 .toList();
         return Stream.concat(
-                        transfers(traffic, self.name()).stream(),
-                        traffic.ofStorages(storages, this::resolve).stream())
+                        transfers(traffic, self.name()).stream(), traffic.ofStorages(storages, this::resolve).stream())
                 .toList();
     }
 
@@ -104,10 +103,13 @@ public final class SharedNetworkCheck implements HealthCheck {
         var migration = options.migrationNetwork().flatMap(Subnet::parse);
         var replication = options.replicationNetwork().flatMap(Subnet::parse);
         var kinds = new ArrayList<String>();
-        if (migration.isPresent() || hasEntries("nodes/" + node + "/qemu-server") || hasEntries("nodes/" + node + "/lxc")) {
+        if (migration.isPresent()
+                || hasEntries("nodes/" + node + "/qemu-server")
+                || hasEntries("nodes/" + node + "/lxc")) {
             kinds.add("migration");
-            if (replication.isEmpty() && ReplicationConfig.parse(read(ReplicationConfig.FILE)).jobs().stream()
-                    .anyMatch(ReplicationConfig.Job::isEnabled)) {
+            if (replication.isEmpty()
+                    && ReplicationConfig.parse(read(ReplicationConfig.FILE)).jobs().stream()
+                            .anyMatch(ReplicationConfig.Job::isEnabled)) {
                 kinds.add("replication");
             }
         }

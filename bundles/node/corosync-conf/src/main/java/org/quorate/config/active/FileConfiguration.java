@@ -172,6 +172,11 @@ public final class FileConfiguration {
         }
 
         @Override
+        public boolean lacksHostAddress() {
+            return !firstLink(loaded).isLoopbackAddress() && host.usable().isEmpty();
+        }
+
+        @Override
         public List<String> refused() {
             return Stream.of(fileProblems, textProblems, waiting)
                     .flatMap(List::stream)

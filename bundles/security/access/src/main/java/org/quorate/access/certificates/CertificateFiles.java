@@ -108,8 +108,10 @@ public final class CertificateFiles implements NodeCertificates {
                         + ", too soon to sign certificates; remove it and run 'pvecm updatecerts' on each node");
             }
             var present = identity(key(), certificate());
+            var address = nodes.managementAddress();
             if (force
                     || present.filter(there -> there.isGood(authority, now, RENEWAL))
+                            .filter(there -> address.isLoopbackAddress() || there.covers(address))
                             .isEmpty()) {
                 var next = CertificateAuthority.issue(authority, names(), addresses(), now);
                 files.put(key(), next.keyFile());
@@ -208,6 +210,11 @@ public final class CertificateFiles implements NodeCertificates {
         return pairs.select(node).pair().map(ServerPair::fingerprint);
     }
 
+    @Override
+    public Optional<String> customProblem() {
+        return pairs.select(nodes.members().local().name()).customProblem();
+    }
+
     private Identity authority(List<MadeCertificate> made)
             throws TreeException, GeneralSecurityException, IOException, InterruptedException {
         var present = identity(AUTHORITY_KEY, AUTHORITY);
@@ -261,7 +268,8 @@ public final class CertificateFiles implements NodeCertificates {
         var others = LocalAddresses.system().interfaces().stream()
                 .map(InterfaceAddress::address)
                 .filter(address -> !address.isLinkLocalAddress());
-        return Stream.concat(links, others)
+        return Stream.of(links, others, Stream.of(nodes.managementAddress()))
+                .flatMap(addresses -> addresses)
                 .map(address -> address.getHostAddress().replaceFirst("%.*", ""))
                 .distinct()
                 .toList();

@@ -1,5 +1,6 @@
 package org.quorate.access.certificates;
 
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -10,7 +11,9 @@ import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HexFormat;
+import java.util.stream.Stream;
 import org.quorate.access.files.Pem;
 
 /** A private key and its certificate. */
@@ -25,6 +28,18 @@ record Identity(PrivateKey key, X509Certificate certificate) {
     /** Returns whether the certificate matches the key, this CA signed it, and it is valid for at least {@code minimum}. */
     boolean isGood(Identity authority, Instant now, Duration minimum) {
         return isPair() && isSignedBy(authority) && remaining(now).compareTo(minimum) >= 0;
+    }
+
+    /** Returns whether the certificate is valid for an IP address. */
+    boolean covers(InetAddress address) {
+        try {
+            return Stream.ofNullable(certificate.getSubjectAlternativeNames())
+                    .flatMap(Collection::stream)
+                    .anyMatch(
+                            name -> name.get(1).equals(address.getHostAddress().replaceFirst("%.*", "")));
+        } catch (GeneralSecurityException _) {
+            return false;
+        }
     }
 
     /** Returns whether the certificate verifies a signature of the key. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -28,6 +29,7 @@ class CertificateFilesTest {
     private final MemoryTree memory = new MemoryTree();
     private final Map<String, byte[]> files = memory.files();
     private final ClusterTree tree = memory.tree;
+    private InetAddress management = InetAddress.ofLiteral("127.0.0.7");
     private CertificateFiles certificates = certificates("n1");
 
     private CertificateFiles certificates(String node) {
@@ -42,6 +44,11 @@ class CertificateFilesTest {
             @Override
             public ClusterMembers members() {
                 return members;
+            }
+
+            @Override
+            public InetAddress managementAddress() {
+                return management;
             }
         };
         return new CertificateFiles(tree, nodes);
@@ -81,6 +88,18 @@ class CertificateFilesTest {
         assertThat(certificates.fingerprint("n3")).isEmpty();
         var server = certificates.ofServer("secret".toCharArray());
         assertThat(server.getCertificate("server")).isEqualTo(node);
+    }
+
+    @Test
+    void aCertificateIsReplacedOnceIfItLacksTheManagementAddress() throws Exception {
+        certificates.update(false);
+        for (var address : List.of("203.0.113.77", "2001:db8::77")) {
+            management = InetAddress.ofLiteral(address);
+            assertThat(certificates.update(false))
+                    .extracting(MadeCertificate::path)
+                    .containsExactly("nodes/n1/pve-ssl.pem");
+            assertThat(certificates.update(false)).isEmpty();
+        }
     }
 
     @Test
