@@ -95,12 +95,12 @@ public final class HttpsSettings {
     private final ReentrantLock restart = new ReentrantLock();
 
     private volatile boolean closed;
+    private volatile boolean stopped;
 
     // Confined to the timer's thread.
     private Optional<String> shown = Optional.empty();
     private Optional<Integer> port = Optional.empty();
     private boolean told;
-    private boolean stopped;
 
     /** Whether the server may still be starting with the last configuration. */
     private volatile boolean starting;
@@ -157,6 +157,11 @@ public final class HttpsSettings {
     /** Returns whether the node was started with {@code --rest}. */
     boolean isConfigured() {
         return listen != null;
+    }
+
+    /** Returns whether the operator has stopped the API. */
+    boolean isStopped() {
+        return stopped;
     }
 
     /**

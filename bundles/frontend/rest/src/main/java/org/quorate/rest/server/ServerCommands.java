@@ -12,6 +12,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
+import org.quorate.access.NodeCertificates;
 import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
 
@@ -25,20 +26,22 @@ public final class ServerCommands {
     private static final Duration POLL = Duration.ofMillis(100);
 
     private final HttpsSettings settings;
+    private final NodeCertificates certificates;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     private volatile @Nullable Endpoint endpoint;
 
     /** Creates the commands. */
     @Activate
-    public ServerCommands(@Reference HttpsSettings settings) {
+    public ServerCommands(@Reference HttpsSettings settings, @Reference NodeCertificates certificates) {
+        this.certificates = certificates;
         this.settings = settings;
     }
 
-    /** Returns when the API serves requests with the current certificate. */
+    /** Waits until the API serves requests. Returns a warning if the custom certificate is unusable, and otherwise null. */
     @Descriptor("Starts the REST API and the web console; if they are running, loads a changed certificate")
     @Audited
-    public void start() throws CommandFailedException, InterruptedException {
+    public @Nullable String start() throws CommandFailedException, InterruptedException {
         setListening(true);
         long begun = System.nanoTime();
         while (endpoint == null) {
@@ -48,6 +51,11 @@ public final class ServerCommands {
             }
             Thread.sleep(POLL);
         }
+        return certificates
+                .customProblem()
+                .map(problem ->
+                        "warning: " + problem + "; the API runs with another certificate until the files are corrected")
+                .orElse(null);
     }
 
     /** Returns when the port is closed. */

@@ -100,7 +100,10 @@ public final class Explainer implements QuorumExplainer {
         }
         if (counted.nodes().isEmpty()) {
             return Reasoning.uncounted(
-                    false, "this node is not in a ring; see ring:status and the log", nodes, Optional.of(known));
+                    false,
+                    "this node is not in a ring; if the ring was stopped, run 'systemctl start corosync' or ring:start; otherwise see ring:status and the log",
+                    nodes,
+                    Optional.of(known));
         }
         var impaired = new HashMap<Integer, String>();
         impairments.forEach(source -> impaired.putAll(QuorumInputs.impaired(source)));
