@@ -27,7 +27,7 @@ interface BootCases {
 
             host.releaseStorage();
             node.await("ha-manager status", "vm:151 \\(n3, started");
-            node.await("journalctl -b -u quorate", "VM 152 waits for its storage: storage 'late' is not available");
+            node.await("quorate doctor", "guest 152 waits for its storage: storage 'late' is not available");
             host.awaitRunningVms(150, 151);
             node.run("mount --bind /srv/late.disk /srv/late");
             host.awaitRunningVms(150, 151, 152);
@@ -37,6 +37,22 @@ interface BootCases {
                         .contains("/machine.slice/quorate-vm-" + id + "-");
             }
             assertThat(node.run("journalctl -b")).doesNotContainIgnoringCase("ordering cycle");
+        }
+    }
+
+    @Test
+    @Tag("extended")
+    default void guestsShutDownBeforeTheirStorageEvenIfTheNodeWasStopped() {
+        try (var host = new StorageHost(site())) {
+            var node = host.node();
+            host.createVm(151, "shared", "");
+            site().guest(150).withOneDisk().startOn(node).awaitProgress();
+            node.run("qm start 151; systemctl stop pve-cluster");
+
+            host.rebootWithStorageHeld();
+            assertThat(host.guestsAtStorageStop()).isEqualTo("drbd.service 0\ndrbd@r0.service 0\n");
+            assertThat(node.run("journalctl -t stop-guests"))
+                    .contains("VM 150 has shut down", "VM 151 is paused; stopping it");
         }
     }
 
@@ -61,7 +77,7 @@ interface BootCases {
                     .contains("/system.slice/quorate-ocf-daemon-");
             assertThat(host.priorities("/var/lib/quorate/run/qemu/150/pid")).startsWith("0 0 none");
 
-            var processes = "pgrep 'qemu-system|^sleep'";
+            var processes = "pgrep qemu-system; pgrep -F /run/daemon.pid";
             var before = node.run(processes);
             node.run("systemctl restart quorate drbd; dpkg --install /share/first/quorate_*.deb");
             site().awaitHealthy();

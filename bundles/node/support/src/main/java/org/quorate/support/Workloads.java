@@ -110,6 +110,8 @@ public final class Workloads {
         command.addAll(List.of("--slice=" + slice, "--property=TasksMax=infinity", "--no-ask-password"));
         // When the machine shuts down, the node must be able to stop or migrate the workload before systemd ends it.
         command.add("--property=Before=" + service);
+        // A node that was already stopped holds nothing back, and the package's units then shut the guests down.
+        command.add("--property=Before=quorate-guests-early.service");
         command.addAll(options);
         command.add("--");
         return command;

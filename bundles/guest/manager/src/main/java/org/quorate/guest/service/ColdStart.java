@@ -14,11 +14,17 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.quorate.access.UserConfig;
 import org.quorate.guest.GuestException;
+import org.quorate.health.Finding;
+import org.quorate.health.Severity;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
-/** Starts the {@code onboot} guests once per boot of the machine, as soon as the node is quorate and has their storage. */
-record ColdStart(GuestHost host, BulkRequests bulk) {
+/**
+ * Starts the {@code onboot} guests once per boot of the machine, as soon as the node is quorate and has their storage.
+ *
+ * @param waits receives the current reasons why guests wait
+ */
+record ColdStart(GuestHost host, BulkRequests bulk, Consumer<List<Finding>> waits) {
     private static final Logger LOG = System.getLogger(ColdStart.class.getName());
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final Duration STORAGE_POLL = Duration.ofSeconds(3);
@@ -40,7 +46,13 @@ record ColdStart(GuestHost host, BulkRequests bulk) {
             if (bulk.startable(false, id -> !boot.isSettled(id), _ -> {}).isEmpty()) {
                 boot.finish();
             } else {
-                bulk.tasks().run(BulkRequests.START_ALL, "", UserConfig.ROOT, this::startGuests);
+                bulk.tasks().run(BulkRequests.START_ALL, "", UserConfig.ROOT, log -> {
+                    try {
+                        startGuests(log);
+                    } finally {
+                        waits.accept(List.of());
+                    }
+                });
             }
         } catch (GuestException e) {
             LOG.log(Level.ERROR, "onboot guests are not started: {0}", e.getMessage());
@@ -74,9 +86,11 @@ record ColdStart(GuestHost host, BulkRequests bulk) {
         var obstacle = host.gate().obstacle();
         obstacle.ifPresent(reason -> report("the onboot guests wait: " + reason, log));
         while (obstacle.isPresent()) {
+            waits.accept(List.of(finding("the onboot guests wait: " + obstacle.get())));
             bulk.pause().sleep(POLL);
             obstacle = host.gate().obstacle();
         }
+        waits.accept(List.of());
     }
 
     /** Goes through the startup order repeatedly, each time with the guests whose storage was missing. Names those that failed. */
@@ -92,6 +106,11 @@ record ColdStart(GuestHost host, BulkRequests bulk) {
             if (waiting.isEmpty()) {
                 return failures;
             }
+            waits.accept(waiting.entrySet().stream()
+                    .map(guest -> "the onboot guest " + guest.getKey() + " waits for its storage: " + guest.getValue())
+                    .sorted()
+                    .map(ColdStart::finding)
+                    .toList());
             bulk.pause().sleep(STORAGE_POLL);
             guests = bulk.startable(
                     false, id -> waiting.containsKey(id) && !bulk.boot().isSettled(id), _ -> {});
@@ -111,6 +130,10 @@ record ColdStart(GuestHost host, BulkRequests bulk) {
             report(guest + " waits for its storage: " + outage.get(), log);
         }
         return outage.isEmpty();
+    }
+
+    private static Finding finding(String reason) {
+        return Finding.ofNode(Severity.WARNING, reason, "make the storage available; the start then continues");
     }
 
     private static void report(String message, Consumer<String> log) {

@@ -22,15 +22,20 @@ import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.guest.Guests;
 import org.quorate.ha.HighAvailability;
+import org.quorate.health.Finding;
 import org.quorate.node.NodeHome;
 import org.quorate.node.NodeIdentity;
+import org.quorate.spi.health.HealthCheck;
 import org.quorate.tasks.Tasks;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.Author;
 
 /** Dispatches an operator's requests, and runs the cold start. HA calls {@link LocalGuests} instead, which does not refer to HA. */
-@Component(service = Guests.class, immediate = true)
-public final class GuestManager implements Guests {
+@Component(
+        service = {Guests.class, HealthCheck.class},
+        immediate = true,
+        property = HealthCheck.NAME + "=cold-start")
+public final class GuestManager implements Guests, HealthCheck {
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
@@ -45,6 +50,7 @@ public final class GuestManager implements Guests {
     private final PowerRequests power;
     private final BulkRequests bulk;
     private @Nullable Thread coldStart;
+    private volatile List<Finding> waits = List.of();
 
     /** Begins the cold start if it is due. */
     @Activate
@@ -69,7 +75,12 @@ public final class GuestManager implements Guests {
     }
 
     void coldStart() {
-        new ColdStart(host, bulk).run();
+        new ColdStart(host, bulk, findings -> waits = findings).run();
+    }
+
+    @Override
+    public List<Finding> check() {
+        return waits;
     }
 
     @Deactivate

@@ -177,6 +177,25 @@ class ColdStartTest {
     }
 
     @Test
+    void eachWaitIsAFindingUntilItEnds() throws Exception {
+        node.jobs = "97 quorate-guests.service start waiting";
+        unmountTheStorageOf(100);
+        var seen = new ArrayList<String>();
+        node.pause = _ -> {
+            node.manager.check().forEach(finding -> seen.add(finding.message()));
+            node.jobs = "";
+            if (isLogged("VM 100 waits")) {
+                node.volumes.unmounted.clear();
+            }
+        };
+        reboot();
+        coldStart();
+        assertThat(seen).hasSize(2).endsWith("the onboot guest 100 waits for its storage: local is not mounted");
+        assertThat(seen.getFirst()).contains("quorate-guests.service has not started");
+        assertThat(node.manager.check()).isEmpty();
+    }
+
+    @Test
     void aWaitEndsWhenTheGuestIsStoppedOrLeavesTheNode() throws Exception {
         unmountTheStorageOf(100, 103);
         node.pause = _ -> {
