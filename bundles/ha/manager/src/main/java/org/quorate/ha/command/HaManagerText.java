@@ -63,11 +63,14 @@ final class HaManagerText {
         boolean busy =
                 status.services().stream().anyMatch(service -> service.node().equals(node.name()));
         boolean watched = node.fencing() == HaNode.Fencing.WATCHDOG;
+        boolean unusable = ("; " + status.problem()).contains("; " + node.name() + " takes no services, ");
         var watchdog = node.fencing() == HaNode.Fencing.DEVICE
                 ? "fence device"
                 : activity.arming() == HaActivity.Arming.DISARMED
                         ? "watchdog released"
-                        : watched ? "watchdog active" : busy ? "no fencing" : "watchdog standby";
+                        : watched
+                                ? "watchdog active"
+                                : unusable ? "watchdog unusable" : busy ? "no fencing" : "watchdog standby";
         return switch (node.state()) {
             case ONLINE -> (busy ? "active, " : "idle, ") + watchdog + ", " + time;
             case MAINTENANCE -> "maintenance mode, " + watchdog + ", " + time;

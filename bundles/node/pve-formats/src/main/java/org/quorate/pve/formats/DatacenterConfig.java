@@ -102,9 +102,12 @@ public final class DatacenterConfig {
                     "the API returns these options, but Quorate does not apply them: " + String.join(", ", keys)));
         }
         options.stream()
-                .filter(option -> option.key().equals("replication") && option.value().contains("insecure"))
+                .filter(option ->
+                        option.key().equals("replication") && option.value().contains("insecure"))
                 .forEach(option -> all.add(new FileProblem(
-                        Severity.INFO, option.index() + 1, "replication is always encrypted; 'insecure' has no effect")));
+                        Severity.INFO,
+                        option.index() + 1,
+                        "replication is always encrypted; 'insecure' has no effect")));
         return List.copyOf(all);
     }
 
