@@ -108,6 +108,7 @@ class KernelVmTest {
                         "n1 takes no services",
                         "ipmi_watchdog has action=none",
                         "bond1 is a bond of mode 802.3ad with LACP rate slow");
+        assertThat(vm.run("ha-manager status")).contains("watchdog unusable");
         assertThat(vm.run(WATCHDOG_DRIVERS + "; cat /proc/[0-9]*/comm 2>/dev/null | grep qemu || true"))
                 .isEqualTo("ipmi_watchdog\n");
         vm.run("echo -n reset >/sys/module/ipmi_watchdog/parameters/action");
@@ -118,6 +119,10 @@ class KernelVmTest {
         assertThat(status.messages()).isEmpty();
         assertThat(vm.run("ls -l /proc/[0-9]*/fd 2>/dev/null | grep -o 'kvm-vcpu.*'"))
                 .contains("kvm-vcpu:0");
+        assertThat(vm.run("""
+                cat /proc/$(systemctl show -P MainPID quorate)/oom_score_adj
+                cat /proc/$(cat /var/lib/quorate/run/qemu/100/pid)/{oom_score_adj,cgroup}
+                """)).startsWith("-900\n0\n0::/machine.slice/quorate-vm-100-");
         assertThat(vm.run("cat /etc/pve/nodes/n1/lrm_status"))
                 .contains("\"watchdog\":" + (LEASE_SECONDS + STOP_SECONDS + 2 * IPMI_SECONDS + 5));
     }
@@ -140,7 +145,8 @@ class KernelVmTest {
         vm.await("sleep 5; grep -x 30 /run/acknowledged", "^30");
         long guest = WriterStatus.parse(vm.run(GUEST_WRITER)).writes();
         long volume = vm.writerStatus().writes();
-        var files = vm.run("echo unsynced >unsynced; tail -n 1 /run/acknowledged");
+        // Appends, because ext4 writes a truncated file back when it is closed.
+        var files = vm.run("echo unsynced >>unsynced; tail -n 1 /run/acknowledged");
         vm.saveDisks();
         return new Acknowledged(Long.parseLong(files.strip()), volume, guest);
     }
