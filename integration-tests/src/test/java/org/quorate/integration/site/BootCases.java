@@ -41,7 +41,6 @@ interface BootCases {
     }
 
     @Test
-    @Tag("extended")
     default void guestsShutDownBeforeTheirStorageEvenIfTheNodeWasStopped() {
         try (var host = new StorageHost(site())) {
             var node = host.node();
