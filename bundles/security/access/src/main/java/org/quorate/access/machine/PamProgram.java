@@ -33,6 +33,7 @@ final class PamProgram {
     private static final int PAM_SUCCESS = 0;
     private static final int PAM_NEW_AUTHTOK_REQD = 12;
     private static final int PAM_CONV_ERR = 19;
+    private static final int PAM_MODULE_UNKNOWN = 28;
     private static final int PAM_RHOST = 4;
     private static final int PAM_FAIL_DELAY = 10;
     private static final int PAM_PROMPT_ECHO_OFF = 1;
@@ -105,7 +106,7 @@ final class PamProgram {
         call("pam_end", pam, status);
         // The age of the machine's password does not matter to a login that has not used it.
         boolean accepted = status == PAM_SUCCESS || (status == PAM_NEW_AUTHTOK_REQD && password.isEmpty());
-        return accepted ? ACCEPTED : describe(REFUSED, step, status);
+        return accepted ? ACCEPTED : describe(status == PAM_MODULE_UNKNOWN ? FAILED : REFUSED, step, status);
     }
 
     private String describe(String verdict, String step, int status) throws Throwable {

@@ -84,7 +84,9 @@ class MachinePasswordsTest {
     @Test
     void aBrokenServiceAdmitsNobody() throws Exception {
         var realm = realm("auth required pam_missing.so\n" + PERMIT);
-        assertThat(realm.authenticates("ann", "a", FROM)).isFalse();
+        assertThatThrownBy(() -> realm.authenticates("ann", "a", FROM))
+                .isInstanceOf(RealmException.class)
+                .hasMessageContainingAll("Module is unknown", "correct /etc/pam.d/quorate");
         Files.delete(directory.resolve("quorate"));
         Files.createSymbolicLink(directory.resolve("quorate"), directory.resolve("missing"));
         assertThatThrownBy(() -> realm.admits("root", FROM)).hasMessageContaining("quorate cannot be read");
