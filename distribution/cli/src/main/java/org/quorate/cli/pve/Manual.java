@@ -18,7 +18,7 @@ import picocli.CommandLine.Model.OptionSpec;
  * The subcommands of a program, from the resource {@code PROGRAM.txt}. Empty lines separate its paragraphs:
  *
  * <pre>
- * Summary of the program.
+ * Summary of the program[; the alternative to the unsupported subcommands].
  * Proxmox VE's subcommands that Quorate does not support
  *
  * COMMAND OPERANDS | Summary.
@@ -57,9 +57,10 @@ record Manual(String program, String summary, List<String> unsupported, Map<Stri
             return;
         }
         var valid = "; the commands are " + String.join(", ", commands.keySet());
+        var alternative = summary.contains(";") ? summary.substring(summary.indexOf(';')) : "";
         throw unsupported.contains(command)
                 ? StartException.environment(
-                        program + " " + command + ": Quorate does not support this command" + valid + ". " + summary)
+                        program + " " + command + ": Quorate does not support this command" + valid + alternative)
                 : StartException.usage(program + ": unknown command " + command + valid);
     }
 

@@ -61,6 +61,15 @@ class PveProgramTest {
                 });
     }
 
+    @ParameterizedTest
+    @CsvSource({"pvenode, acme, stopall", "pvesm, add, ; define storage with pvesh below /storage."})
+    void anUnsupportedCommandEndsWithItsAlternatives(String program, String command, String end) {
+        assertThatThrownBy(() -> Manual.of(program).require(command))
+                .isInstanceOfSatisfying(
+                        StartException.class,
+                        failure -> assertThat(failure.lines().getFirst()).endsWith(end));
+    }
+
     @Test
     void theCommandOfExecIsNeverAnOption() throws StartException {
         assertThat(new GuestTerminal("pct", "exec", directory).request(split("101 ls --iface")))
