@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.ha.HaActivity;
 import org.quorate.ha.HaEditor;
+import org.quorate.ha.HaNode;
 import org.quorate.ha.HaService;
 import org.quorate.ha.HaStatus;
 import org.quorate.ha.HighAvailability;
@@ -97,6 +98,16 @@ class HaManagerProgramTest {
                 .contains(
                         "quorum OK\nmaster n1 (active, Mon May  4 10:00:00 2026)\n", "service vm:100 (n1, migrate)\n");
         assertThat(status(true)).contains("No quorum on node 'n3'", "service vm:100 (n1, stale)\n");
+    }
+
+    @Test
+    void anUnusableWatchdogIsShownOnlyForItsNode() {
+        var nodes = List.of(
+                new HaNode("n1", HaNode.State.ONLINE, HaNode.Fencing.NONE),
+                new HaNode("nn1", HaNode.State.ONLINE, HaNode.Fencing.NONE));
+        var status = new HaStatus("n1", nodes, List.of(), "nn1 takes no services, because its watchdog is unusable: x");
+        assertThat(HaManagerText.status(status, HaActivity.IDLE, "n1", ZonedDateTime.parse("2026-05-04T10:00:00Z")))
+                .contains("lrm n1 (idle, watchdog standby,", "lrm nn1 (idle, watchdog unusable,");
     }
 
     @Test
