@@ -41,7 +41,7 @@ public final class KernelVm implements AutoCloseable {
     /** Also adds files to the installed system, by absolute path. That is much faster than configuring a running node. */
     public KernelVm(Path directory, Map<String, String> files) throws IOException {
         Requires.mount();
-        Requires.programs("qemu-system-x86_64", "gcc", "mkfs.ext4", "socat", "unshare");
+        Requires.programs("gcc", "mkfs.ext4", "socat", "unshare");
         this.directory = directory;
         Packages.copyTo(directory.resolve("share/first"));
         for (var file : files.entrySet()) {
