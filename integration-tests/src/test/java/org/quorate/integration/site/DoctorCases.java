@@ -1,7 +1,9 @@
 package org.quorate.integration.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.integration.site.Network.LINK1;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks what {@code quorate doctor} reports about the site's networks. */
@@ -25,10 +27,33 @@ interface DoctorCases {
                     "WARNING +ring-network: link 0 shares the network 10.10.10.0/24 with migration.*"
                             + "with replication, so.*'replication: secure,network=CIDR'.*"
                             + "WARNING +ring-network: link 0 [^\\n]* the storage 'active'");
-            assertThat(n1.attempt("quorate doctor").output()).doesNotContain("the storage 'standby', so");
+            assertThat(n1.attempt("quorate doctor").output())
+                    .doesNotContain("the storage 'standby', so", "transfer-network");
+
+            n1.run("sed -i '/^migration:/s/10.10.10/10.10.30/' /etc/pve/datacenter.cfg");
+            n1.await("quorate doctor", "transfer-network on n1, n2, n3: [^\\n]*migration network 10.10.30.0/24");
         } finally {
             n1.run("cp /root/datacenter.cfg /root/storage.cfg /etc/pve");
         }
+    }
+
+    @Test
+    @Tag("extended")
+    default void doctorReportsACongestedLinkUntilItRecovers() {
+        var n1 = site().node(1);
+        var n2 = site().node(2);
+        n2.faults().limitBandwidth(10_000, LINK1);
+        n2.run("systemd-run --collect --unit sink socat -u TCP-LISTEN:9 /dev/null");
+        n1.run("systemd-run --collect --unit source socat -u /dev/zero TCP:" + n2.address(LINK1) + ":9,forever");
+        try {
+            n1.await(
+                    "quorate doctor",
+                    "WARNING +latency on n2: the round trip on link 1 to n1, n3 exceeds 5 ms.*"
+                            + "WARNING +latency on n1, n3: the round trip on link 1 to n2 exceeds 5 ms");
+        } finally {
+            n1.run("systemctl stop source"); // The sink exits with its connection.
+        }
+        n1.await("quorate doctor | grep -c 'round trip on link 1'", "^0");
     }
 
     @Test

@@ -34,10 +34,15 @@ interface UnitNameCases {
         n1.awaitVotes(2);
         assertThat(n2.run("cat /etc/pve/without-api")).isEqualTo("stopped\n");
         assertThat(n2.attempt("touch /etc/pve/without-ring").exitCode()).isNotZero();
+        assertThat(n2.attempt("quorate doctor").output())
+                .contains("on n1, n3: the state is unknown, because the local node is not in a ring")
+                .doesNotContain("delnode");
         n1.await("echo missed >/etc/pve/without-api; echo written", "^written");
 
         n2.run("cp /etc/corosync/corosync.conf /root; echo 'totem {' >>/etc/corosync/corosync.conf");
         assertThat(n2.attempt("systemctl start corosync").exitCode()).isNotZero();
+        n2.await("journalctl -u corosync", "totem: is never closed");
+        n2.await("journalctl -u pveproxy", "Reload failed");
         n2.run("cp /root/corosync.conf /etc/corosync; systemctl start corosync");
         n2.await("cat /etc/pve/without-api", "^missed");
         assertThat(n2.run(PROCESS)).isEqualTo(process);

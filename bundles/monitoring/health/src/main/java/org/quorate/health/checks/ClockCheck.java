@@ -41,7 +41,7 @@ public final class ClockCheck implements HealthCheck {
     private static final Duration TICKET_TOLERANCE = Duration.ofMinutes(5);
 
     private static final String REMEDY =
-            "synchronize all nodes with the same time servers, using chrony or timesyncd; timedatectl shows the state";
+            "either clock may be wrong: compare timedatectl on both sides, and synchronize all nodes with the same time servers";
 
     private final ClusterStatus status;
     private final IntSupplier localNodeId;
@@ -95,7 +95,7 @@ public final class ClockCheck implements HealthCheck {
                         finding(
                                 Severity.CRITICAL,
                                 farAheadNanos.keySet(),
-                                TICKET_TOLERANCE.toMinutes() + " minutes, so this node refuses the tickets from there"),
+                                TICKET_TOLERANCE.toMinutes() + " minutes, so tickets issued there are refused"),
                         finding(Severity.WARNING, aheadNanos.keySet(), MAX_DIFFERENCE.toSeconds() + " s"))
                 .toList();
     }

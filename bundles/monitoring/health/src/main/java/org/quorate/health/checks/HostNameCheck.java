@@ -2,13 +2,11 @@ package org.quorate.health.checks;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.List;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.config.KnownNodes;
-import org.quorate.config.LocalAddresses;
 import org.quorate.config.LocalAddresses.InterfaceAddress;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
@@ -17,14 +15,8 @@ import org.quorate.spi.health.HealthCheck;
 /** Reports a host name without a usable address, unless the machine has only the networks of its links. */
 @Component(property = HealthCheck.NAME + "=host-name")
 public final class HostNameCheck implements HealthCheck {
-    /** Listing the interfaces of a node with many guests is expensive. */
-    private static final long INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
-
     private final KnownNodes nodes;
-
-    // Guarded by this.
-    private List<InterfaceAddress> interfaces = List.of();
-    private long dueNanos = System.nanoTime();
+    private final CachedInterfaces interfaces = new CachedInterfaces();
 
     /** Creates the check. */
     @Activate
@@ -33,18 +25,14 @@ public final class HostNameCheck implements HealthCheck {
     }
 
     @Override
-    public synchronized List<Finding> check() {
+    public List<Finding> check() {
         if (!nodes.lacksHostAddress()) {
             return List.of();
-        }
-        if (System.nanoTime() - dueNanos >= 0) {
-            interfaces = LocalAddresses.system().interfaces();
-            dueNanos = System.nanoTime() + INTERVAL_NANOS;
         }
         var links = nodes.members().local().addresses().values().stream()
                 .map(InetSocketAddress::getAddress)
                 .toList();
-        return findings(links, interfaces);
+        return findings(links, interfaces.addresses());
     }
 
     static List<Finding> findings(List<InetAddress> links, List<InterfaceAddress> interfaces) {
@@ -56,8 +44,8 @@ public final class HostNameCheck implements HealthCheck {
         return hasOtherNetwork
                 ? List.of(Finding.ofNode(
                         Severity.WARNING,
-                        "the host name resolves only to loopback, or to no address of this machine, so migrations and the"
-                                + " firewall's local_network use the first link, "
+                        "at the last start or config:reload, the host name resolved only to loopback or to addresses that"
+                                + " this machine lacks, so migrations and the firewall's local_network fall back to the first link, "
                                 + links.getFirst().getHostAddress(),
                         "give the host name the management address in /etc/hosts, and run config:reload"))
                 : List.of();

@@ -103,7 +103,7 @@ public final class LinkCheck implements HealthCheck {
     }
 
     /** Names the common cause if the pairs have one: the whole network, or one node. */
-    static String describe(List<List<String>> pairs, List<Row> rows) {
+    private static String describe(List<List<String>> pairs, List<Row> rows) {
         long members =
                 rows.stream().filter(row -> row.telling() != Telling.ABSENT).count();
         if (members > 2 && pairs.size() == members * (members - 1) / 2) {

@@ -1,10 +1,7 @@
 package org.quorate.health.checks;
 
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,13 +31,13 @@ import org.quorate.tree.TreeException;
 /** Reports migration, replication and storage traffic on the ring's network. {@link RingTraffic} has the rules. */
 @Component(property = HealthCheck.NAME + "=ring-network")
 public final class SharedNetworkCheck implements HealthCheck {
-    /** Listing the interfaces of a node with many guests is expensive, and so is a name lookup. */
+    /** The interval between lookups of a name. */
     private static final long CACHE_NANOS = Duration.ofMinutes(1).toNanos();
 
     private final ActiveConfiguration configuration;
     private final NodeDirectory nodes;
     private final ClusterTree tree;
-    private final Map<InetAddress, Optional<Subnet>> subnets = new ConcurrentHashMap<>();
+    private final CachedInterfaces interfaces = new CachedInterfaces();
     private final Map<String, List<InetAddress>> resolved = new ConcurrentHashMap<>();
     private final Set<String> requested = ConcurrentHashMap.newKeySet();
     private volatile long cachedNanos = System.nanoTime();
@@ -58,7 +55,6 @@ public final class SharedNetworkCheck implements HealthCheck {
     public List<Finding> check() {
         if (System.nanoTime() - cachedNanos > CACHE_NANOS) {
             cachedNanos = System.nanoTime();
-            subnets.clear();
             requested.clear();
         }
         var members = configuration.members();
@@ -69,7 +65,7 @@ public final class SharedNetworkCheck implements HealthCheck {
             Optional.ofNullable(self.addresses().get(link))
                     .map(InetSocketAddress::getAddress)
                     .filter(address -> !address.isLoopbackAddress())
-                    .flatMap(address -> subnets.computeIfAbsent(address, SharedNetworkCheck::subnet))
+                    .flatMap(this::subnet)
                     .ifPresent(subnet -> active.put(link, subnet));
         }
         var management = nodes.find(self.name()).flatMap(node -> Subnet.literal(node.address()));
@@ -137,16 +133,11 @@ public final class SharedNetworkCheck implements HealthCheck {
     }
 
     /** Returns empty if the address is not configured; the check of the links reports that. */
-    private static Optional<Subnet> subnet(InetAddress address) {
-        try {
-            return Stream.ofNullable(NetworkInterface.getByInetAddress(address))
-                    .flatMap(device -> device.getInterfaceAddresses().stream())
-                    .filter(bound -> bound.getAddress().equals(address))
-                    .map(bound -> new Subnet(address, bound.getNetworkPrefixLength()))
-                    .findFirst();
-        } catch (SocketException e) {
-            throw new UncheckedIOException(e);
-        }
+    private Optional<Subnet> subnet(InetAddress address) {
+        return interfaces.addresses().stream()
+                .filter(bound -> bound.address().equals(address))
+                .map(bound -> new Subnet(address, bound.prefixLength()))
+                .findFirst();
     }
 
     /** Returns the last known addresses of a server. A name is looked up in the background, because that may block. */

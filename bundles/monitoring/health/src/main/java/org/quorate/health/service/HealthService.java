@@ -22,6 +22,7 @@ import org.quorate.containment.PluginOrigin;
 import org.quorate.health.CheckResult;
 import org.quorate.health.ClusterFinding;
 import org.quorate.health.Health;
+import org.quorate.inventory.ClusterNode;
 import org.quorate.inventory.NodeDirectory;
 import org.quorate.node.NodeIdentity;
 import org.quorate.spi.health.HealthCheck;
@@ -137,13 +138,20 @@ public final class HealthService implements Health {
                     "see bundle:list and the node's log");
             return report.findings();
         }
+        var listed = nodes.nodes();
+        boolean inRing = listed.stream().anyMatch(ClusterNode::online);
         var inGroup = values.nodes().stream()
                 .filter(NodeValues::online)
                 .map(NodeValues::nodeId)
                 .collect(Collectors.toSet());
-        for (var node : nodes.nodes()) {
+        for (var node : listed) {
             if (node.local()) {
                 report.add(node.name(), own);
+            } else if (!inRing) {
+                report.addGap(
+                        node.name(),
+                        "the state is unknown, because the local node is not in a ring",
+                        "run 'quorate doctor' there");
             } else {
                 report.addPeer(
                         node,

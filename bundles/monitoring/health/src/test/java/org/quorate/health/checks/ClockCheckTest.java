@@ -71,7 +71,7 @@ class ClockCheckTest {
         offsetMillis[1] = 303_000;
         assertThat(run(120, 1, 2))
                 .containsOnly("n2 CRITICAL the clock is behind that of n1 by more than 5 minutes,"
-                        + " so this node refuses the tickets from there");
+                        + " so tickets issued there are refused");
     }
 
     @Test

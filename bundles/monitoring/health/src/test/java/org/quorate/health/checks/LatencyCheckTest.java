@@ -5,15 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.quorate.node.NodeIdentity;
 import org.quorate.ring.LinkMatrix;
 import org.quorate.ring.LinkMatrix.Cell;
 import org.quorate.ring.LinkMatrix.Row;
 import org.quorate.ring.LinkMatrix.Telling;
 
 class LatencyCheckTest {
+    private static final Cell SLOW_AT_THE_PEER = new Cell(2, 0, true, true, true, true, 1500, 900_000_000, 0, 0);
+
     private List<Cell> cells = List.of();
-    private final LatencyCheck check = new LatencyCheck(() -> new LinkMatrix(
-            List.of(new Row(1, "n1", Telling.SILENT, List.of()), new Row(2, "n2", Telling.TELLS, cells)), List.of()));
+    private final LatencyCheck check = new LatencyCheck(
+            () -> new LinkMatrix(
+                    List.of(
+                            new Row(1, "n1", Telling.TELLS, List.of(SLOW_AT_THE_PEER)),
+                            new Row(2, "n2", Telling.TELLS, cells)),
+                    List.of()),
+            new NodeIdentity(2, "n2"));
 
     private static Cell cell(int link, boolean connected, long millis) {
         return new Cell(1, link, connected, true, link == 0, true, 1500, millis * 1_000_000, 0, 0);
@@ -31,8 +39,8 @@ class LatencyCheckTest {
         assertThat(at(0, cell(0, true, 2080), cell(1, true, 6))).isEmpty();
         assertThat(at(60, cell(0, true, 2080), cell(1, true, 6)))
                 .containsExactly(
-                        "WARNING the round trip on link 0 exceeds 5 ms between n1 and n2",
-                        "INFO the round trip on the standby link 1 exceeds 5 ms between n1 and n2");
+                        "WARNING the round trip on link 0 to n1 exceeds 5 ms",
+                        "WARNING the round trip on link 1 to n1 exceeds 5 ms");
         assertThat(at(62, cell(0, true, 5), cell(1, false, 6))).isEmpty();
     }
 

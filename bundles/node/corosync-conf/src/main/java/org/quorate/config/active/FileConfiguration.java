@@ -109,6 +109,11 @@ public final class FileConfiguration {
                         "the host name resolves to no address of this machine other than loopback, so the management address"
                                 + " is that of the first link, {0}; to change that, correct /etc/hosts and run config:reload",
                         link.getHostAddress());
+            } else {
+                LOG.log(
+                        INFO,
+                        "the management address is {0}",
+                        host.management(link).getHostAddress());
             }
         }
     }
