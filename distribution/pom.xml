@@ -546,6 +546,24 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
+            <id>feature-index</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>--sun-misc-unsafe-memory-access=allow</argument>
+                <argument>--class-path=${project.build.directory}/quorate/lib/org.apache.felix.framework.jar</argument>
+                <argument>${project.basedir}/src/build/WriteFeatureIndex.java</argument>
+                <argument>${project.build.directory}/quorate</argument>
+                <argument>${project.build.directory}/feature-index</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
             <id>reference</id>
             <phase>package</phase>
             <goals>

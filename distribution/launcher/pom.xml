@@ -12,12 +12,11 @@
   <name>Quorate :: launcher</name>
   <description>Starts a node. A plain jar on the class path, not a bundle.</description>
 
-  <properties>
-    <!-- JitPriorityTest needs both compilers. -->
-    <tests.compiler.level>4</tests.compiler.level>
-  </properties>
-
   <dependencies>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.node.runtime</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.support</artifactId>
@@ -72,7 +71,7 @@
               <!-- For bundles that call C: epoll, SQLite, /dev/fuse. -->
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
               <!-- What only import, export, pvecm add and the mount guard need is that of the node. -->
-              <Class-Path>org.quorate.api.jar ../system/org.quorate.support-${project.version}.jar ../system/org.quorate.pve.formats-${project.version}.jar ../system/org.quorate.provisioning-${project.version}.jar org.quorate.config.jar org.quorate.clusterfs.jar org.apache.felix.framework.jar ../system/org.quorate.spi-${project.version}.jar ../system/org.quorate.clusterfs.sqlite-${project.version}.jar ../system/org.quorate.clusterfs.fuse-${project.version}.jar ../system/sqlite-jdbc-${sqlite.version}.jar ../system/jakarta.json-${parsson.version}.jar</Class-Path>
+              <Class-Path>org.quorate.api.jar ../system/org.quorate.node.runtime-${project.version}.jar ../system/org.quorate.support-${project.version}.jar ../system/org.quorate.pve.formats-${project.version}.jar ../system/org.quorate.provisioning-${project.version}.jar org.quorate.config.jar org.quorate.clusterfs.jar org.apache.felix.framework.jar ../system/org.quorate.spi-${project.version}.jar ../system/org.quorate.clusterfs.sqlite-${project.version}.jar ../system/org.quorate.clusterfs.fuse-${project.version}.jar ../system/sqlite-jdbc-${sqlite.version}.jar ../system/jakarta.json-${parsson.version}.jar</Class-Path>
             </manifestEntries>
           </archive>
         </configuration>

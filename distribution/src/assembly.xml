@@ -53,83 +53,9 @@
       <outputDirectory>sdk/templates</outputDirectory>
       <fileMode>0644</fileMode>
     </fileSet>
-    <!-- What only a node with the REST API or the shell over SSH needs is in a folder of its own: others neither load nor resolve it. -->
     <fileSet>
       <directory>target/export/quorate</directory>
       <outputDirectory>system</outputDirectory>
-      <excludes>
-        <exclude>aopalliance-*</exclude>
-        <exclude>asm-*</exclude>
-        <exclude>hk2-*</exclude>
-        <exclude>jakarta.activation-*</exclude>
-        <exclude>jakarta.annotation-*</exclude>
-        <exclude>jakarta.inject-*</exclude>
-        <exclude>jakarta.validation-*</exclude>
-        <exclude>jakarta.ws.rs-*</exclude>
-        <exclude>jakarta.xml.bind-*</exclude>
-        <exclude>javassist-*</exclude>
-        <exclude>jersey-*</exclude>
-        <exclude>org.apache.aries.spifly.*</exclude>
-        <exclude>org.apache.felix.http.*</exclude>
-        <exclude>org.eclipse.osgitech.*</exclude>
-        <exclude>org.osgi.service.jakartars-*</exclude>
-        <exclude>org.quorate.access.ldap-*</exclude>
-        <exclude>org.quorate.console-*</exclude>
-        <exclude>org.quorate.ipc*</exclude>
-        <exclude>org.quorate.metrics-*</exclude>
-        <exclude>org.quorate.rest-*</exclude>
-        <exclude>org.quorate.shell.ssh-*</exclude>
-        <exclude>osgi-resource-locator-*</exclude>
-        <exclude>slf4j-*</exclude>
-        <exclude>sshd-*</exclude>
-        <exclude>unboundid-*</exclude>
-      </excludes>
-      <fileMode>0644</fileMode>
-    </fileSet>
-    <fileSet>
-      <directory>target/export/quorate</directory>
-      <outputDirectory>remote</outputDirectory>
-      <includes>
-        <include>aopalliance-*</include>
-        <include>asm-*</include>
-        <include>hk2-*</include>
-        <include>jakarta.activation-*</include>
-        <include>jakarta.annotation-*</include>
-        <include>jakarta.inject-*</include>
-        <include>jakarta.validation-*</include>
-        <include>jakarta.ws.rs-*</include>
-        <include>jakarta.xml.bind-*</include>
-        <include>javassist-*</include>
-        <include>jersey-*</include>
-        <include>org.apache.aries.spifly.*</include>
-        <include>org.apache.felix.http.*</include>
-        <include>org.eclipse.osgitech.*</include>
-        <include>org.osgi.service.jakartars-*</include>
-        <include>org.quorate.access.ldap-*</include>
-        <include>org.quorate.console-*</include>
-        <include>org.quorate.rest-*</include>
-        <include>org.quorate.shell.ssh-*</include>
-        <include>osgi-resource-locator-*</include>
-        <include>slf4j-*</include>
-        <include>sshd-*</include>
-        <include>unboundid-*</include>
-      </includes>
-      <fileMode>0644</fileMode>
-    </fileSet>
-    <fileSet>
-      <directory>target/export/quorate</directory>
-      <outputDirectory>metrics</outputDirectory>
-      <includes>
-        <include>org.quorate.metrics-*</include>
-      </includes>
-      <fileMode>0644</fileMode>
-    </fileSet>
-    <fileSet>
-      <directory>target/export/quorate</directory>
-      <outputDirectory>ipc</outputDirectory>
-      <includes>
-        <include>org.quorate.ipc*</include>
-      </includes>
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>

@@ -89,6 +89,14 @@ final class NodeCommand implements Callable<Integer> {
                     "Leave HA, fencing, guests, replication, the firewall and metric servers to other daemons, such as those of Proxmox VE.")
     private boolean passive;
 
+    @Option(
+            names = "--features",
+            paramLabel = "LIST",
+            description =
+                    "Features to run, separated by commas: core, default, or names from the shell command feature:list."
+                            + " Default: default, which is every feature that needs no other option.")
+    private String features = "default";
+
     /** The values that the shell completes for {@code --engine}. */
     static final class Engines implements Iterable<String> {
         @Override
@@ -132,7 +140,8 @@ final class NodeCommand implements Callable<Integer> {
                 listenAddress("--metrics", metrics),
                 engine(),
                 safeMode,
-                new DropIn(ipc, passive));
+                new DropIn(ipc, passive),
+                List.of(features.strip().split("\\s*,\\s*", -1)));
     }
 
     private Optional<String> engine() throws StartException {

@@ -15,7 +15,6 @@ import org.quorate.input.LimitedInput;
 import org.quorate.launcher.settings.SettingsCatalog;
 import org.quorate.launcher.settings.SettingsCheck;
 import org.quorate.launcher.settings.SettingsProblem;
-import org.quorate.node.mode.BundleDirectory;
 
 /**
  * The checked contents of {@code etc/quorate.json}, which override the bundles' defaults.
@@ -38,9 +37,7 @@ record BundleSettings(HomeDirectories home, Optional<String> json, List<Settings
         }
         var text = text(home.settings());
         var catalog = new SettingsCatalog();
-        for (var directory : BundleDirectory.allIn(distribution)) {
-            catalog.addBundles(directory, "org.quorate.");
-        }
+        catalog.addBundles(distribution.resolve("system"), "org.quorate.");
         if (!safeMode) {
             catalog.addBundles(home.deploy(), "");
             catalog.addBundles(home.root().resolve("state"), "");

@@ -17,7 +17,6 @@ import org.quorate.config.DeclaredTransports;
 import org.quorate.config.LocalAddresses;
 import org.quorate.config.NameResolver;
 import org.quorate.config.Problem;
-import org.quorate.node.mode.BundleDirectory;
 
 /** Everything about {@code corosync.conf} that can be known before the node starts. */
 public final class ConfigurationCheck {
@@ -81,9 +80,7 @@ public final class ConfigurationCheck {
     static DeclaredTransports transports(HomeDirectories home) {
         var deployed = DeclaredTransports.NONE.withDirectory(home.deploy());
         String distribution = System.getProperty("quorate.distribution");
-        return distribution == null
-                ? deployed
-                : deployed.withDirectory(BundleDirectory.SYSTEM.in(Path.of(distribution)));
+        return distribution == null ? deployed : deployed.withDirectory(Path.of(distribution, "system"));
     }
 
     private static StartException configuration(ConfigurationException e) {

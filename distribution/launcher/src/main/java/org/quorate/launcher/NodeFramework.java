@@ -1,49 +1,28 @@
 package org.quorate.launcher;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import java.util.stream.Stream;
 import org.apache.felix.framework.Felix;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleException;
 import org.osgi.framework.Constants;
 import org.osgi.framework.FrameworkEvent;
 import org.osgi.framework.InvalidSyntaxException;
-import org.osgi.framework.startlevel.BundleStartLevel;
-import org.osgi.framework.wiring.FrameworkWiring;
-import org.quorate.node.mode.BundleDirectory;
+import org.quorate.node.mode.StartWait;
+import org.quorate.node.runtime.feature.FeatureException;
+import org.quorate.node.runtime.feature.FeatureSelection;
 import org.quorate.threads.Supervised;
 
 /** The framework with the bundles of the distribution. */
 final class NodeFramework {
     private static final Logger LOG = Logger.getLogger(NodeFramework.class.getName());
 
-    /**
-     * Installed and resolved, not started: the activator of Gogo's shell opens a prompt on the terminal of the process.
-     * {@code org.quorate.shell} uses its classes.
-     */
-    private static final Set<String> NOT_STARTED = Set.of("org.apache.felix.gogo.jline");
-
-    /**
-     * Header of a bundle that uses what others provide until its very end, as the ring, which says goodbye over the
-     * transport: the framework stops bundles by descending level. Without it the level is 1.
-     */
-    private static final String LEVEL = "Quorate-StartLevel";
-
+    /** The highest value of the header {@code Quorate-StartLevel}. The framework stops bundles by descending level. */
     private static final int HIGHEST_LEVEL = 3;
-
-    /** System property that is true while bundles are being started. The framework itself is already active then. */
-    private static final String STARTING = "quorate.starting";
 
     private static final long POLL_MILLIS = 500;
 
@@ -51,50 +30,37 @@ final class NodeFramework {
     private final Felix felix;
     private final ShutdownGuard guard;
 
-    private final Path distribution;
+    private final FeatureSelection features;
 
     /**
-     * Not started.
+     * Creates a framework that is not started.
      *
-     * @param distribution the folder with {@code system/}
+     * @param distribution the directory that contains {@code system/}
      */
-    NodeFramework(Path distribution, NodeOptions options, BundleSettings settings) throws StartException {
-        this.distribution = distribution;
+    NodeFramework(Path distribution, NodeOptions options, BundleSettings settings, FeatureSelection features)
+            throws StartException {
+        this.features = features;
         this.options = options;
-        this.felix = new Felix(properties(distribution, options, settings));
+        var properties = properties(distribution, options, settings);
+        properties.putAll(features.frameworkProperties());
+        this.felix = new Felix(properties);
         this.guard = new ShutdownGuard(felix);
     }
 
     /** Returns when all bundles are started, or as many as can be; what failed is in the log. */
     void start(LogConfiguration logging) throws StartException {
-        System.setProperty(STARTING, "true");
+        System.setProperty(StartWait.STARTING, "true");
+        System.setProperty(StartWait.STARTING_SERVICES, "true");
         System.setProperty(
                 DropIn.PASSIVE_PROPERTY, Boolean.toString(options.dropIn().passive()));
         try {
             felix.init();
             NodeLog.stoppingWhen(() -> (felix.getState() & (Bundle.STARTING | Bundle.ACTIVE)) == 0);
             felix.getBundleContext().addServiceListener(logging, LogConfiguration.FILTER);
-            var bundles = install(BundleDirectory.SYSTEM.in(distribution));
             felix.start();
-            var plugins = new PluginBoot(felix.getBundleContext());
-            bundles.stream()
-                    .filter(bundle -> PluginBoot.MANAGER.equals(bundle.getSymbolicName()))
-                    .forEach(NodeFramework::start);
-            // By name, so that transports are last: all other services exist when the ring forms.
-            start(bundles, plugins);
-            if (options.dropIn().ipc() && !NodeProgram.isShuttingDown()) {
-                if (!options.hasOwnRing()) {
-                    LOG.info("ipc: only pve2 is served, because corosync's sockets need a node that runs its own ring");
-                }
-                start(byLevel(install(BundleDirectory.IPC.in(distribution))), plugins);
-            }
-            if (options.metrics().isPresent() && !NodeProgram.isShuttingDown()) {
-                start(byLevel(install(BundleDirectory.METRICS.in(distribution))), plugins);
-            }
-            if (options.isReachedFromElsewhere() && !NodeProgram.isShuttingDown()) {
-                start(byLevel(install(BundleDirectory.REMOTE.in(distribution))), plugins);
-            }
-            plugins.started();
+            new FeatureBoot(felix.getBundleContext(), options).start(features);
+        } catch (FeatureException e) {
+            throw StartException.usage(String.valueOf(e.getMessage()));
         } catch (BundleException | IllegalStateException | InvalidSyntaxException e) {
             if (NodeProgram.isShuttingDown()) {
                 return; // it stops already, and has said why
@@ -102,7 +68,8 @@ final class NodeFramework {
             throw StartException.environment("the OSGi framework failed to start (" + e.getMessage() + "); remove "
                     + options.home().cache() + " and try again");
         } finally {
-            System.clearProperty(STARTING);
+            System.clearProperty(StartWait.STARTING_SERVICES);
+            System.clearProperty(StartWait.STARTING);
         }
     }
 
@@ -151,65 +118,6 @@ final class NodeFramework {
         properties.put("felix.fileinstall.log.level", "3");
         properties.put("felix.fileinstall.enableConfigSave", "false");
         return properties;
-    }
-
-    /** By reference: the jars are read where they are, nothing is copied. */
-    private List<Bundle> install(Path folder) throws StartException, BundleException {
-        var bundles = new ArrayList<Bundle>();
-        try (Stream<Path> files = Files.list(folder)) {
-            for (Path jar : files.filter(file -> file.toString().endsWith(".jar"))
-                    .sorted()
-                    .toList()) {
-                var bundle = felix.getBundleContext().installBundle("reference:" + jar.toUri());
-                String level = bundle.getHeaders("").get(LEVEL);
-                if (level != null) {
-                    bundle.adapt(BundleStartLevel.class).setStartLevel(Integer.parseInt(level));
-                }
-                bundles.add(bundle);
-            }
-        } catch (IOException e) {
-            throw StartException.environment(
-                    folder + ": " + IoErrors.describe(e) + "; rebuild or reinstall the distribution");
-        }
-        felix.adapt(FrameworkWiring.class).resolveBundles(bundles);
-        return bundles;
-    }
-
-    /** Libraries first. The framework has reached all levels. */
-    private static List<Bundle> byLevel(List<Bundle> bundles) {
-        return bundles.stream()
-                .sorted(Comparator.comparingInt(
-                        bundle -> bundle.adapt(BundleStartLevel.class).getStartLevel()))
-                .toList();
-    }
-
-    private void start(List<Bundle> bundles, PluginBoot plugins) {
-        plugins.installed();
-        for (var bundle : bundles) {
-            if (options.dropIn().suppresses(bundle.getSymbolicName())) {
-                LOG.info(
-                        "bundle " + bundle.getSymbolicName() + " is not started, because the node runs with --passive");
-                continue;
-            }
-            plugins.starting(bundle);
-            if (bundle.getState() != Bundle.UNINSTALLED) {
-                start(bundle);
-            }
-        }
-    }
-
-    private static void start(Bundle bundle) {
-        boolean fragment = bundle.getHeaders("").get(Constants.FRAGMENT_HOST) != null;
-        if (fragment || NOT_STARTED.contains(bundle.getSymbolicName())) {
-            return;
-        }
-        try {
-            // Only our own bundles may ask for lazy activation; some libraries declare it but must be active.
-            boolean own = bundle.getSymbolicName().startsWith("org.quorate.");
-            bundle.start(own ? Bundle.START_ACTIVATION_POLICY : 0);
-        } catch (BundleException e) {
-            LOG.log(Level.SEVERE, "bundle " + bundle.getSymbolicName() + " failed to start", e);
-        }
     }
 
     NodeProbe probe() {

@@ -48,11 +48,6 @@ record NodeOptions(
                 request.dropIn());
     }
 
-    /** Returns whether the node serves the REST API or the SSH shell. */
-    boolean isReachedFromElsewhere() {
-        return rest.isPresent() || ssh.isPresent();
-    }
-
     /** Where its servers listen, if that is one address. */
     Optional<String> address() {
         return rest.or(() -> ssh)

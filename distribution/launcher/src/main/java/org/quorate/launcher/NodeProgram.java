@@ -1,7 +1,6 @@
 package org.quorate.launcher;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
 import java.time.Duration;
@@ -11,7 +10,6 @@ import java.util.OptionalInt;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.quorate.config.ClusterMembers;
-import org.quorate.node.mode.BundleDirectory;
 
 /** Runs one node in the foreground until it is stopped. */
 public final class NodeProgram {
@@ -54,12 +52,6 @@ public final class NodeProgram {
     }
 
     private static int runUntilStopped(Path distribution, NodeRequest request) throws StartException {
-        var metrics = BundleDirectory.METRICS.in(distribution);
-        if (request.metrics().isPresent() && !Files.isDirectory(metrics)) {
-            throw StartException.environment("--metrics needs the bundles in " + metrics
-                    + ", which does not exist; reinstall the distribution, or start without --metrics");
-        }
-        JitPriority.lower();
         disableNameCache();
         var initial = new JvmState();
         var service = SystemdNotifier.start();
@@ -120,6 +112,7 @@ public final class NodeProgram {
             ConfigurationCheck.neverHadOne(options.home());
         }
         var settings = BundleSettings.read(distribution, options.home(), options.safeMode());
+        var features = request.selectFeatures(distribution);
         options.home().create();
         try (HomeLock lock = HomeLock.take(options.home())) {
             if (options.hasOwnRing()) {
@@ -147,14 +140,13 @@ public final class NodeProgram {
                         "safe mode: no plugin is started and no built-in bundle is replaced; restart without --safe-mode to use them");
             }
             options.mount().ifPresent(mount::start);
-            var framework = new NodeFramework(distribution, options, settings);
+            var framework = new NodeFramework(distribution, options, settings, features);
             // The node may join the ring before all bundles have started.
             StopSignal signal = StopSignal.handle(framework, lock, mount, service);
             try (logging) {
                 framework.start(logging);
                 service.started(framework.probe());
                 HeapLimit.guard();
-                JitPriority.restoreAfterJoin();
                 framework.awaitStop();
             } finally {
                 signal.forget();

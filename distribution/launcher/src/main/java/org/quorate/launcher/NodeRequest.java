@@ -1,8 +1,11 @@
 package org.quorate.launcher;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.node.runtime.feature.FeatureException;
+import org.quorate.node.runtime.feature.FeatureSelection;
 
 /**
  * The options of {@code quorate node}, before they are compared with the contents of the home directory.
@@ -12,6 +15,7 @@ import java.util.Optional;
  * @param metrics {@code [ADDRESS:]PORT} of the metrics and health endpoints
  * @param engine one of {@link #ENGINES}; by default it depends on whether the node has a configuration
  * @param safeMode whether the node runs only the bundles of the distribution
+ * @param features the names in {@code --features}
  */
 public record NodeRequest(
         Path home,
@@ -23,7 +27,8 @@ public record NodeRequest(
         Optional<String> metrics,
         Optional<String> engine,
         boolean safeMode,
-        DropIn dropIn) {
+        DropIn dropIn,
+        List<String> features) {
     /** The engine that runs Totem in this process. */
     public static final String TOTEM = "totem";
 
@@ -32,4 +37,23 @@ public record NodeRequest(
 
     /** The names of all engines. */
     public static final List<String> ENGINES = List.of(TOTEM, "corosync", LOCAL);
+
+    /** Returns the features that the options and the home directory select. */
+    FeatureSelection selectFeatures(Path distribution) throws StartException {
+        var options = new ArrayList<String>();
+        rest.ifPresent(_ -> options.add("rest"));
+        ssh.ifPresent(_ -> options.add("ssh"));
+        metrics.ifPresent(_ -> options.add("metrics"));
+        if (dropIn.ipc()) {
+            options.add("ipc");
+        }
+        if (dropIn.passive()) {
+            options.add("passive");
+        }
+        try {
+            return FeatureSelection.read(distribution, home, features, options);
+        } catch (FeatureException e) {
+            throw StartException.usage(String.valueOf(e.getMessage()));
+        }
+    }
 }

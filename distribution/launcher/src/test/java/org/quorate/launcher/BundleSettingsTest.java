@@ -124,7 +124,7 @@ class BundleSettingsTest {
 
     @Test
     void thePidsOfPluginsAndOfBundlesThatAreNotLoadedAreKnown() throws Exception {
-        jar("remote/org.quorate.rest.jar", "OSGI-INF/metatype/c.xml", METATYPE.formatted("pid='org.quorate.rest'"));
+        jar("system/org.quorate.rest.jar", "OSGI-INF/metatype/c.xml", METATYPE.formatted("pid='org.quorate.rest'"));
         jar("home/deploy/a.jar", "OSGI-INF/metatype/c.xml", METATYPE.formatted("factoryPid='pdu'"));
         jar("home/deploy/b.jar", "OSGI-INF/c.xml", "<component name='x' configuration-pid='plain'/>");
         jar("home/state/plugins/c.jar", "META-INF/MANIFEST.MF", "Bundle-SymbolicName: com.example;singleton:=true\n");

@@ -141,7 +141,17 @@ class LogDestinationsTest {
         var file = directory.resolve("corosync.conf");
         Optional<String> none = Optional.empty();
         var options = NodeOptions.of(new NodeRequest(
-                directory, Optional.of(file), none, Optional.empty(), none, none, none, none, false, DropIn.NONE));
+                directory,
+                Optional.of(file),
+                none,
+                Optional.empty(),
+                none,
+                none,
+                none,
+                none,
+                false,
+                DropIn.NONE,
+                List.of("default")));
         var quorum = Logger.getLogger("org.quorate.quorum.Votes");
         var ha = Logger.getLogger("org.quorate.ha.Manager");
         var manual = Logger.getLogger("org.quorate.manual");

@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -157,7 +158,8 @@ class NodeProgramTest {
                 Optional.empty(),
                 engine,
                 false,
-                DropIn.NONE);
+                DropIn.NONE,
+                List.of("default"));
     }
 
     private Path config(String address, int port, String totem) throws IOException {

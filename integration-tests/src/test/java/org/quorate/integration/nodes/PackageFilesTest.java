@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.node.mode.BundleDirectory;
 
 /** Checks the tar archive, the SBOM and the contents of the Debian packages, without installing anything. */
 @Tag("system")
@@ -218,14 +217,12 @@ class PackageFilesTest {
     void theSbomListsEveryBundle() throws Exception {
         var sbom = Files.readString(program().resolve("share/quorate.cdx.json"));
         var missing = new ArrayList<String>();
-        for (var bundles : BundleDirectory.allIn(program())) {
-            try (var jars = Files.newDirectoryStream(bundles)) {
-                for (var jar : jars) {
-                    var name = jar.getFileName().toString();
-                    var purl = "/" + name.replaceFirst("-(\\d+(\\.\\w+)*(-SNAPSHOT)?)(-.*)?\\.jar$", "@$1");
-                    if (!sbom.contains(purl)) {
-                        missing.add(name);
-                    }
+        try (var jars = Files.newDirectoryStream(program().resolve("system"))) {
+            for (var jar : jars) {
+                var name = jar.getFileName().toString();
+                var purl = "/" + name.replaceFirst("-(\\d+(\\.\\w+)*(-SNAPSHOT)?)(-.*)?\\.jar$", "@$1");
+                if (!sbom.contains(purl)) {
+                    missing.add(name);
                 }
             }
         }

@@ -1,6 +1,11 @@
 package org.quorate.config;
 
+import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,8 +13,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.jar.JarFile;
+import java.util.jar.Manifest;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,14 +77,20 @@ public final class DeclaredTransports {
     }
 
     private DeclaredTransports withJar(Path file) {
-        try (var jar = new JarFile(file.toFile(), false)) {
-            var manifest = jar.getManifest();
-            return manifest == null
-                    ? this
-                    : withBundle(
-                            file.getFileName().toString(),
-                            manifest.getMainAttributes().getValue("Provide-Capability"));
-        } catch (IOException _) {
+        try (var jar = new ZipFile(file.toFile())) {
+            var entry = jar.getEntry(JarFile.MANIFEST_NAME);
+            if (entry == null) {
+                return this;
+            }
+            // Only the main section: the digests in a signed library fill up to a megabyte.
+            var main = new BufferedReader(new InputStreamReader(jar.getInputStream(entry), StandardCharsets.ISO_8859_1))
+                    .lines()
+                    .takeWhile(line -> !line.isEmpty())
+                    .collect(Collectors.joining("\n", "", "\n"));
+            var manifest = new Manifest(new ByteArrayInputStream(main.getBytes(StandardCharsets.ISO_8859_1)));
+            return withBundle(
+                    file.getFileName().toString(), manifest.getMainAttributes().getValue("Provide-Capability"));
+        } catch (IOException | UncheckedIOException _) {
             return this;
         }
     }

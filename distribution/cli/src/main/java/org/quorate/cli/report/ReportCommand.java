@@ -21,7 +21,6 @@ import org.quorate.launcher.FileTrees;
 import org.quorate.launcher.HomeReplacement;
 import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
-import org.quorate.node.mode.BundleDirectory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -144,7 +143,7 @@ public final class ReportCommand implements Callable<Integer> {
         var directories = new ArrayList<>(List.of(home.resolve("deploy")));
         var distribution = System.getProperty("quorate.distribution");
         if (distribution != null) {
-            directories.addAll(BundleDirectory.allIn(Path.of(distribution)));
+            directories.add(Path.of(distribution, "system"));
         }
         for (var directory : directories) {
             FileTrees.children(directory).stream()

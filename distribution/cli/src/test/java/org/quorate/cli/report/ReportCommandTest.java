@@ -31,7 +31,7 @@ class ReportCommandTest {
     @Test
     void theBundlesOfEveryDirectoryAreListed(@TempDir Path distribution) throws Exception {
         write(home.resolve("etc/corosync.conf"), configuration("one", 1));
-        var jars = List.of("system/a.jar", "remote/b.jar", "metrics/c.jar", "ipc/d.jar");
+        var jars = List.of("system/a.jar", "system/b.jar");
         for (var jar : jars) {
             write(distribution.resolve(jar), "");
         }

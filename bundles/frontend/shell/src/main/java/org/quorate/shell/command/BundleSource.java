@@ -8,7 +8,6 @@ import java.util.jar.JarFile;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
-import org.quorate.node.mode.BundleDirectory;
 
 /** Finds out where a bundle comes from. */
 public final class BundleSource {
@@ -21,9 +20,8 @@ public final class BundleSource {
             return String.valueOf(bundle.getSymbolicName()).matches("org\\.(quorate|apache\\.felix)\\..*");
         }
         return bundle.getBundleId() == 0
-                || BundleDirectory.allIn(Path.of(distribution)).stream()
-                        .anyMatch(directory ->
-                                bundle.getLocation().contains(directory.toUri().getRawPath()));
+                || bundle.getLocation()
+                        .contains(Path.of(distribution, "system").toUri().getRawPath());
     }
 
     /** Returns the file in the directory that contains a bundle of this symbolic name. */

@@ -19,7 +19,7 @@ public final class ProgramCalls {
     public @Nullable Object __call(CommandSession session, String command, String[] encoded) throws Exception {
         if (!(session.get(command) instanceof Function function)) {
             throw new CommandFailedException(command + " is not available on this node; "
-                    + PassiveMode.orElse("if the node is starting, try again, otherwise see 'quorate doctor'"));
+                    + PassiveMode.orElse("see the shell command feature:list, and 'quorate doctor'"));
         }
         var arguments = new ArrayList<Object>();
         for (var argument : encoded) {

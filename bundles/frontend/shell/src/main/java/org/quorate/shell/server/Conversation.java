@@ -1,16 +1,20 @@
 package org.quorate.shell.server;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.quorate.node.NodeHome;
+import org.quorate.node.mode.StartWait;
 import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.FrameChannel;
+import org.quorate.shell.wire.FrameType;
 import org.quorate.shell.wire.Hello;
 import org.quorate.shell.wire.MalformedFrameException;
 import org.quorate.threads.Supervised;
@@ -24,6 +28,9 @@ final class Conversation {
 
     /** How long an interrupted command is awaited before it is abandoned. */
     private static final Duration ABANDON = Duration.ofSeconds(10);
+
+    /** After this time, an operator gets a session to examine a start that hangs. */
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     private final FrameChannel channel;
     private final NodeSession.Factory sessions;
@@ -61,6 +68,7 @@ final class Conversation {
                 return;
             }
             Hello hello = Hello.of(first.get());
+            awaitServices();
             int code = hello.interactive()
                     ? new PromptSession(channel, sessions, home, node).run(hello)
                     : new CommandRun(channel, sessions).run(hello);
@@ -70,6 +78,18 @@ final class Conversation {
             LOG.log(Level.WARNING, "shell: rejected a client: {0}", e.getMessage());
         } catch (IOException e) {
             LOG.log(Level.DEBUG, "shell: a client disconnected: {0}", e.getMessage());
+        }
+    }
+
+    /** A command must not take a service that has yet to start for a missing one. */
+    private void awaitServices() throws IOException {
+        try {
+            if (!StartWait.forServices(START_TIMEOUT)) {
+                var warning = "warning: the node is still starting, so some commands are missing; see bundle:list\n";
+                channel.write(new Frame(FrameType.STDERR, warning.getBytes(StandardCharsets.UTF_8)));
+            }
+        } catch (InterruptedException _) {
+            throw new InterruptedIOException();
         }
     }
 

@@ -3,10 +3,10 @@ package org.quorate.plugins.local;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
-import java.util.jar.JarFile;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.Constants;
 import org.osgi.framework.Version;
@@ -35,16 +35,16 @@ final class BuiltIns {
 
     private final Bundles bundles;
     private final Path file;
-    private final Optional<Path> remote;
+    private final List<String> shipped;
 
     /** Name to {@code VERSION LOCATION}. Kept in the framework's cache, so that it survives a restart of this bundle. */
     private final Properties replaced = new Properties();
 
-    /** The {@code remote} directory has the bundles that are installed only with {@code --rest} or {@code --ssh}. */
-    BuiltIns(Bundles bundles, Path file, Optional<Path> remote) throws IOException {
+    /** @param shipped the symbolic names of all bundles of the distribution, including those of disabled features */
+    BuiltIns(Bundles bundles, Path file, List<String> shipped) throws IOException {
         this.bundles = bundles;
         this.file = file;
-        this.remote = remote;
+        this.shipped = shipped;
         if (Files.exists(file)) {
             try (var in = Files.newInputStream(file)) {
                 replaced.load(in);
@@ -65,7 +65,7 @@ final class BuiltIns {
                         .map(parts -> new BuiltIn(Version.parseVersion(parts[0]), parts[1])));
     }
 
-    /** Returns the names of the built-in bundles that have been replaced since the node started. */
+    /** Returns the names of the built-in bundles that are replaced. */
     Set<String> replaced() {
         return replaced.stringPropertyNames();
     }
@@ -79,20 +79,17 @@ final class BuiltIns {
     }
 
     /** Returns whether the distribution has a bundle of this name that the node does not use. */
-    boolean isUnused(String name) throws IOException {
-        if (remote.isEmpty() || bundles.current(name).isPresent() || replaced.containsKey(name)) {
-            return false;
+    boolean isUnused(String name) {
+        return shipped.contains(name) && bundles.current(name).isEmpty() && !replaced.containsKey(name);
+    }
+
+    /** Forgets the bundles that run again, so that they are not installed after their feature has been disabled. */
+    void forgetRestored() throws IOException {
+        if (replaced.keySet()
+                .removeIf(name -> bundles.current((String) name)
+                        .filter(bundle -> !Bundles.isManaged(bundle))
+                        .isPresent())) {
+            DurableFiles.write(file, out -> replaced.store(out, null));
         }
-        try (var files = Files.newDirectoryStream(remote.get(), "*.jar")) {
-            for (var path : files) {
-                try (var jar = new JarFile(path.toFile(), false)) {
-                    var header = jar.getManifest().getMainAttributes().getValue(Constants.BUNDLE_SYMBOLICNAME);
-                    if (header != null && header.split(";", 2)[0].strip().equals(name)) {
-                        return true;
-                    }
-                }
-            }
-        }
-        return false;
     }
 }

@@ -3,7 +3,6 @@ package org.quorate.plugins.local;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
-import org.quorate.node.mode.BundleDirectory;
 import org.quorate.plugin.PluginException;
 import org.quorate.plugins.local.LocalPlugins.Installed;
 import org.quorate.plugins.local.jar.PluginJar;
@@ -42,9 +40,9 @@ final class Deployer {
 
     Deployer(BundleContext context, Path home, boolean safeMode) throws IOException {
         var settings = LocalSettings.read(home);
-        var remote = Optional.ofNullable(context.getProperty("quorate.distribution"))
-                .map(path -> BundleDirectory.REMOTE.in(Path.of(path)))
-                .filter(Files::isDirectory);
+        var shipped = Optional.ofNullable(context.getProperty("quorate.bundles"))
+                .map(names -> List.of(names.split(",", -1)))
+                .orElse(List.of());
         this.safeMode = safeMode;
         this.bundles = new Bundles(context);
         this.framework = new Exchange.Framework(
@@ -54,7 +52,7 @@ final class Deployer {
                 new Lifecycle(bundles, settings.startTimeout()),
                 new Health(context, settings.startTimeout()));
         this.builtIns =
-                new BuiltIns(bundles, context.getDataFile("replaced.properties").toPath(), remote);
+                new BuiltIns(bundles, context.getDataFile("replaced.properties").toPath(), shipped);
         this.store = new JarStore(home, context.getDataFile("jars").toPath(), settings);
         this.installer = new Installer(framework, builtIns);
         this.reconciler = new Reconciler(store, bundles, builtIns, installer);
@@ -125,6 +123,7 @@ final class Deployer {
         } finally {
             lastBundles = bundles.all();
             publish();
+            builtIns.forgetRestored();
             store.deleteUnusedCopies();
         }
     }
@@ -132,7 +131,7 @@ final class Deployer {
     private void publish() {
         var idle = safeMode
                 ? "the node runs in safe mode"
-                : "not started yet, or replaces a bundle that is used only with --rest or --ssh";
+                : "not started yet, or replaces a bundle of a feature that is not enabled";
         inventory = new Inventory(store.candidates(), reconciler.problems(), store.refused(), idle);
     }
 

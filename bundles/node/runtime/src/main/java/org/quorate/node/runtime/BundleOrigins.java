@@ -14,7 +14,6 @@ import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.SynchronousBundleListener;
 import org.quorate.containment.PluginFaults;
 import org.quorate.containment.PluginOrigin;
-import org.quorate.node.mode.BundleDirectory;
 
 /** Maps classes to their bundles, and discards a bundle's faults when it starts again. */
 final class BundleOrigins implements SynchronousBundleListener {
@@ -30,14 +29,10 @@ final class BundleOrigins implements SynchronousBundleListener {
     /** The file of one of Quorate's bundles is named {@code SYMBOLIC_NAME-VERSION.jar}. */
     private static Set<String> shipped(Path distribution) {
         var names = new HashSet<String>();
-        for (var directory : BundleDirectory.allIn(distribution)) {
-            if (Files.isDirectory(directory)) {
-                try (var jars = Files.newDirectoryStream(directory, OWN + "*-*.jar")) {
-                    jars.forEach(jar -> names.add(jar.getFileName().toString().split("-", 2)[0]));
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            }
+        try (var jars = Files.newDirectoryStream(distribution.resolve("system"), OWN + "*-*.jar")) {
+            jars.forEach(jar -> names.add(jar.getFileName().toString().split("-", 2)[0]));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         return names;
     }

@@ -1,0 +1,90 @@
+package org.quorate.launcher;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleException;
+import org.osgi.framework.FrameworkUtil;
+import org.osgi.service.condition.Condition;
+import org.quorate.node.mode.StartWait;
+import org.quorate.node.runtime.feature.FeatureBundles;
+import org.quorate.node.runtime.feature.FeatureException;
+import org.quorate.node.runtime.feature.FeatureIndex.Phase;
+import org.quorate.node.runtime.feature.FeatureSelection;
+
+/** Starts the selected features: first the core, then the other services, then the network servers, and the plugins last. */
+final class FeatureBoot {
+    private static final Logger LOG = Logger.getLogger(FeatureBoot.class.getName());
+
+    private final BundleContext context;
+    private final NodeOptions options;
+    private final FeatureBundles bundles;
+    private final PluginBoot plugins;
+
+    FeatureBoot(BundleContext context, NodeOptions options) {
+        this.context = context;
+        this.options = options;
+        this.bundles = new FeatureBundles(context);
+        this.plugins = new PluginBoot(context);
+    }
+
+    /** Returns when all bundles have started or failed. A failure is logged. */
+    void start(FeatureSelection selection) throws FeatureException, BundleException {
+        var features = selection.enabled();
+        FeatureBundles.setRunning(features);
+        LOG.info("features: " + String.join(", ", features));
+        selection.warnings().forEach(LOG::warning);
+        if (features.contains("ipc") && !options.hasOwnRing()) {
+            LOG.info("ipc: only pve2 is served, because corosync's sockets need a node that runs its own ring");
+        }
+        var jars = new ArrayList<>(selection.index().jarsOf(features));
+        var servers = jars.stream().filter(jar -> jar.phase() == Phase.LATE).toList();
+        jars.removeAll(servers);
+
+        // All services are installed at once, because a store plugin starts with the core and may import any library.
+        var services = bundles.install(jars);
+        services.stream()
+                .filter(bundle -> PluginBoot.MANAGER.equals(bundle.getSymbolicName()))
+                .forEach(FeatureBoot::startLogged);
+        plugins.installed();
+        for (var phase : List.of(Phase.EARLY, Phase.NORMAL)) {
+            for (int i = 0; i < jars.size(); i++) {
+                if (jars.get(i).phase() == phase) {
+                    start(services.get(i));
+                }
+            }
+        }
+        context.registerService(
+                Condition.class,
+                Condition.INSTANCE,
+                FrameworkUtil.asDictionary(Map.of(Condition.CONDITION_ID, "quorate.started")));
+        System.clearProperty(StartWait.STARTING_SERVICES);
+        LOG.info("all services have started");
+
+        if (!servers.isEmpty() && !NodeProgram.isShuttingDown()) {
+            var installed = bundles.install(servers).stream()
+                    .sorted(FeatureBundles.BY_LEVEL)
+                    .toList();
+            plugins.installed();
+            installed.forEach(this::start);
+        }
+        plugins.started();
+    }
+
+    private void start(Bundle bundle) {
+        plugins.starting(bundle);
+        startLogged(bundle);
+    }
+
+    private static void startLogged(Bundle bundle) {
+        try {
+            FeatureBundles.start(bundle);
+        } catch (BundleException e) {
+            LOG.log(Level.SEVERE, "bundle " + bundle.getSymbolicName() + " failed to start", e);
+        }
+    }
+}
