@@ -21,6 +21,7 @@ set -u
 D=${CLBENCH:-${TMPDIR:-/tmp}/clbench}
 NET=${CLBENCH_NET:-10.77.0}
 P=${CLBENCH_PFX:-clb}
+MAC=02:77:00:00:00:%02x
 mkdir -p "$D"
 nodes() { ls "$D" | sed -n 's/^node\([0-9]*\)$/\1/p' | sort -n; }
 nsx() { local k=$1; shift; nsenter -t "$(cat "$D/node$k/holder.pid")" -m -n -u -- "$@"; }
@@ -38,7 +39,11 @@ up)
     ip link add ${P}v$k type veth peer name eth0 netns ${P}$k
     ip link set ${P}v$k master ${P}br up
     ip -n ${P}$k addr add $NET.$k/24 dev eth0
-    ip -n ${P}$k link set eth0 up multicast on
+    ip -n ${P}$k link set eth0 address "$(printf "$MAC" "$k")" up multicast on
+    # All namespaces share the limit of 1024 learned neighbours, which 32 nodes nearly fill. Static entries do not count.
+    for j in $(seq "$N"); do
+      [ "$j" = "$k" ] || printf "neigh add $NET.$j lladdr $MAC dev eth0 nud permanent\n" "$j"
+    done | ip -n ${P}$k -batch -
     ip -n ${P}$k link set lo up
     ip -n ${P}$k route add 224.0.0.0/4 dev eth0
     # the holder keeps the mount namespace alive
@@ -116,7 +121,7 @@ corosync-kill)
   shift; for k in "$@"; do kill -KILL "$(cat "$D/node$k/nsenter.pid")"; done ;;
 corosync-wait)
   N=$2
-  for i in $(seq 300); do
+  for i in $(seq $((100 * N))); do
     ok=0
     for k in $(nodes); do
       m=$(nsx "$k" corosync-quorumtool -s 2>/dev/null | sed -n 's/^Nodes: *//p'); [ "$m" = "$N" ] && ok=$((ok+1))

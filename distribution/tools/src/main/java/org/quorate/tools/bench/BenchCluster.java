@@ -3,6 +3,7 @@ package org.quorate.tools.bench;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import org.quorate.launcher.StartException;
 
@@ -37,6 +38,27 @@ interface BenchCluster {
     /** Returns the effective token timeout in milliseconds. */
     int tokenMillis() throws StartException;
 
+    /** Writes the configuration of all nodes. */
+    void configure() throws StartException;
+
+    /** Starts the process of a configured node without waiting. May be called concurrently for different nodes. */
+    Process launch(int node) throws StartException;
+
+    /** Stops a node cleanly and waits until it has exited. */
+    void terminate(int node, Duration timeout) throws StartException, InterruptedException;
+
+    /** Throws if a node has exited by itself. Thread-safe. */
+    void checkAlive() throws StartException;
+
+    /** Returns the rings of a node since its last launch. Thread-safe. */
+    RingLog rings(int node);
+
+    /** Returns whether the nodes mount a file system. */
+    boolean hasMounts();
+
+    /** Returns the mount point of a node that has a ring; empty until it is mounted. May be called concurrently for different nodes. */
+    Optional<Path> mount(int node) throws StartException;
+
     /** Starts all nodes at once and returns the seconds until the last one is quorate in a full ring. */
     double startAll() throws StartException, InterruptedException;
 
@@ -68,7 +90,7 @@ interface BenchCluster {
     /** Returns the ring ID of node 1, which changes with every membership change. */
     String ring() throws StartException;
 
-    /** Returns the memory usage of each running node. */
+    /** Returns the memory usage of each running node, including its file system. */
     List<Memory> memory() throws StartException;
 
     /** Returns the CPU time that the running nodes have used, including their file systems. */

@@ -1,13 +1,18 @@
 package org.quorate.tools.bench;
 
 import java.io.PrintStream;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.launcher.StartException;
 
-/** The Quorate cluster and the optional peer. If the peer fails, the run continues without it. */
+/** The Quorate clusters and the optional peer. If the peer fails, the run continues without it. */
 final class BenchClusters {
-    private final QuorateNodes quorate;
+    private final List<QuorateNodes> quorate;
+    private final Map<Series, Long> beganNanos = new EnumMap<>(Series.class);
     private final boolean replacement;
     private final PrintStream progress;
     private @Nullable BenchCluster peer;
@@ -18,16 +23,16 @@ final class BenchClusters {
         void on(BenchCluster cluster) throws StartException, InterruptedException;
     }
 
-    BenchClusters(QuorateNodes quorate, Optional<CorosyncNodes> peer, boolean replacement, PrintStream progress) {
+    BenchClusters(List<QuorateNodes> quorate, Optional<CorosyncNodes> peer, boolean replacement, PrintStream progress) {
         this.quorate = quorate;
         this.peer = peer.orElse(null);
         this.replacement = replacement;
         this.progress = progress;
     }
 
-    /** Returns the Quorate cluster, for measurements without a peer. */
+    /** Returns the first Quorate cluster, for measurements without a peer. */
     QuorateNodes quorate() {
-        return quorate;
+        return quorate.getFirst();
     }
 
     /** Returns whether these clusters replace those on which a part failed. */
@@ -40,9 +45,38 @@ final class BenchClusters {
         return peerFailure;
     }
 
+    /** Starts a cluster and waits until it is writable. */
+    Startup.Times start(BenchOptions options, BenchCluster cluster) throws StartException, InterruptedException {
+        var times = new Startup(options, cluster).all();
+        beganNanos.put(cluster.series(), times.beganNanos());
+        return times;
+    }
+
+    /** Returns the {@link System#nanoTime} of a cluster's {@link #start}. */
+    long beganNanos(BenchCluster cluster) {
+        return Objects.requireNonNull(beganNanos.get(cluster.series()));
+    }
+
+    /** Waits for the background work of all Quorate clusters. */
+    void awaitQuiet() throws StartException, InterruptedException {
+        for (QuorateNodes cluster : quorate) {
+            cluster.awaitQuiet();
+        }
+    }
+
     /** Runs the measurement on Quorate, then on the peer. */
     void each(Measurement measurement) throws StartException, InterruptedException {
-        measurement.on(quorate);
+        onQuorate(measurement);
+        onPeer(measurement);
+    }
+
+    void onQuorate(Measurement measurement) throws StartException, InterruptedException {
+        for (QuorateNodes cluster : quorate) {
+            measurement.on(cluster);
+        }
+    }
+
+    void onPeer(Measurement measurement) throws InterruptedException {
         BenchCluster other = peer;
         if (other != null) {
             try {
@@ -57,9 +91,11 @@ final class BenchClusters {
         }
     }
 
-    /** Stops both clusters. The shutdown hook may call this concurrently. */
+    /** Stops all clusters. The shutdown hook may call this concurrently. */
     synchronized void stop() throws InterruptedException {
-        quorate.stop();
+        for (QuorateNodes cluster : quorate) {
+            cluster.stop();
+        }
         stopPeer();
     }
 

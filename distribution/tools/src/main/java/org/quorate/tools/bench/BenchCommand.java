@@ -3,6 +3,7 @@ package org.quorate.tools.bench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Iterator;
@@ -25,9 +26,9 @@ import picocli.CommandLine.Option;
 @Command(
         header = "Measure a cluster on this machine, optionally compared with corosync.",
         description = {
-            "Starts a temporary cluster, prints progress to standard error and the results to standard output. The exit code is 0 even if a target is missed. If a part fails, the others continue on a new cluster, and the exit code is 1.",
-            "Without a peer, the comparison uses results recorded on another machine, where they exist. A peer requires root and the Debian packages corosync, libcpg-dev, gcc and iproute2. The parts files, idle, cold and outage add libsqlite3-dev, and files also bindfs. Packet loss, failover, outage and ha add nftables; ha also needs fence-agents and resource-agents.",
-            "The parts idle (memory and CPU at rest), cold (the first creates), gc (pauses under write load), outage (a machine vanishes), ha (a service is recovered) and join (an empty node fetches 127 MiB) share a separate cluster with default timers."
+            "Starts a temporary cluster, prints progress to standard error and the results to standard output. If a part fails, the others continue on a new cluster, and the exit code is 1.",
+            "Without a peer, the comparison uses results recorded on another machine, where they exist. A peer requires root and the Debian packages corosync, libcpg-dev, gcc and iproute2. The parts files, idle, latency, cold, warm, outage and scale add libsqlite3-dev. Packet loss, failover, outage, ha and scale add nftables; ha also needs fence-agents and resource-agents.",
+            "The parts idle (memory and CPU at rest), latency (5 writes per second), cold (the first creates), warm (creates after a warm-up), gc (pauses under write load), outage (a machine vanishes), ha (a service is recovered) and join (an empty node fetches 127 MiB) share a separate cluster with default timers. The part scale measures start, rest, creates, a rolling restart and an outage of one system at a time."
         })
 public final class BenchCommand implements Callable<Integer> {
     private static final Pattern WATCHDOG =
@@ -51,9 +52,16 @@ public final class BenchCommand implements Callable<Integer> {
     private @Nullable String only;
 
     // Each node is a process of more than 100 MB.
-    @Option(names = "--nodes", paramLabel = "N", description = "Number of nodes, 2 to 16. Default: 3.")
-    @Range(min = 2, max = 16)
+    @Option(names = "--nodes", paramLabel = "N", description = "Number of nodes, 2 to 32. Default: 3.")
+    @Range(min = 2, max = 32)
     private int nodes = BenchOptions.DEFAULT_NODES;
+
+    @Option(
+            names = "--features",
+            paramLabel = "LIST",
+            description =
+                    "Comma-separated features of the nodes, as for 'quorate node'. Give the option twice to compare two lists in idle, latency, cold, warm and scale.")
+    private List<String> features = new ArrayList<>();
 
     @Option(names = "--seconds", paramLabel = "T", description = "Duration of each rate measurement. Default: 4.")
     @Range(min = 1, max = 3600)
@@ -86,7 +94,7 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--token",
             paramLabel = "MS",
             description =
-                    "Token timeout (totem.token), 1000 to 10000. Default: 1000, but unset for idle, cold, gc, outage, ha and join.")
+                    "Token timeout (totem.token), 1000 to 10000. Default: 1000, but unset for the parts with default timers.")
     @Range(min = 1000, max = 10_000)
     private @Nullable Integer tokenMillis;
 
@@ -170,12 +178,12 @@ public final class BenchCommand implements Callable<Integer> {
             throw usage("--only stores needs " + PEER + ", --store-jars DIR, three nodes and no --on-loopback:"
                     + " etcd and ZooKeeper run in namespaces");
         }
-        for (Part part : List.of(Part.RECOVERY, Part.OUTAGE, Part.HA, Part.JOIN)) {
+        for (Part part : List.of(Part.RECOVERY, Part.OUTAGE, Part.HA, Part.JOIN, Part.SCALE)) {
             if (parts.contains(part) && nodes < BenchOptions.DEFAULT_NODES) {
                 throw usage("--only " + part.text() + " needs three nodes or more: one node of two is not quorate");
             }
         }
-        for (Part part : List.of(Part.OUTAGE, Part.HA)) {
+        for (Part part : List.of(Part.OUTAGE, Part.HA, Part.SCALE)) {
             if (parts.contains(part) && !namespaces) {
                 throw usage("--only " + part.text() + " needs " + PEER
                         + ", and no --on-loopback: a machine is disconnected in its namespace");
@@ -184,7 +192,7 @@ public final class BenchCommand implements Callable<Integer> {
         if (settings != null && Files.exists(settings)) {
             refuseWatchdog(settings);
         }
-        return new BenchOptions(
+        var options = new BenchOptions(
                 nodes,
                 parts,
                 seconds,
@@ -198,7 +206,13 @@ public final class BenchCommand implements Callable<Integer> {
                 scripts,
                 Optional.ofNullable(storeJars),
                 namespaces,
-                losses == null ? List.of() : numbers("--loss", losses, MAX_LOSS_PERCENT));
+                losses == null ? List.of() : numbers("--loss", losses, MAX_LOSS_PERCENT),
+                List.copyOf(features));
+        if (features.size() > (options.needsBenchCommands() ? 1 : 2)) {
+            throw usage("--features can be given twice for the parts idle, latency, cold, warm and scale,"
+                    + " and otherwise once");
+        }
+        return options;
     }
 
     private Set<Part> parts(boolean redundantLinks) throws StartException {
@@ -214,6 +228,9 @@ public final class BenchCommand implements Callable<Integer> {
                     .findFirst()
                     .orElseThrow(() -> usage("--only: found " + name + ", must be one of "
                             + String.join(", ", new PartNames()) + ", or a comma-separated list of them")));
+        }
+        if (parts.contains(Part.WARM)) {
+            parts.add(Part.COLD); // The warm-up begins with it.
         }
         if (parts.contains(Part.FAILOVER) && !redundantLinks) {
             throw usage("--only failover needs --transport knet, " + PEER

@@ -17,6 +17,7 @@ final class BenchConfig {
      */
     static String text(
             Network network,
+            int port,
             TransportSettings transportSettings,
             Timers timers,
             OptionalInt tokenMillis,
@@ -44,13 +45,13 @@ final class BenchConfig {
                         transportSettings.hash(),
                         tokenMillis.isPresent() ? "\n    token: " + tokenMillis.getAsInt() : "",
                         timers == Timers.TUNED ? "\n    seqno_unchanged_const: 1" : "",
-                        network.port(),
+                        port,
                         second.isEmpty() ? "" : """
 
                     interface {
                         linknumber: 1
                         mcastport: %d
-                    }""".formatted(network.port() + 1)));
+                    }""".formatted(port + 1)));
         for (int node : nodes) {
             text.append("""
                         node {

@@ -1,6 +1,7 @@
 package org.quorate.tools.bench;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.stream.IntStream;
  * @param storeJars the directory of etcd's Java client
  * @param namespaces whether the Quorate nodes also run in network namespaces
  * @param losses packet loss percentages to measure
+ * @param features up to two feature lists, each for one Quorate cluster
  */
 record BenchOptions(
         int nodes,
@@ -36,10 +38,14 @@ record BenchOptions(
         Optional<Path> peerScripts,
         Optional<Path> storeJars,
         boolean namespaces,
-        List<Integer> losses) {
+        List<Integer> losses,
+        List<String> features) {
     static final int DEFAULT_NODES = 3;
 
     private static final int TUNED_TOKEN_MILLIS = 1000;
+
+    /** The parts that use only the mounts and logs of the nodes. */
+    private static final Set<Part> EXTERNAL = Set.of(Part.IDLE, Part.LATENCY, Part.COLD, Part.WARM, Part.SCALE);
 
     /** The parts of the benchmark. Those from {@link #RECOVERY} onward run only on request. */
     enum Part {
@@ -51,11 +57,14 @@ record BenchOptions(
         RECOVERY(Timers.TUNED),
         STORES(Timers.TUNED),
         IDLE(Timers.DEFAULT),
+        LATENCY(Timers.DEFAULT),
         COLD(Timers.DEFAULT),
+        WARM(Timers.DEFAULT),
         GC(Timers.DEFAULT),
         OUTAGE(Timers.DEFAULT),
         HA(Timers.DEFAULT),
-        JOIN(Timers.DEFAULT);
+        JOIN(Timers.DEFAULT),
+        SCALE(Timers.DEFAULT);
 
         private final Timers timers;
 
@@ -69,9 +78,10 @@ record BenchOptions(
         }
     }
 
-    /** Returns whether the run needs a cluster with these timers. */
+    /** Returns whether the run needs a shared cluster with these timers. {@link Part#SCALE} has its own clusters. */
     boolean uses(Timers timers) {
-        return parts.stream().anyMatch(part -> part.timers == timers) || (timers == Timers.TUNED && !losses.isEmpty());
+        return parts.stream().anyMatch(part -> part.timers == timers && part != Part.SCALE)
+                || (timers == Timers.TUNED && !losses.isEmpty());
     }
 
     /** Returns {@code totem.token} for {@link Timers#TUNED}. */
@@ -81,7 +91,7 @@ record BenchOptions(
 
     /** Returns whether a part needs the peer's file system. */
     boolean needsPeerFiles() {
-        return has(Part.FILES) || has(Part.IDLE) || has(Part.COLD) || has(Part.OUTAGE);
+        return has(Part.FILES) || has(Part.OUTAGE) || parts.stream().anyMatch(EXTERNAL::contains);
     }
 
     /** Returns the node numbers, starting at 1. */
@@ -96,5 +106,29 @@ record BenchOptions(
 
     boolean has(Part part) {
         return parts.contains(part);
+    }
+
+    /** Returns whether a part runs {@code bench:*} commands in the nodes. */
+    boolean needsBenchCommands() {
+        return !EXTERNAL.containsAll(parts) || !losses.isEmpty();
+    }
+
+    /** Returns one series for each Quorate cluster. */
+    List<Series> quorateSeries() {
+        return features.size() > 1 ? List.of(Series.QUORATE, Series.SECOND) : List.of(Series.QUORATE);
+    }
+
+    /** Returns the features of a Quorate cluster, with {@code bench} if needed; empty for the node's default. */
+    Optional<String> features(Series series) {
+        return features.stream()
+                .skip(series == Series.SECOND ? 1 : 0)
+                .findFirst()
+                .map(list ->
+                        needsBenchCommands() && !List.of(list.split(",")).contains("bench") ? list + ",bench" : list);
+    }
+
+    /** Returns the time allowed for a start or a membership change. All nodes share this machine's processors. */
+    Duration timeout() {
+        return Duration.ofSeconds(45 + 15L * nodes);
     }
 }

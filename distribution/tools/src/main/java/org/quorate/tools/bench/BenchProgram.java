@@ -18,7 +18,7 @@ final class BenchProgram {
     /**
      * Runs all measurements, then prints the report.
      *
-     * @return 0, even if a target is missed
+     * @return the exit code
      * @throws StartException if the run cannot begin, or after the report if a part failed
      */
     static int run(Path distribution, BenchOptions options) throws StartException {
@@ -58,14 +58,17 @@ final class BenchProgram {
 
     private void print(Measurements measurements) {
         var recorded = RecordedResults.of(options.nodes(), options.transportSettings());
-        var lines = ResultRow.of(Metric.of(options), measurements, recorded);
+        var lines = ResultRow.of(options, measurements, recorded);
         Map<String, String> facts = run.facts();
         String windows = "measurement windows of " + options.seconds() + " s after " + RingPart.WARM_SECONDS
                 + " s of warm-up, " + 2 * RingPart.FIRST_WARM_SECONDS + " s before the first; ";
         facts.put(
                 "method",
                 (options.uses(Timers.TUNED) ? windows : "") + "start times have a resolution of "
-                        + QuorateNodes.POLL_MILLIS + " ms, ring changes of 1 ms"
+                        + Startup.pollMillis(options) + " ms, ring changes of 1 ms"
+                        + (options.has(BenchOptions.Part.IDLE)
+                                ? "; the clusters start in turns and rest at the same time"
+                                : "")
                         + (options.repeat() > 1 ? "; medians of " + options.repeat() + " repetitions" : ""));
         if (lines.stream().anyMatch(line -> line.peer().isPresent() && line.origin() == ResultRow.Origin.RECORDED)) {
             facts.put("recorded", recorded.source());

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.quorate.launcher.StartException;
 import org.quorate.tools.bench.BenchOptions.Part;
 
@@ -25,9 +26,9 @@ final class BenchRun {
     private final Map<String, String> facts = new LinkedHashMap<>();
     private final List<BenchClusters> repetitions = new CopyOnWriteArrayList<>();
     private final Optional<Namespaces> namespaces;
-    private final Optional<FuseBaseline> baseline;
     private final Optional<KeyValueStores> stores;
     private final PartRunner runner;
+    private int scaleClusters;
     private volatile boolean closed;
 
     /**
@@ -43,9 +44,6 @@ final class BenchRun {
         this.directory = WorkDirectory.of(options);
         this.namespaces = options.peerScripts()
                 .map(scripts -> new Namespaces(scripts, directory.path().resolve("net")));
-        this.baseline = FilesPart.isScaled(options)
-                ? Optional.of(new FuseBaseline(directory.path(), children))
-                : Optional.empty();
         this.stores = namespaces
                 .filter(_ -> options.has(Part.STORES))
                 .map(found -> new KeyValueStores(
@@ -66,7 +64,7 @@ final class BenchRun {
         if (options.has(Part.HA)) {
             HaPart.check();
         }
-        if (options.has(Part.FILES) || options.has(Part.COLD)) {
+        if (options.has(Part.FILES) || options.has(Part.COLD) || options.has(Part.LATENCY) || options.has(Part.SCALE)) {
             facts.put("disk", DiskBaseline.of(directory.path()).toString());
         }
         Optional<CorosyncTools> tools = Optional.empty();
@@ -80,14 +78,12 @@ final class BenchRun {
                 namespaces.get().addSecond(options.numbers());
             }
         }
-        if (baseline.isPresent()) {
-            baseline.get().up();
-        }
         Network network = namespaces.isPresent() && options.namespaces()
                 ? new Network.Separate(namespaces.get())
                 : Network.Loopback.free(options.nodes());
         facts.put("nodes", options.nodes() + ", " + network.text());
         facts.put("transport", options.transportSettings().text());
+        options.settings().ifPresent(file -> facts.put("settings", file.toString()));
         tools.ifPresent(found -> facts.put(
                 "peer",
                 "corosync " + found.version() + " "
@@ -98,8 +94,7 @@ final class BenchRun {
         FileLoad files = tools.flatMap(CorosyncTools::files)
                 .<FileLoad>map(found -> new FileProgram(found.load(), children))
                 .orElseGet(FileThreads::new);
-        var steps =
-                new BenchSteps(options, directory.path(), namespaces, files, baseline, stores, measurements, progress);
+        var steps = new BenchSteps(options, directory.path(), namespaces, files, stores, measurements, progress);
         for (int number = 1; number <= options.repeat(); number++) {
             if (options.repeat() > 1) {
                 progress.println("repetition " + number + " of " + options.repeat());
@@ -108,6 +103,9 @@ final class BenchRun {
                 if (options.uses(timers)) {
                     runner.run(new Repetition(number, timers, network, tools, key), steps.of(timers));
                 }
+            }
+            if (options.has(Part.SCALE)) {
+                scale(network, tools.orElseThrow(), key, files);
             }
         }
         facts.put(
@@ -118,6 +116,36 @@ final class BenchRun {
             facts.put("failures", String.join("; ", failures()).replace('\n', ' '));
         }
         return measurements;
+    }
+
+    private void scale(Network network, CorosyncTools tools, Optional<ClusterKey> key, FileLoad files)
+            throws StartException, InterruptedException {
+        for (Series series : options.quorateSeries()) {
+            scale(
+                    "quorate" + options.features(series).map(" "::concat).orElse(""),
+                    files,
+                    () -> new QuorateNodes(
+                            options,
+                            series,
+                            Timers.DEFAULT,
+                            directory.scaleHomes(++scaleClusters),
+                            program,
+                            network,
+                            key,
+                            Optional.empty(),
+                            children));
+        }
+        scale(
+                "corosync",
+                files,
+                () -> new CorosyncNodes(
+                        options, Timers.DEFAULT, namespaces.orElseThrow(), tools, key, false, children));
+    }
+
+    private void scale(String system, FileLoad files, Supplier<BenchCluster> clusters)
+            throws StartException, InterruptedException {
+        var part = new ScalePart(options, clusters, namespaces.orElseThrow(), files, measurements, progress);
+        runner.runSystem("scale: " + system, part, part.steps());
     }
 
     /** Returns one line for each part that failed. */
@@ -149,7 +177,18 @@ final class BenchRun {
             Optional<IntFunction<String>> second =
                     namespaces.filter(_ -> failover).map(found -> found::secondAddress);
             Path homes = directory.homes(number, timers, created);
-            var quorate = new QuorateNodes(options, timers, homes, program, network, key, second, children);
+            var quorate = options.quorateSeries().stream()
+                    .map(series -> new QuorateNodes(
+                            options,
+                            series,
+                            timers,
+                            series == Series.SECOND ? homes.resolve("second") : homes,
+                            program,
+                            network,
+                            key,
+                            second,
+                            children))
+                    .toList();
             var peer = tools.map(found ->
                     new CorosyncNodes(options, timers, namespaces.orElseThrow(), found, key, failover, children));
             var clusters = new BenchClusters(quorate, peer, created > 0, progress);
@@ -160,26 +199,41 @@ final class BenchRun {
 
         @Override
         public void start(BenchClusters clusters) throws StartException, InterruptedException {
+            // The peer starts fastest, so with it first, the last cluster begins to rest soonest.
+            clusters.onPeer(cluster -> start(clusters, cluster));
+            clusters.onQuorate(cluster -> start(clusters, cluster));
+        }
+
+        private void start(BenchClusters clusters, BenchCluster cluster) throws StartException, InterruptedException {
             boolean tuned = timers == Timers.TUNED;
-            clusters.each(cluster -> {
-                double seconds = cluster.startAll();
-                progress.printf("start: %s: %.2f s%n", cluster.name(), seconds);
-                if (!clusters.isReplacement()) {
-                    measurements.add(cluster.series(), tuned ? MetricIds.START_ALL : MetricIds.START_DEFAULT, seconds);
-                    if (tuned) {
-                        cluster.formed()
-                                .ifPresent(ring -> measurements.add(cluster.series(), MetricIds.START_RING, ring));
-                    }
+            Map<String, Double> seconds = new LinkedHashMap<>();
+            if (tuned) {
+                seconds.put(MetricIds.START_ALL, cluster.startAll());
+                cluster.formed().ifPresent(ring -> seconds.put(MetricIds.START_RING, ring));
+            } else {
+                var times = clusters.start(options, cluster);
+                seconds.put(MetricIds.START_DEFAULT, times.ringSeconds());
+                if (cluster.hasMounts()) {
+                    seconds.put(MetricIds.START_WRITABLE, times.writableSeconds());
                 }
-                facts.merge(
-                        tuned ? "token timeout in force" : "token timeout of the fresh nodes",
-                        cluster.name() + " " + cluster.tokenMillis() + " ms",
-                        (all, one) -> all.contains(one) ? all : all + ", " + one);
-                if (!tuned && cluster instanceof QuorateNodes quorate) {
+            }
+            seconds.forEach((id, value) -> progress.printf("%s: %s: %.2f s%n", id, cluster.name(), value));
+            if (!clusters.isReplacement()) {
+                seconds.forEach((id, value) -> measurements.add(cluster.series(), id, value));
+            }
+            facts.merge(
+                    tuned ? "token timeout in force" : "token timeout of the fresh nodes",
+                    cluster.name() + " " + cluster.tokenMillis() + " ms",
+                    (all, one) -> all.contains(one) ? all : all + ", " + one);
+            if (cluster instanceof QuorateNodes quorate) {
+                quorate.awaitCommands();
+                if (!quorate.hasMounts()) {
                     quorate.awaitSynchronized();
-                    quorate.awaitQuiet(); // Leaves the processors to the peer's start.
                 }
-            });
+                if (!tuned) {
+                    quorate.awaitQuiet(); // Leaves the processors to the next start.
+                }
+            }
         }
 
         @Override
@@ -209,9 +263,6 @@ final class BenchRun {
         stores.ifPresent(KeyValueStores::stop);
         if (namespaces.isPresent()) {
             namespaces.get().down();
-        }
-        if (baseline.isPresent()) {
-            baseline.get().down();
         }
         if (keepDirectory || !directory.temporary()) {
             progress.println("The home directories and logs of the nodes are in " + directory.path());

@@ -20,7 +20,6 @@ record BenchSteps(
         Path directory,
         Optional<Namespaces> namespaces,
         FileLoad files,
-        Optional<FuseBaseline> baseline,
         Optional<KeyValueStores> stores,
         Measurements measurements,
         PrintStream progress) {
@@ -44,10 +43,7 @@ record BenchSteps(
                 steps,
                 Part.FAILOVER,
                 clusters -> new FailoverPart(options, measurements, progress, network()).run(clusters));
-        add(
-                steps,
-                Part.FILES,
-                clusters -> new FilesPart(options, files, baseline, measurements, progress).run(clusters));
+        add(steps, Part.FILES, clusters -> new FilesPart(options, files, measurements, progress).run(clusters));
         add(
                 steps,
                 Part.STORES,
@@ -72,6 +68,7 @@ record BenchSteps(
     private List<Step<BenchClusters>> withDefaultTimers() {
         List<Step<BenchClusters>> steps = new ArrayList<>();
         add(steps, Part.IDLE, clusters -> new IdlePart(options, measurements, progress).run(clusters));
+        add(steps, Part.LATENCY, clusters -> new LatencyPart(measurements, progress).run(clusters));
         add(steps, Part.COLD, clusters -> new ColdPart(options, files, measurements, progress).run(clusters));
         add(steps, Part.GC, clusters -> new GcPart(options, measurements, progress).run(clusters.quorate()));
         add(steps, Part.OUTAGE, clusters -> new OutagePart(options, network(), measurements, progress).run(clusters));

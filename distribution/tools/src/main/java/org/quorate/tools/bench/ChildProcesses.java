@@ -92,6 +92,14 @@ final class ChildProcesses {
         }
     }
 
+    /** Sends SIGTERM and waits until the process has exited. */
+    static void terminate(String name, Process process, Duration timeout) throws StartException, InterruptedException {
+        process.destroy();
+        if (!process.waitFor(timeout)) {
+            throw StartException.environment(name + " did not stop within " + timeout.toSeconds() + " s; see its log");
+        }
+    }
+
     /** Stops all processes and rejects further starts. */
     void close() throws InterruptedException {
         List<Process> all;

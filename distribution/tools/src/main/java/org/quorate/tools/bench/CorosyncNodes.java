@@ -23,7 +23,6 @@ final class CorosyncNodes implements BenchCluster {
     private static final int COMMAND_SECONDS = 60;
     private static final String CORES = "daemon_cpu";
     private static final int POLL_MILLIS = 20;
-    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     private final List<Integer> nodes;
     private final Namespaces namespaces;
@@ -36,8 +35,10 @@ final class CorosyncNodes implements BenchCluster {
     private final boolean second;
     private final ChildProcesses children;
     private final Map<Integer, Process> running = new ConcurrentHashMap<>();
-    private final List<Process> trees = new ArrayList<>();
-    private final List<Path> mounts = new ArrayList<>();
+    private final Map<Integer, Process> trees = new ConcurrentHashMap<>();
+    private final Map<Integer, Path> mounts = new ConcurrentHashMap<>();
+    private final Map<Integer, RingLog> logs = new ConcurrentHashMap<>();
+    private final Duration startTimeout;
     private int groups;
 
     /**
@@ -64,6 +65,7 @@ final class CorosyncNodes implements BenchCluster {
         this.key = key;
         this.second = second;
         this.children = children;
+        this.startTimeout = options.timeout();
     }
 
     @Override
@@ -87,7 +89,7 @@ final class CorosyncNodes implements BenchCluster {
     }
 
     @Override
-    public double startAll() throws StartException, InterruptedException {
+    public void configure() throws StartException {
         var reply = children.run(
                 namespaces.argv("corosync-conf", transportSettings.transport(), String.join(";", totem())),
                 COMMAND_SECONDS);
@@ -100,6 +102,16 @@ final class CorosyncNodes implements BenchCluster {
                 addSecond(namespaces.configuration(node));
             }
         }
+    }
+
+    @Override
+    public RingLog rings(int node) {
+        return Optional.ofNullable(logs.get(node)).orElseThrow();
+    }
+
+    @Override
+    public double startAll() throws StartException, InterruptedException {
+        configure();
         return Parallel.on(nodes, this::start).stream()
                 .mapToDouble(Double::doubleValue)
                 .max()
@@ -138,17 +150,46 @@ final class CorosyncNodes implements BenchCluster {
 
     @Override
     public double restart(int node) throws StartException, InterruptedException {
-        ChildProcesses.stop(List.of(process(node)));
+        terminate(node, startTimeout);
         awaitMembers(1, nodes.size() - 1);
         return start(node);
     }
 
-    private double start(int node) throws StartException, InterruptedException {
+    @Override
+    public void terminate(int node, Duration timeout) throws StartException, InterruptedException {
+        Process tree = trees.remove(node);
+        if (tree != null) {
+            ChildProcesses.terminate("cpg_tree of node " + node, tree, timeout);
+        }
+        mounts.remove(node);
+        ChildProcesses.terminate("corosync of node " + node, process(node), timeout);
+        running.remove(node);
+    }
+
+    @Override
+    public void checkAlive() throws StartException {
+        for (var entry : running.entrySet()) {
+            if (!entry.getValue().isAlive()) {
+                throw StartException.environment("corosync of node " + entry.getKey() + " exited with code "
+                        + entry.getValue().exitValue() + "; run corosync -f to see the cause");
+            }
+        }
+    }
+
+    @Override
+    public Process launch(int node) throws StartException {
+        logs.put(node, new RingLog(namespaces.directory(node).resolve("log/corosync.log")));
         var builder = ChildProcesses.builder(namespaces.argv("exec", Integer.toString(node), "corosync", "-f"))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        Process process = children.start(builder);
+        running.put(node, process);
+        return process;
+    }
+
+    private double start(int node) throws StartException, InterruptedException {
         long beganNanos = System.nanoTime();
-        running.put(node, children.start(builder));
+        launch(node);
         awaitMembers(node, nodes.size());
         return (System.nanoTime() - beganNanos) / 1e9;
     }
@@ -159,16 +200,12 @@ final class CorosyncNodes implements BenchCluster {
     }
 
     private void awaitMembers(int node, int members) throws StartException, InterruptedException {
-        Process process = process(node);
         long beganNanos = System.nanoTime();
         while (!quorate(run(node, "corosync-quorumtool", "-s").text(), members)) {
-            if (!process.isAlive()) {
-                throw StartException.environment("corosync of node " + node + " exited with code " + process.exitValue()
-                        + "; run corosync -f to see the cause");
-            }
-            if (System.nanoTime() - beganNanos > START_TIMEOUT.toNanos()) {
+            checkAlive();
+            if (System.nanoTime() - beganNanos > startTimeout.toNanos()) {
                 throw StartException.environment("corosync of node " + node + " was not quorate with " + members
-                        + " members within " + START_TIMEOUT.toSeconds() + " s");
+                        + " members within " + startTimeout.toSeconds() + " s");
             }
             Thread.sleep(POLL_MILLIS);
         }
@@ -231,18 +268,29 @@ final class CorosyncNodes implements BenchCluster {
 
     /** Corosync has no file system, so each node runs {@code cpg_tree}, a minimal one that replicates over CPG. */
     @Override
-    public List<Path> trees() throws StartException {
-        if (treeProgram.isEmpty() || !Mounts.possible()) {
-            return List.of();
-        }
-        Path program = treeProgram.get();
-        for (int node : nodes.subList(mounts.size(), nodes.size())) { // Only the first call starts them.
+    public Optional<Path> mount(int node) throws StartException {
+        if (hasMounts() && !mounts.containsKey(node)) {
+            Path program = treeProgram.orElseThrow();
             Path directory = newDirectory(program.resolveSibling("trees"));
             Process process = startTree(node, List.of(program.toString(), directory + ".db", directory.toString()));
-            trees.add(process);
-            mounts.add(Path.of("/proc", Long.toString(process.pid()), "root" + directory));
+            trees.put(node, process);
+            mounts.put(node, Path.of("/proc", Long.toString(process.pid()), "root" + directory));
         }
-        return List.copyOf(mounts);
+        return Optional.ofNullable(mounts.get(node));
+    }
+
+    @Override
+    public boolean hasMounts() {
+        return treeProgram.isPresent() && Mounts.possible();
+    }
+
+    @Override
+    public List<Path> trees() throws StartException {
+        List<Path> all = new ArrayList<>();
+        for (int node : nodes) {
+            mount(node).ifPresent(all::add);
+        }
+        return all;
     }
 
     /** Creates a new directory for each repetition. */
@@ -305,15 +353,17 @@ final class CorosyncNodes implements BenchCluster {
     @Override
     public List<Memory> memory() throws StartException {
         List<Memory> all = new ArrayList<>();
-        for (Process process : running.values()) {
-            all.add(Memory.of(process));
+        for (int node : running.keySet()) {
+            Memory daemon = Memory.of(process(node));
+            Process tree = trees.get(node);
+            all.add(tree == null ? daemon : daemon.plus(Memory.of(tree)));
         }
         return all;
     }
 
     @Override
     public Duration cpu() throws StartException {
-        return ChildProcesses.cpu(running.values()).plus(ChildProcesses.cpu(trees));
+        return ChildProcesses.cpu(running.values()).plus(ChildProcesses.cpu(trees.values()));
     }
 
     /** Observes the failure from a client on node 1 that shares a group with a client on the killed node. */
@@ -351,7 +401,7 @@ final class CorosyncNodes implements BenchCluster {
 
     @Override
     public void stop() throws InterruptedException {
-        ChildProcesses.stop(trees);
+        ChildProcesses.stop(trees.values());
         trees.clear();
         mounts.clear();
         ChildProcesses.stop(running.values());

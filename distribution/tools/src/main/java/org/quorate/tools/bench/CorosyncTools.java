@@ -57,9 +57,6 @@ record CorosyncTools(Path program, Optional<FilePrograms> files, String version)
         need(problems, "cc", "gcc", children);
         need(problems, "ip", "iproute2", children);
         need(problems, "nsenter", "util-linux", children);
-        if (options.has(BenchOptions.Part.FILES)) {
-            need(problems, "bindfs", "bindfs", children);
-        }
         if (!problems.isEmpty()) {
             throw new StartException(StartException.ENVIRONMENT, problems);
         }

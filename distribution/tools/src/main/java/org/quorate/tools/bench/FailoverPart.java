@@ -15,7 +15,7 @@ final class FailoverPart {
 
     private static final int PAUSE_MILLIS = 5;
 
-    /** Takes about ten seconds, which exceeds every target. The link fails during this time. */
+    /** Takes about ten seconds. The link fails during this time. */
     private static final int COUNT = 1600;
 
     private static final long BEFORE_MILLIS = 3000;
@@ -46,10 +46,6 @@ final class FailoverPart {
         String text() {
             return text;
         }
-
-        boolean isCut() {
-            return this == CUT || this == ONE_WAY;
-        }
     }
 
     private final BenchOptions options;
@@ -62,11 +58,6 @@ final class FailoverPart {
         this.measurements = measurements;
         this.progress = progress;
         this.namespaces = namespaces;
-    }
-
-    /** Returns twice {@code knet_ping_timeout}, which is half the effective token timeout. */
-    static double boundSeconds(BenchOptions options) {
-        return (options.tunedTokenMillis() + 650 * Math.max(0, options.nodes() - 2)) / 1000.0;
     }
 
     void run(BenchClusters clusters) throws StartException, InterruptedException {

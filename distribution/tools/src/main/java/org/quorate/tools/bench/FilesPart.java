@@ -10,7 +10,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
@@ -26,26 +25,14 @@ final class FilesPart {
 
     static final String NOT_MOUNTED = "not mounted";
 
-    /** Targets, as multiples of the peer's rate. */
-    private static final double ONE_WRITER = 1.5;
-
-    private static final double SEVERAL_WRITERS = 3;
-    private static final double RENAMED = 2;
-    private static final double LARGE = 4;
-    private static final double READERS = 1;
-
     private static final String PREFIX = "files.";
     private static final Duration WARM_WINDOW = Duration.ofSeconds(2);
-
-    /** Lets the nodes finish writing their history, which would otherwise lower the baseline and thus the target. */
-    private static final Duration SETTLING = Duration.ofSeconds(1);
 
     /** The JIT compiler needs tens of thousands of operations to compile the path through the mount. */
     private static final int WARM_ROUNDS = 4;
 
     private final BenchOptions options;
     private final FileLoad load;
-    private final Optional<FuseBaseline> baseline;
     private final Measurements measurements;
     private final PrintStream progress;
 
@@ -53,9 +40,8 @@ final class FilesPart {
      * One workload, reported as a rate and two percentiles.
      *
      * @param writers the number of clients, either all on node 1 or one per node
-     * @param times the target as a multiple of the peer's rate
      */
-    record Step(Operation operation, int writers, boolean onEachNode, double times) {
+    record Step(Operation operation, int writers, boolean onEachNode) {
         String text() {
             String who = operation.writes() ? " writer" : " reader";
             return operation.text() + ", "
@@ -78,48 +64,22 @@ final class FilesPart {
     /** Returns the workloads in execution order. */
     static List<Step> steps(BenchOptions options) {
         return List.of(
-                new Step(Operation.CREATE, 1, false, ONE_WRITER),
-                new Step(Operation.CREATE, 4, false, SEVERAL_WRITERS),
-                new Step(Operation.CREATE, options.nodes(), true, SEVERAL_WRITERS),
-                new Step(Operation.OVERWRITE, 1, false, ONE_WRITER),
-                new Step(Operation.OVERWRITE, 4, false, SEVERAL_WRITERS),
-                new Step(Operation.OVERWRITE_LARGE, 1, false, LARGE),
-                new Step(Operation.REPLACE, 1, false, RENAMED),
-                new Step(Operation.READ, 1, false, READERS),
-                new Step(Operation.READ, 4, false, READERS),
-                new Step(Operation.LIST, 1, false, READERS),
-                new Step(Operation.LIST_ATTRIBUTES, 1, false, READERS));
+                new Step(Operation.CREATE, 1, false),
+                new Step(Operation.CREATE, 4, false),
+                new Step(Operation.CREATE, options.nodes(), true),
+                new Step(Operation.OVERWRITE, 1, false),
+                new Step(Operation.OVERWRITE, 4, false),
+                new Step(Operation.OVERWRITE_LARGE, 1, false),
+                new Step(Operation.REPLACE, 1, false),
+                new Step(Operation.READ, 1, false),
+                new Step(Operation.READ, 4, false),
+                new Step(Operation.LIST, 1, false),
+                new Step(Operation.LIST_ATTRIBUTES, 1, false));
     }
 
-    /** Returns whether the run is comparable with the pmxcfs results, which used three nodes and {@code fsbench}. */
-    static boolean isScaled(BenchOptions options) {
-        return options.has(BenchOptions.Part.FILES)
-                && options.peerScripts().isPresent()
-                && options.nodes() == BenchOptions.DEFAULT_NODES;
-    }
-
-    /** Records Quorate's result and the pmxcfs result scaled by the FUSE baseline. */
-    static void scale(Measurements measurements, Step step, FileLoad.Result quorate, double baselineRate) {
-        var recorded = RecordedResults.of(BenchOptions.DEFAULT_NODES, TransportSettings.DEFAULT);
-        double faster =
-                baselineRate / recorded.value(FuseBaseline.id(step.operation())).orElseThrow();
-        measurements.add(Series.QUORATE, MetricIds.scaled(step.rate()), quorate.perSecond());
-        measurements.add(Series.QUORATE, MetricIds.scaled(step.p50()), quorate.p50());
-        recorded.value(step.rate())
-                .ifPresent(rate -> measurements.add(Series.SCALED, MetricIds.scaled(step.rate()), rate * faster));
-        recorded.value(step.p50())
-                .ifPresent(p50 -> measurements.add(Series.SCALED, MetricIds.scaled(step.p50()), p50 / faster));
-    }
-
-    FilesPart(
-            BenchOptions options,
-            FileLoad load,
-            Optional<FuseBaseline> baseline,
-            Measurements measurements,
-            PrintStream progress) {
+    FilesPart(BenchOptions options, FileLoad load, Measurements measurements, PrintStream progress) {
         this.options = options;
         this.load = load;
-        this.baseline = baseline;
         this.measurements = measurements;
         this.progress = progress;
     }
@@ -154,14 +114,6 @@ final class FilesPart {
         measurements.add(series, step.p50(), result.p50());
         measurements.add(series, step.p99(), result.p99());
         progress.printf("files: %s: %s: %.0f op/s%n", cluster.name(), step.text(), result.perSecond());
-        if (series == Series.QUORATE && baseline.isPresent()) {
-            Thread.sleep(SETTLING);
-            double rate = baseline.get().measure(load, step.operation(), time);
-            progress.printf(
-                    "files: bindfs: %s: %.0f op/s%n",
-                    FuseBaseline.like(step.operation()).text(), rate);
-            scale(measurements, step, result, rate);
-        }
     }
 
     /**

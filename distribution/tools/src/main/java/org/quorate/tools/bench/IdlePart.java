@@ -4,40 +4,53 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.FutureTask;
 import org.quorate.launcher.StartException;
 
-/** Measures the memory and CPU time of nodes that have had no load. Both clusters share one window. */
+/** Measures the memory and CPU time of nodes that have had no load. The clusters rest at the same time. */
 record IdlePart(BenchOptions options, Measurements measurements, PrintStream progress) {
-    /** Excludes the work that follows a start. */
-    static final Duration SETTLING = Duration.ofSeconds(10);
+    /** The age of a cluster at which its window begins. */
+    private static final Duration AGE = Duration.ofSeconds(50);
+
+    /** The minimum time between the end of the last start and any window. */
+    private static final Duration SETTLING = Duration.ofSeconds(10);
 
     /** The kernel reports CPU time in steps of 10 ms, and an idle node uses a few milliseconds per second. */
-    static final Duration WINDOW = Duration.ofSeconds(15);
+    private static final Duration WINDOW = Duration.ofSeconds(10);
 
-    private record Usage(Duration cpu, long nanos) {
-        static Usage of(BenchCluster cluster) throws StartException {
-            return new Usage(cluster.cpu(), System.nanoTime());
-        }
-    }
+    /** The mean percentage of a core per node, and the resident memory of the largest node. */
+    record Usage(double percent, double megabytes) {}
 
     void run(BenchClusters clusters) throws StartException, InterruptedException {
-        progress.println("idle: waiting for " + SETTLING.plus(WINDOW).toSeconds() + " s");
-        clusters.each(BenchCluster::trees);
-        Thread.sleep(SETTLING);
-        Map<Series, Usage> before = new EnumMap<>(Series.class);
-        clusters.each(cluster -> before.put(cluster.series(), Usage.of(cluster)));
-        Thread.sleep(WINDOW);
+        progress.println(
+                "idle: waiting until each cluster is " + AGE.plus(WINDOW).toSeconds() + " s old");
+        Map<Series, FutureTask<Usage>> windows = new EnumMap<>(Series.class);
+        clusters.each(cluster -> windows.put(
+                cluster.series(),
+                Parallel.begin(() -> measure(cluster, clusters.beganNanos(cluster), options.nodes()))));
         clusters.each(cluster -> {
-            Usage after = Usage.of(cluster);
-            Usage began = before.getOrDefault(cluster.series(), after);
-            double percent = percentPerNode(
-                    after.cpu().minus(began.cpu()), Duration.ofNanos(after.nanos() - began.nanos()), options.nodes());
-            double megabytes =
-                    cluster.memory().stream().mapToDouble(Memory::now).max().orElseThrow();
-            measurements.add(cluster.series(), MetricIds.REST_CPU, percent);
-            measurements.add(cluster.series(), MetricIds.REST_MEMORY, megabytes);
-            progress.printf("idle: %s: %.0f MB, %.2f%% of a core%n", cluster.name(), megabytes, percent);
+            Usage usage = Parallel.result(
+                    Objects.requireNonNull(windows.get(cluster.series())), options.timeout(), "the idle window");
+            measurements.add(cluster.series(), MetricIds.REST_CPU, usage.percent());
+            measurements.add(cluster.series(), MetricIds.REST_MEMORY, usage.megabytes());
+            progress.printf(
+                    "idle: %s: %.0f MB, %.2f%% of a core%n", cluster.name(), usage.megabytes(), usage.percent());
         });
+    }
+
+    /** Measures the window that ends one minute after {@code originNanos}. */
+    static Usage measure(BenchCluster cluster, long originNanos, int nodes)
+            throws StartException, InterruptedException {
+        Thread.sleep(SETTLING);
+        Thread.sleep(AGE.minusNanos(System.nanoTime() - originNanos));
+        long beganNanos = System.nanoTime();
+        Duration before = cluster.cpu();
+        Thread.sleep(WINDOW);
+        Duration elapsed = Duration.ofNanos(System.nanoTime() - beganNanos);
+        return new Usage(
+                percentPerNode(cluster.cpu().minus(before), elapsed, nodes),
+                cluster.memory().stream().mapToDouble(Memory::now).max().orElseThrow());
     }
 
     /** Converts the CPU time of all nodes to the mean percentage of a core per node. */

@@ -35,12 +35,11 @@ final class JsonReport {
                 .write("peer_samples", numbers(line.peerSamples()))
                 .write("peer_is_live", line.origin() == ResultRow.Origin.LIVE)
                 .write("ratio", number(line.ratio()))
-                .write("aim", metric.target().text())
+                .write("aim", "") // Deprecated, like met: there are no targets.
+                .writeNull("met")
                 .write(
-                        "met",
-                        line.met()
-                                .map(met -> met ? JsonValue.TRUE : JsonValue.FALSE)
-                                .orElse(JsonValue.NULL))
+                        "features",
+                        line.features().<JsonValue>map(Json::createValue).orElse(JsonValue.NULL))
                 .writeEnd();
     }
 

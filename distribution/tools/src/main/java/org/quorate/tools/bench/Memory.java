@@ -24,6 +24,10 @@ record Memory(double now, double peak) {
         }
     }
 
+    Memory plus(Memory other) {
+        return new Memory(now + other.now, peak + other.peak);
+    }
+
     static Memory parse(List<String> status) throws StartException {
         return new Memory(megabytes(status, "VmRSS:"), megabytes(status, "VmHWM:"));
     }

@@ -25,9 +25,14 @@ final class MetricIds {
     static final String FETCH = RECOVERY + "fetch";
     static final String FETCH_FROM_START = RECOVERY + "fetch.start";
     static final String START_DEFAULT = "start.default";
+    static final String START_WRITABLE = "start.writable";
     static final String REST_MEMORY = "idle.memory";
     static final String REST_CPU = "idle.cpu";
     static final String COLD = "cold.create";
+    static final String WARM = "warm.create";
+    static final String WRITE_LATENCY = "latency.";
+    static final String WRITE_P50 = WRITE_LATENCY + "p50";
+    static final String WRITE_P99 = WRITE_LATENCY + "p99";
     static final String WRITE_GC_COUNT = "gc.write.count";
     static final String WRITE_GC_P99 = "gc.write.p99";
     static final String WRITE_GC_MAX = "gc.write.max";
@@ -80,10 +85,5 @@ final class MetricIds {
     /** Returns the ID of the number of windows with a membership change. */
     static String lossChanges(int percent) {
         return "loss." + percent + ".changes";
-    }
-
-    /** Returns the ID under which a metric is compared with pmxcfs. */
-    static String scaled(String id) {
-        return id + ".pmxcfs";
     }
 }

@@ -16,7 +16,7 @@ final class PartRunner {
     private final BooleanSupplier stopping;
     private final PrintStream progress;
     private final List<Failure> failures = new ArrayList<>();
-    private boolean everStarted;
+    private boolean tolerant;
 
     /** Work on a cluster. */
     interface Action<C> {
@@ -56,14 +56,19 @@ final class PartRunner {
      * @throws StartException if the first cluster of the run does not start, or the run is stopping
      */
     <C> void run(Lifecycle<C> lifecycle, List<Step<C>> steps) throws StartException, InterruptedException {
+        run(START, lifecycle, steps);
+    }
+
+    private <C> void run(String start, Lifecycle<C> lifecycle, List<Step<C>> steps)
+            throws StartException, InterruptedException {
         var remaining = steps.stream().filter(step -> !isSkipped(step.name())).iterator();
-        while (remaining.hasNext() && !isSkipped(START)) {
+        while (remaining.hasNext() && !isSkipped(start)) {
             C cluster = lifecycle.create();
             try {
-                if (!succeeds(new Step<>(START, lifecycle::start), cluster)) {
+                if (!succeeds(new Step<>(start, lifecycle::start), cluster)) {
                     return;
                 }
-                everStarted = true;
+                tolerant = true;
                 boolean intact = true;
                 while (intact && remaining.hasNext()) {
                     intact = succeeds(remaining.next(), cluster);
@@ -72,6 +77,18 @@ final class PartRunner {
                 lifecycle.stop(cluster);
             }
         }
+    }
+
+    /** Like {@link #run}, but no start failure ends the run, and the failures of each system are named and counted separately. */
+    <C> void runSystem(String system, Lifecycle<C> lifecycle, List<Step<C>> steps)
+            throws StartException, InterruptedException {
+        tolerant = true;
+        run(
+                system + ": " + START,
+                lifecycle,
+                steps.stream()
+                        .map(step -> new Step<>(system + ": " + step.name(), step.action()))
+                        .toList());
     }
 
     /** Returns one line per failure. */
@@ -88,7 +105,7 @@ final class PartRunner {
             step.action().on(cluster);
             return true;
         } catch (StartException | RuntimeException e) {
-            if (!everStarted || stopping.getAsBoolean()) {
+            if (!tolerant || stopping.getAsBoolean()) {
                 throw e;
             }
             String message = step.name() + " failed: " + (e instanceof StartException ? e.getMessage() : e);

@@ -10,7 +10,7 @@ final class Poll {
 
     /** A state to wait for. */
     interface Condition {
-        boolean holds() throws StartException;
+        boolean holds() throws StartException, InterruptedException;
     }
 
     private Poll() {}
@@ -21,13 +21,18 @@ final class Poll {
      * @param what describes the condition for the error message
      */
     static void until(String what, Condition condition) throws StartException, InterruptedException {
+        until(what, INTERVAL, TIMEOUT, condition);
+    }
+
+    static void until(String what, Duration interval, Duration timeout, Condition condition)
+            throws StartException, InterruptedException {
         long beganNanos = System.nanoTime();
         while (!condition.holds()) {
-            if (System.nanoTime() - beganNanos > TIMEOUT.toNanos()) {
-                throw StartException.environment("timed out after " + TIMEOUT.toSeconds() + " s waiting until " + what
+            if (System.nanoTime() - beganNanos > timeout.toNanos()) {
+                throw StartException.environment("timed out after " + timeout.toSeconds() + " s waiting until " + what
                         + "; see the logs of the nodes");
             }
-            Thread.sleep(INTERVAL);
+            Thread.sleep(interval);
         }
     }
 }

@@ -35,8 +35,6 @@ final class QuorateNodes implements BenchCluster {
     private static final String CORES = "cpu";
     private static final String LOG = "log/quorate.log";
 
-    private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
-
     /** The timeout for a new ring; much longer than the token and consensus timeouts together. */
     private static final int NEW_RING_SECONDS = 60;
 
@@ -46,6 +44,12 @@ final class QuorateNodes implements BenchCluster {
     private static final Duration QUIET_CPU = Duration.ofMillis(100);
     private static final int MAX_QUIET_WINDOWS = 30;
 
+    /** Separates the ports of two Quorate clusters on the same addresses. */
+    private static final int SECOND_PORT_OFFSET = 20;
+
+    private final Series series;
+    private final Optional<String> features;
+    private final boolean benchCommands;
     private final List<Integer> nodes;
     private final Optional<Path> settings;
     private final Path directory;
@@ -59,6 +63,8 @@ final class QuorateNodes implements BenchCluster {
     private final ChildProcesses children;
     private final boolean mounts = Mounts.possible();
     private final Map<Integer, Process> running = new ConcurrentHashMap<>();
+    private final Map<Integer, RingLog> logs = new ConcurrentHashMap<>();
+    private final Duration startTimeout;
     private int groups;
 
     /**
@@ -71,6 +77,7 @@ final class QuorateNodes implements BenchCluster {
      */
     QuorateNodes(
             BenchOptions options,
+            Series series,
             Timers timers,
             Path directory,
             Path program,
@@ -78,6 +85,9 @@ final class QuorateNodes implements BenchCluster {
             Optional<ClusterKey> key,
             Optional<IntFunction<String>> second,
             ChildProcesses children) {
+        this.series = series;
+        this.features = options.features(series);
+        this.benchCommands = options.needsBenchCommands();
         this.nodes = options.numbers();
         this.settings = options.settings();
         this.directory = directory;
@@ -89,16 +99,17 @@ final class QuorateNodes implements BenchCluster {
         this.key = key;
         this.second = second;
         this.children = children;
+        this.startTimeout = options.timeout();
     }
 
     @Override
     public Series series() {
-        return Series.QUORATE;
+        return series;
     }
 
     @Override
     public String name() {
-        return "quorate";
+        return "quorate" + features.map(" "::concat).orElse("");
     }
 
     @Override
@@ -113,12 +124,14 @@ final class QuorateNodes implements BenchCluster {
     }
 
     @Override
-    public double startAll() throws StartException, InterruptedException {
+    public void configure() throws StartException {
+        int port = network.port() + (series == Series.SECOND ? SECOND_PORT_OFFSET : 0);
         for (int number : nodes) {
             Path config = node(number).config();
             try {
                 Files.createDirectories(config.getParent());
-                Files.writeString(config, BenchConfig.text(network, transportSettings, timers, token, nodes, second));
+                Files.writeString(
+                        config, BenchConfig.text(network, port, transportSettings, timers, token, nodes, second));
             } catch (IOException e) {
                 throw StartException.environment(config + ": " + IoErrors.describe(e) + "; choose another --dir");
             }
@@ -129,6 +142,16 @@ final class QuorateNodes implements BenchCluster {
                 key.get().copyBeside(config);
             }
         }
+    }
+
+    @Override
+    public RingLog rings(int node) {
+        return Optional.ofNullable(logs.get(node)).orElseThrow();
+    }
+
+    @Override
+    public double startAll() throws StartException, InterruptedException {
+        configure();
         return Parallel.on(nodes, this::start).stream()
                 .mapToDouble(Double::doubleValue)
                 .max()
@@ -147,7 +170,9 @@ final class QuorateNodes implements BenchCluster {
     public double restart(int number) throws StartException, InterruptedException {
         ChildProcesses.stop(List.of(process(number)));
         awaitMembers(nodes.size() - 1);
-        return start(number);
+        double seconds = start(number);
+        awaitCommands();
+        return seconds;
     }
 
     @Override
@@ -226,7 +251,7 @@ final class QuorateNodes implements BenchCluster {
             var started = LocalDateTime.now(ZoneId.systemDefault());
             long beganNanos = System.nanoTime();
             Process process = launch(number);
-            while (process.isAlive() && System.nanoTime() - beganNanos < START_TIMEOUT.toNanos()) {
+            while (process.isAlive() && System.nanoTime() - beganNanos < startTimeout.toNanos()) {
                 Thread.sleep(Duration.ofSeconds(1)); // The times come from the log, so poll rarely.
                 var fetch = StateTransfer.of(
                         Files.readAllLines(log).stream().skip(known).toList(), nodes.size(), started);
@@ -246,8 +271,45 @@ final class QuorateNodes implements BenchCluster {
                 .number("files_s");
     }
 
-    private Process launch(int number) throws StartException {
-        Process process = children.start(node(number).builder(network.inside(number), program, mounts, false));
+    @Override
+    public void terminate(int number, Duration timeout) throws StartException, InterruptedException {
+        ChildProcesses.terminate(node(number).name(), process(number), timeout);
+        running.remove(number);
+    }
+
+    @Override
+    public void checkAlive() throws StartException {
+        for (int number : running.keySet()) {
+            checkAlive(number);
+        }
+    }
+
+    private void checkAlive(int number) throws StartException {
+        Process process = process(number);
+        if (!process.isAlive()) {
+            var lines = new ArrayList<>(List.of(node(number).name() + " exited with code " + process.exitValue()));
+            lines.addAll(node(number).lastOutput());
+            throw new StartException(StartException.ENVIRONMENT, lines);
+        }
+    }
+
+    /** Waits for the {@code bench:*} commands, which may appear after the ring has formed. */
+    void awaitCommands() throws StartException, InterruptedException {
+        if (benchCommands) {
+            for (int number : nodes) {
+                Poll.until(
+                        node(number).name() + " has the bench commands",
+                        () -> succeeds(number, "bench:await " + nodes.size() + " 1"));
+            }
+        }
+    }
+
+    @Override
+    public Process launch(int number) throws StartException {
+        logs.put(number, new RingLog(node(number).home().resolve(LOG)));
+        var builder = node(number).builder(network.inside(number), program, mounts, false);
+        features.ifPresent(list -> builder.command().addAll(List.of("--features", list)));
+        Process process = children.start(builder);
         running.put(number, process);
         return process;
     }
@@ -256,7 +318,7 @@ final class QuorateNodes implements BenchCluster {
     double start(int number) throws StartException, InterruptedException {
         DemoNode node = node(number);
         long beganNanos = System.nanoTime();
-        Process process = launch(number);
+        launch(number);
         while (true) {
             Optional<DemoState> state = DemoState.of(node);
             double seconds = (System.nanoTime() - beganNanos) / 1e9;
@@ -264,15 +326,11 @@ final class QuorateNodes implements BenchCluster {
                     .isPresent()) {
                 return seconds;
             }
-            if (!process.isAlive()) {
-                var lines = new ArrayList<>(List.of(node.name() + " exited with code " + process.exitValue()));
-                lines.addAll(node.lastOutput());
-                throw new StartException(StartException.ENVIRONMENT, lines);
-            }
-            if (seconds > START_TIMEOUT.toSeconds()) {
+            checkAlive(number);
+            if (seconds > startTimeout.toSeconds()) {
                 throw StartException.environment(
                         node.name() + " was not quorate with " + nodes.size() + " members within "
-                                + START_TIMEOUT.toSeconds() + " s; see " + node.home() + "/log/quorate.log");
+                                + startTimeout.toSeconds() + " s; see " + node.home() + "/log/quorate.log");
             }
             Thread.sleep(POLL_MILLIS);
         }
@@ -412,19 +470,27 @@ final class QuorateNodes implements BenchCluster {
 
     /** Returns the mount point of a running node; empty if the file system is not mounted. */
     Optional<Path> tree(int number) throws StartException, InterruptedException {
-        DemoNode node = node(number);
-        if (!mounts || DemoState.of(node).map(DemoState::tree).orElse("none").equals("none")) {
-            return Optional.empty();
-        }
-        Path process = Path.of("/proc", Long.toString(process(number).pid()));
         long beganNanos = System.nanoTime();
-        while (!Mounts.mounted(process.resolve("mounts"), node.mount())) {
-            if (System.nanoTime() - beganNanos > Duration.ofSeconds(20).toNanos()) {
-                return Optional.empty();
-            }
+        while (mounts
+                && mount(number).isEmpty()
+                && System.nanoTime() - beganNanos < Duration.ofSeconds(20).toNanos()) {
             Thread.sleep(POLL_MILLIS);
         }
-        return Optional.of(network.separateMounts() ? process.resolve("root" + node.mount()) : node.mount());
+        return mount(number);
+    }
+
+    @Override
+    public boolean hasMounts() {
+        return mounts;
+    }
+
+    @Override
+    public Optional<Path> mount(int number) throws StartException {
+        Path mount = node(number).mount();
+        Path process = Path.of("/proc", Long.toString(process(number).pid()));
+        return Mounts.mounted(process.resolve("mounts"), mount)
+                ? Optional.of(network.separateMounts() ? process.resolve("root" + mount) : mount)
+                : Optional.empty();
     }
 
     /** Runs a shell command and parses its output. */

@@ -1,5 +1,6 @@
 package org.quorate.tools.bench;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -7,40 +8,44 @@ import java.util.OptionalDouble;
 /**
  * A metric and its results.
  *
+ * @param features the value of {@code --features} to which the row applies
  * @param quorate Quorate's median; empty if not measured, in which case the note may give the reason
  * @param peer the peer's result, if any
  * @param origin the source of the peer's result
  */
 record ResultRow(
         Metric metric,
+        Optional<String> features,
         List<Double> samples,
         OptionalDouble quorate,
         List<Double> peerSamples,
         OptionalDouble peer,
         Origin origin,
         Optional<String> note) {
-    /** Whether a result was measured in this run, recorded on another machine, or recorded and scaled. */
+    /** Whether a result was measured in this run or recorded on another machine. */
     enum Origin {
         LIVE,
-        RECORDED,
-        SCALED
+        RECORDED
     }
 
-    static List<ResultRow> of(List<Metric> rows, Measurements measurements, RecordedResults recorded) {
-        return rows.stream().map(metric -> of(metric, measurements, recorded)).toList();
-    }
-
-    private static ResultRow of(Metric metric, Measurements measurements, RecordedResults recorded) {
-        Series series = measurements.samples(Series.SCALED, metric.id()).isEmpty() ? Series.PEER : Series.SCALED;
-        OptionalDouble peer = measurements.median(series, metric.id());
-        return new ResultRow(
-                metric,
-                measurements.samples(Series.QUORATE, metric.id()),
-                measurements.median(Series.QUORATE, metric.id()),
-                measurements.samples(series, metric.id()),
-                peer.isPresent() ? peer : recorded.value(metric.id()),
-                peer.isEmpty() ? Origin.RECORDED : series == Series.PEER ? Origin.LIVE : Origin.SCALED,
-                measurements.noteFor(metric.id()));
+    /** Returns a row for each metric and feature list. */
+    static List<ResultRow> of(BenchOptions options, Measurements measurements, RecordedResults recorded) {
+        List<ResultRow> rows = new ArrayList<>();
+        for (Series series : options.quorateSeries()) {
+            for (Metric metric : Metric.of(options)) {
+                OptionalDouble peer = measurements.median(Series.PEER, metric.id());
+                rows.add(new ResultRow(
+                        metric,
+                        options.features(series),
+                        measurements.samples(series, metric.id()),
+                        measurements.median(series, metric.id()),
+                        measurements.samples(Series.PEER, metric.id()),
+                        peer.isPresent() ? peer : recorded.value(metric.id()),
+                        peer.isPresent() ? Origin.LIVE : Origin.RECORDED,
+                        measurements.noteFor(metric.id())));
+            }
+        }
+        return rows;
     }
 
     /** Returns Quorate's result divided by the peer's. */
@@ -50,7 +55,8 @@ record ResultRow(
                 : OptionalDouble.empty();
     }
 
-    Optional<Boolean> met() {
-        return quorate.isPresent() ? metric.target().met(quorate.getAsDouble(), peer) : Optional.empty();
+    String heading() {
+        return metric.heading()
+                + features.map(list -> " (features: " + list + ")").orElse("");
     }
 }

@@ -34,11 +34,15 @@ final class StallProbe implements AutoCloseable {
 
     /** Starts a thread for each mount. Its writes are a warm-up until {@link #begin}. */
     StallProbe(List<Path> mounts) {
+        this(mounts, PAUSE);
+    }
+
+    StallProbe(List<Path> mounts, Duration pause) {
         for (Path mount : mounts) {
             Path file = mount.resolve(FilesPart.DIRECTORY + "stall" + writers.size());
             var writer = new FutureTask<>(() -> longest(
                     () -> Files.write(file, new byte[Operation.SMALL_BYTES]),
-                    () -> Thread.sleep(PAUSE),
+                    () -> Thread.sleep(pause),
                     () -> recording,
                     () -> finished,
                     System::nanoTime));

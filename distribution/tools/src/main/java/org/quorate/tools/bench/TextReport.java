@@ -19,11 +19,11 @@ final class TextReport {
                 (name, fact) -> text.append(name).append(": ").append(fact).append('\n'));
         text.append('\n');
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("", "", "Quorate", "peer", "", "ratio", "target", ""));
+        rows.add(List.of("", "", "Quorate", "peer", "", "ratio"));
         String heading = "";
         for (ResultRow line : lines) {
-            if (!line.metric().heading().equals(heading)) {
-                heading = line.metric().heading();
+            if (!line.heading().equals(heading)) {
+                heading = line.heading();
                 rows.add(List.of(heading));
             }
             rows.add(cells(line));
@@ -43,9 +43,7 @@ final class TextReport {
                         : line.note().orElse("-"),
                 number(line.peer(), row.digits()),
                 line.peer().isEmpty() ? "" : line.origin().name().toLowerCase(Locale.ROOT),
-                number(line.ratio(), 2),
-                row.target().text(),
-                line.met().map(met -> met ? "met" : "missed").orElse(""));
+                number(line.ratio(), 2));
     }
 
     private static String number(OptionalDouble value, int digits) {

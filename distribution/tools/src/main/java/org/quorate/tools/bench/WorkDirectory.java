@@ -18,6 +18,7 @@ import org.quorate.tools.demo.DemoNode;
  */
 record WorkDirectory(Path path, boolean temporary) {
     private static final String DEFAULT_TIMERS = "defaults";
+    private static final String SCALE = "scale";
 
     static WorkDirectory of(BenchOptions options) throws StartException {
         try {
@@ -25,7 +26,9 @@ record WorkDirectory(Path path, boolean temporary) {
                 return new WorkDirectory(Files.createTempDirectory("quorate-bench-"), true);
             }
             Path path = options.directory().get();
-            if (Files.exists(new DemoNode(path, 1).home()) || Files.exists(path.resolve(DEFAULT_TIMERS))) {
+            if (Files.exists(new DemoNode(path, 1).home())
+                    || Files.exists(path.resolve(DEFAULT_TIMERS))
+                    || Files.exists(path.resolve(SCALE))) {
                 throw StartException.environment(
                         path + " already contains nodes; choose another --dir, or remove it if its nodes are stopped");
             }
@@ -45,6 +48,11 @@ record WorkDirectory(Path path, boolean temporary) {
         Path parent = repetition == 1 ? path : path.resolve("repeat" + repetition);
         Path first = timers == Timers.TUNED ? parent : parent.resolve(DEFAULT_TIMERS);
         return replacement == 0 ? first : first.resolve("new" + replacement);
+    }
+
+    /** Returns the directory of a cluster of {@link ScalePart}, numbered within the run. */
+    Path scaleHomes(int cluster) {
+        return path.resolve(SCALE, Integer.toString(cluster));
     }
 
     /** Deletes the directory. All mounts below it must be unmounted first. */

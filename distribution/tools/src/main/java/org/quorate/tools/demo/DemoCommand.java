@@ -1,6 +1,7 @@
 package org.quorate.tools.demo;
 
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,13 @@ public final class DemoCommand implements Callable<Integer> {
             description = "Do not mount the cluster file system. Mounting requires root and /dev/fuse.")
     private boolean noMount;
 
+    @Option(
+            names = "--features",
+            paramLabel = "LIST",
+            description =
+                    "Comma-separated features of the nodes, as for 'quorate node'. For core alone, add --no-rest.")
+    private @Nullable String features;
+
     @Option(names = "--no-rest", description = "Do not start the REST API and the web console.")
     private boolean noRest;
 
@@ -79,6 +87,7 @@ public final class DemoCommand implements Callable<Integer> {
         return new DemoOptions(
                 nodes == null ? OptionalInt.empty() : OptionalInt.of(nodes),
                 Transports.checked("quorate demo", transport),
+                Optional.ofNullable(features),
                 directory,
                 !noMount,
                 !noRest,

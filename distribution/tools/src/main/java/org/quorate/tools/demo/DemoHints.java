@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Prints example commands for a running demo. */
 final class DemoHints {
@@ -12,7 +13,7 @@ final class DemoHints {
     private final String program;
     private final boolean mounts;
     private final boolean rest;
-    private final DemoMetrics metrics;
+    private final Function<DemoNode, List<String>> arguments;
     private final PrintStream out;
 
     /**
@@ -22,8 +23,14 @@ final class DemoHints {
      * @param mounts whether nodes are started with {@code --mount}
      * @param rest whether nodes are started with {@code --rest}
      */
-    DemoHints(DemoCluster cluster, Path script, boolean mounts, boolean rest, DemoMetrics metrics, PrintStream out) {
-        this.metrics = metrics;
+    DemoHints(
+            DemoCluster cluster,
+            Path script,
+            boolean mounts,
+            boolean rest,
+            Function<DemoNode, List<String>> arguments,
+            PrintStream out) {
+        this.arguments = arguments;
         this.cluster = cluster;
         this.program = Optional.ofNullable(System.getenv("QUORATE_PROGRAM")).orElse(script.toString());
         this.mounts = mounts;
@@ -34,7 +41,7 @@ final class DemoHints {
     /** Returns the command that starts a node manually. */
     String start(DemoNode node) {
         var argv = new ArrayList<>(node.command(program, mounts, rest));
-        argv.addAll(metrics.arguments(node));
+        argv.addAll(arguments.apply(node));
         return String.join(" ", argv);
     }
 

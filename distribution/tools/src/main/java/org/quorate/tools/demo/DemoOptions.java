@@ -1,6 +1,7 @@
 package org.quorate.tools.demo;
 
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -8,10 +9,12 @@ import java.util.OptionalInt;
  *
  * @param nodes the number of nodes, if specified
  * @param transport the transport of a new demo
+ * @param features the value of {@code --features} for each node
  */
 record DemoOptions(
         OptionalInt nodes,
         String transport,
+        Optional<String> features,
         Path directory,
         boolean mount,
         boolean rest,

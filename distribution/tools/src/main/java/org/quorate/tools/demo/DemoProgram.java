@@ -29,14 +29,22 @@ final class DemoProgram {
     private final boolean mounts;
     private final boolean rest;
     private final DemoMetrics metrics;
+    private final Optional<String> features;
     private final PrintStream out;
     private final Map<DemoNode, Process> children = new ConcurrentHashMap<>();
     private long startNanos = System.nanoTime();
     private volatile boolean stopping;
 
     private DemoProgram(
-            DemoCluster cluster, Path program, boolean mounts, boolean rest, DemoMetrics metrics, PrintStream out) {
+            DemoCluster cluster,
+            Path program,
+            boolean mounts,
+            boolean rest,
+            DemoMetrics metrics,
+            Optional<String> features,
+            PrintStream out) {
         this.metrics = metrics;
+        this.features = features;
         this.cluster = cluster;
         this.program = program;
         this.mounts = mounts;
@@ -64,6 +72,7 @@ final class DemoProgram {
                     mounts,
                     options.rest(),
                     options.metrics() ? DemoMetrics.of(cluster) : DemoMetrics.NONE,
+                    options.features(),
                     System.out);
             return demo.start(options.guests(), options.detach());
         } catch (InterruptedException _) {
@@ -110,7 +119,7 @@ final class DemoProgram {
         out.print(CommandClient.ask(cluster.nodes().getFirst().home(), "pvecm:status")
                 .output());
         out.println();
-        var hints = new DemoHints(cluster, program, mounts, rest, metrics, out);
+        var hints = new DemoHints(cluster, program, mounts, rest, this::arguments, out);
         host.ifPresent(hints::printGuest);
         hints.print(mounted, detach);
         metrics.print(out);
@@ -127,9 +136,16 @@ final class DemoProgram {
 
     private void launch(DemoNode node) throws StartException, InterruptedException {
         Mounts.unmount(node.mount());
-        Process process = node.start(program, mounts, rest, metrics.arguments(node));
+        Process process = node.start(program, mounts, rest, arguments(node));
         children.put(node, process);
         out.println(node.name() + ": process " + process.pid() + ", home " + node.home());
+    }
+
+    /** Returns the additional arguments of {@code quorate node}. */
+    private List<String> arguments(DemoNode node) {
+        var arguments = new ArrayList<>(metrics.arguments(node));
+        features.ifPresent(list -> arguments.addAll(List.of("--features", list)));
+        return arguments;
     }
 
     private void restart(DemoNode node) throws StartException, InterruptedException {
@@ -202,7 +218,7 @@ final class DemoProgram {
                     Mounts.unmount(node.mount());
                     if (!stopping) {
                         out.println(node.name() + " exited with code " + process.exitValue() + "; restart it with "
-                                + new DemoHints(cluster, program, mounts, rest, metrics, out).start(node));
+                                + new DemoHints(cluster, program, mounts, rest, this::arguments, out).start(node));
                     }
                 }
             }

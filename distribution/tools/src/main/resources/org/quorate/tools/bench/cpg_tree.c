@@ -217,11 +217,22 @@ static void deliver(
     }
 }
 
+/* Repeats a call while corosync is busy. The pause grows to about 10 ms, so that waiting does not slow down a membership change. */
+#define RETRY(result, call) \
+    for (int micros = 50; ((result) = (call)) == CS_ERR_TRY_AGAIN; micros += micros < 10000 ? micros / 4 : 0) usleep(micros)
+
 static void join(void) {
     cpg_callbacks_t callbacks = {.cpg_deliver_fn = deliver};
     struct cpg_name name = {.length = 8, .value = "cpg_tree"};
-    if (cpg_initialize(&group, &callbacks) != CS_OK || cpg_join(group, &name) != CS_OK
-        || cpg_local_get(group, &self) != CS_OK) {
+    int result;
+    RETRY(result, cpg_initialize(&group, &callbacks));
+    if (result == CS_OK) {
+        RETRY(result, cpg_join(group, &name));
+    }
+    if (result == CS_OK) {
+        RETRY(result, cpg_local_get(group, &self));
+    }
+    if (result != CS_OK) {
         fail("corosync", "does not take this process into its group");
     }
 }
@@ -232,9 +243,7 @@ static void send_change(struct change change, const char *name, const void *cont
         {&change, sizeof change}, {(void *)name, change.name_bytes}, {(void *)content, change.content_bytes}};
     int result;
     pthread_mutex_lock(&sending);
-    while ((result = cpg_mcast_joined(group, CPG_TYPE_AGREED, parts, 3)) == CS_ERR_TRY_AGAIN) {
-        usleep(50);
-    }
+    RETRY(result, cpg_mcast_joined(group, CPG_TYPE_AGREED, parts, 3));
     pthread_mutex_unlock(&sending);
     if (result != CS_OK) {
         fail("corosync", "does not take a message");

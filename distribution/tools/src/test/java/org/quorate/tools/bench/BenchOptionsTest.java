@@ -113,6 +113,16 @@ class BenchOptionsTest {
                 .contains(settings);
     }
 
+    @Test
+    void addsTheBenchFeatureOnlyForPartsThatUseIt() throws StartException {
+        var scale = TestOptions.of(List.of("--only=scale", "--peer", "--nodes=32", "--features=core"));
+        assertThat(scale.features(Series.QUORATE)).contains("core");
+        assertThat(scale.uses(Timers.DEFAULT)).isFalse();
+        assertThat(TestOptions.of(List.of("--features=core,ha")).features(Series.QUORATE))
+                .contains("core,ha,bench");
+        assertThat(TestOptions.of(List.of()).features(Series.QUORATE)).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     --only rings                         | must be one of ring, files, start, failover, failure
@@ -131,6 +141,9 @@ class BenchOptionsTest {
                     --only join --nodes 2                | --only join needs three nodes
                     --only outage                        | --only outage needs --peer or --peer-scripts DIR
                     --only ha --peer --on-loopback       | --only ha needs
+                    --only scale                         | --only scale needs --peer
+                    --features core --features default   | --features can be given twice for the parts idle
+                    --only idle --features a --features b --features c | --features can be given twice
                     --token 50                           | --token: found 50
                     --nodes 50                           | --nodes: found 50
                     --transport sctp                     | --transport: found sctp, must be one of udpu, knet, udp

@@ -115,6 +115,7 @@ class OutputParsingTest {
         var config = ClusterConfig.parse(
                 BenchConfig.text(
                         network,
+                        5405,
                         TransportSettings.DEFAULT,
                         Timers.TUNED,
                         OptionalInt.of(1500),
@@ -132,6 +133,7 @@ class OutputParsingTest {
     void defaultTimersAreAbsentFromTheConfiguration() throws Exception {
         String text = BenchConfig.text(
                 Network.Loopback.free(3),
+                5405,
                 TransportSettings.DEFAULT,
                 Timers.DEFAULT,
                 OptionalInt.empty(),
@@ -165,6 +167,7 @@ class OutputParsingTest {
         var config = ClusterConfig.parse(
                 BenchConfig.text(
                         Network.Loopback.free(3),
+                        5405,
                         transportSettings,
                         Timers.TUNED,
                         OptionalInt.of(1000),

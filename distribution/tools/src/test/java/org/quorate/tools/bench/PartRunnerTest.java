@@ -97,4 +97,16 @@ class PartRunnerTest {
                 .hasMessage("timed out");
         assertThat(events).containsExactly("stop 1");
     }
+
+    @Test
+    void measuresTheNextSystemIfOthersDoNotStart() throws Exception {
+        clusters.unableToStart.addAll(List.of(1, 2));
+        for (String system : List.of("core", "default", "peer")) {
+            runner.runSystem(system, clusters, List.of(passing("idle")));
+        }
+
+        assertThat(events).containsExactly("stop 1", "stop 2", "idle 3", "stop 3");
+        assertThat(runner.failures())
+                .containsExactly("core: cluster start failed: no quorum", "default: cluster start failed: no quorum");
+    }
 }
