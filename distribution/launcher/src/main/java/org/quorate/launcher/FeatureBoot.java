@@ -1,5 +1,9 @@
 package org.quorate.launcher;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +45,10 @@ final class FeatureBoot {
         if (features.contains("ipc") && !options.hasOwnRing()) {
             LOG.info("ipc: only pve2 is served, because corosync's sockets need a node that runs its own ring");
         }
+        if (!features.contains("plugins")) {
+            warnAboutPlugins(options.home().deploy());
+            warnAboutPlugins(options.home().root().resolve("state/local-plugins"));
+        }
         var jars = new ArrayList<>(selection.index().jarsOf(features));
         var servers = jars.stream().filter(jar -> jar.phase() == Phase.LATE).toList();
         jars.removeAll(servers);
@@ -73,6 +81,16 @@ final class FeatureBoot {
             installed.forEach(this::start);
         }
         plugins.started();
+    }
+
+    private static void warnAboutPlugins(Path directory) {
+        try (var files = Files.walk(directory)) {
+            if (files.anyMatch(file -> file.toString().endsWith(".jar"))) {
+                LOG.warning("the plugins in " + directory + " do not run; use 'feature:enable plugins'");
+            }
+        } catch (IOException | UncheckedIOException _) {
+            // no plugin could be loaded from there
+        }
     }
 
     private void start(Bundle bundle) {

@@ -33,6 +33,16 @@ final class TestCluster implements AutoCloseable {
         return cluster;
     }
 
+    /** Starts three nodes with this value of {@code --features}. */
+    static TestCluster startWithFeatures(Path folder, String features) throws IOException, InterruptedException {
+        Requires.mount();
+        var cluster = new TestCluster(folder);
+        var result = cluster.program.run(
+                "demo", "--dir", folder.toString(), "--no-rest", "--features", features, "--detach");
+        assertThat(result.exitCode()).as(result.toString()).isZero();
+        return cluster;
+    }
+
     /** Starts two nodes without mounts. */
     static TestCluster startTwo(Path folder) throws IOException, InterruptedException {
         var cluster = new TestCluster(folder);

@@ -45,6 +45,7 @@ final class Configuration {
     /** Returns the filtered files by their names in the archive. */
     SortedMap<String, String> collect() throws IOException {
         include("etc/corosync.conf", filter::corosync);
+        include("etc/quorate.features", text -> text.replaceAll("#.*", "")); // a comment may contain anything
         include("etc/quorate.json", text -> filter.settings(text, ""));
         for (var name : List.of("etc/authkey", "state/ssh_host_key")) {
             addSecrets(read(home.resolve(name)));

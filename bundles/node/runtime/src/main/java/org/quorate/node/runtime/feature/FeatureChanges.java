@@ -40,7 +40,10 @@ final class FeatureChanges {
             for (var bundle : bundles.install(jars)) {
                 FeatureBundles.start(bundle);
             }
-            file().write(selection.overridesWith(selection.adding(Set.of(), names), true));
+            var overrides = selection.overridesWith(selection.adding(Set.of(), names), true);
+            // The next start must not add a feature that was omitted only because it requires one of these.
+            var next = new FeatureSelection(selection.index(), selection.requested(), selection.options(), overrides);
+            file().write(next.overridesWith(difference(difference(next.enabled(), selection.enabled()), after), false));
         } catch (BundleException | FeatureException e) {
             bundles.remove(bundles.installed(jars));
             throw e;

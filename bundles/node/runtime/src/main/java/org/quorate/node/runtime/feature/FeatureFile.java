@@ -10,10 +10,10 @@ import java.util.TreeMap;
 import org.quorate.input.LimitedInput;
 import org.quorate.support.DurableFiles;
 
-/** The file {@code etc/features}, whose lines {@code enable NAME} and {@code disable NAME} override {@code --features}. */
+/** The file {@code etc/quorate.features}, whose lines {@code enable NAME} and {@code disable NAME} override {@code --features}. */
 record FeatureFile(Path path) {
     static FeatureFile in(Path home) {
-        return new FeatureFile(home.resolve("etc/features"));
+        return new FeatureFile(home.resolve("etc/quorate.features"));
     }
 
     /** Returns whether each listed feature is enabled. */

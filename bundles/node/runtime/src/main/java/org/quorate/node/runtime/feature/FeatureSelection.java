@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param requested the value of {@code --features}
  * @param options the given options that affect the selection, without their dashes
- * @param overrides the contents of {@code etc/features}
+ * @param overrides the contents of {@code etc/quorate.features}
  */
 public record FeatureSelection(
         FeatureIndex index, List<String> requested, List<String> options, Map<String, Boolean> overrides) {
@@ -98,10 +98,10 @@ public record FeatureSelection(
         for (var override : overrides.entrySet()) {
             var name = override.getKey();
             if (override.getValue() && !enabled.contains(name)) {
-                warnings.add("etc/features enables " + name + ", which stays disabled: "
+                warnings.add("etc/quorate.features enables " + name + ", which stays disabled: "
                         + obstacle(name).orElse("it requires a disabled feature; run feature:enable " + name));
             } else if (!override.getValue() && enabled.contains(name)) {
-                warnings.add("etc/features disables " + name
+                warnings.add("etc/quorate.features disables " + name
                         + ", which stays enabled because the node or one of its options needs it; delete the line");
             }
         }
