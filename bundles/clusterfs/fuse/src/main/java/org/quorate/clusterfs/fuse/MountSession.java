@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.CompletableFuture;
 import org.quorate.clusterfs.fuse.kernel.MountException;
 import org.quorate.node.Handovers.Handover;
 import org.quorate.threads.Supervised;
@@ -29,7 +29,7 @@ final class MountSession implements AutoCloseable {
     private final OwnChanges own;
     private final Thread notifying;
     private final Map<Reader, Thread> readers = new HashMap<>();
-    private final AtomicBoolean takenAway = new AtomicBoolean();
+    private final CompletableFuture<Boolean> takenAway = new CompletableFuture<>();
 
     private MountSession(MountState state, Trees trees, Settings settings) {
         this.state = state;
@@ -85,8 +85,13 @@ final class MountSession implements AutoCloseable {
         return own;
     }
 
+    /** Runs a non-blocking action when the kernel has closed the connection. */
+    void onDisconnect(Runnable action) {
+        var _ = takenAway.thenRun(action);
+    }
+
     private void ended(int errno) {
-        if (takenAway.compareAndSet(false, true)) {
+        if (takenAway.complete(true)) {
             LOG.log(
                     Level.DEBUG,
                     "the FUSE connection of the mount at {0} closed (errno {1})",
@@ -97,14 +102,14 @@ final class MountSession implements AutoCloseable {
 
     /** Returns whether the mount was aborted or detached. After {@code umount -l} the connection lives on while files are open. */
     boolean isLost() {
-        return takenAway.get() || !state.point().isMounted();
+        return takenAway.isDone() || !state.point().isMounted();
     }
 
     /** Ends all threads, and leaves the mount as it is; nothing, if it was taken away. Instead of {@link #close()}. */
     Optional<Handover> handOver() {
         stopUninterruptibly();
         var handover = state.handOver();
-        if (takenAway.get()) {
+        if (takenAway.isDone()) {
             handover.release().run();
             return Optional.empty();
         }

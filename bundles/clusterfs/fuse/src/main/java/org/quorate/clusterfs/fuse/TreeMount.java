@@ -20,6 +20,7 @@ import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 import org.quorate.clusterfs.fuse.kernel.MountException;
+import org.quorate.clusterfs.fuse.kernel.MountWatch;
 import org.quorate.node.Handovers;
 import org.quorate.node.NodeHome;
 import org.quorate.threads.Supervised;
@@ -36,6 +37,8 @@ public final class TreeMount {
     static final String PID = "org.quorate.clusterfs.fuse";
 
     private static final Logger LOG = System.getLogger(TreeMount.class.getName());
+
+    /** The pause before each check, which limits the rate of retries and of reading a busy mount table. */
     private static final long CHECK_MILLIS = 500;
 
     /** System property for the launcher's readiness notification. The mount table would also list a dead process's mount. */
@@ -83,6 +86,7 @@ public final class TreeMount {
     private final Trees trees;
     private final ScheduledExecutorService checks = Supervised.executor(
             Thread.ofPlatform().name("quorate-remount").daemon().factory());
+    private final MountWatch watch = new MountWatch();
     private boolean active;
     private String lastFailure = "";
     private @Nullable MountSession session;
@@ -124,12 +128,19 @@ public final class TreeMount {
                 .flatMap(left -> MountSession.takeOver(left, trees, settings))
                 .ifPresentOrElse(this::use, this::mountTree);
         if (folder != null) {
-            var _ = checks.scheduleWithFixedDelay(this::check, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = checks.scheduleWithFixedDelay(
+                    this::checkAndWait, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
-    /** Mounts again if the mount is lost or the last attempt failed. */
-    private synchronized void check() {
+    private void checkAndWait() {
+        if (check()) {
+            watch.await();
+        }
+    }
+
+    /** Mounts again if the mount is lost or the last attempt failed. Returns whether the mount exists. */
+    private synchronized boolean check() {
         if (session != null && session.isLost()) {
             LOG.log(
                     Level.WARNING,
@@ -145,6 +156,7 @@ public final class TreeMount {
         if (session == null) {
             mountTree();
         }
+        return session != null;
     }
 
     private void mountTree() {
@@ -173,6 +185,7 @@ public final class TreeMount {
         events.tell(next.listener());
         next.listener().allChanged(); // while nobody listened
         session = next;
+        next.onDisconnect(watch::wake);
         System.setProperty(MOUNTED, "true");
     }
 
@@ -180,6 +193,10 @@ public final class TreeMount {
     synchronized void close() {
         active = false;
         System.clearProperty(MOUNTED);
+        if (folder != null) {
+            watch.wake();
+            checks.execute(watch::close);
+        }
         checks.shutdown();
         events.tellNobody();
         if (session != null) {

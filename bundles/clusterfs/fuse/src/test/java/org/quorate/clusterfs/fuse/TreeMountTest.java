@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -133,6 +134,7 @@ class TreeMountTest {
         try {
             component.bindTree(tree);
             var file = Files.writeString(path.resolve("f"), "x");
+            Mounted.until(TreeMountTest::awaitsEvent);
             try (var _ = inUse ? Files.newInputStream(file) : InputStream.nullInputStream()) {
                 new ProcessBuilder("umount", option, path.toString()).start().waitFor();
                 Mounted.until(() -> isServed(file));
@@ -144,6 +146,13 @@ class TreeMountTest {
             component.close();
         }
         assertThat(Mounted.mounts(path)).isZero();
+        Mounted.until(() -> !awaitsEvent());
+    }
+
+    private static boolean awaitsEvent() {
+        return Thread.getAllStackTraces().values().stream()
+                .flatMap(Stream::of)
+                .anyMatch(frame -> frame.toString().contains("Libc.await("));
     }
 
     /** Takes the steps of a remount one by one, with the guard that the launcher holds in a node. */

@@ -27,6 +27,8 @@ final class Libc {
     static final StructLayout ERRNO = Linker.Option.captureStateLayout();
 
     private static final short POLLIN = 1;
+    private static final short POLLPRI = 2;
+    private static final int POLLFD_BYTES = 8;
     private static final long ERRNO_OFFSET = ERRNO.byteOffset(MemoryLayout.PathElement.groupElement("errno"));
     private static final Linker.Option CAPTURE = Linker.Option.captureCallState("errno");
 
@@ -39,6 +41,7 @@ final class Libc {
             call("write", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG), CAPTURE);
     private static final MethodHandle POLL =
             call("poll", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT));
+    private static final MethodHandle EVENTFD = call("eventfd", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
     private static final MethodHandle MOUNT =
             call("mount", FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS, ADDRESS, JAVA_LONG, ADDRESS), CAPTURE);
     private static final MethodHandle UMOUNT2 =
@@ -85,6 +88,29 @@ final class Libc {
         scratch.set(JAVA_SHORT, Integer.BYTES, POLLIN);
         try {
             return (int) POLL.invokeExact(scratch, 1L, 0) != 0;
+        } catch (Throwable thrown) {
+            throw impossible(thrown);
+        }
+    }
+
+    /** Returns a new eventfd, or -1. */
+    static int eventfd() {
+        try {
+            return (int) EVENTFD.invokeExact(0, O_CLOEXEC);
+        } catch (Throwable thrown) {
+            throw impossible(thrown);
+        }
+    }
+
+    /** Waits until one descriptor is readable, another has a priority event, or a signal arrives. Returns whether the first is readable. */
+    static boolean await(int readable, int priority) {
+        try (var arena = Arena.ofConfined()) {
+            var both = arena.allocate(2 * POLLFD_BYTES, Integer.BYTES);
+            both.set(JAVA_INT, 0, readable);
+            both.set(JAVA_SHORT, Integer.BYTES, POLLIN);
+            both.set(JAVA_INT, POLLFD_BYTES, priority);
+            both.set(JAVA_SHORT, POLLFD_BYTES + Integer.BYTES, POLLPRI);
+            return (int) POLL.invokeExact(both, 2L, -1) > 0 && both.get(JAVA_SHORT, Integer.BYTES + Short.BYTES) != 0;
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }

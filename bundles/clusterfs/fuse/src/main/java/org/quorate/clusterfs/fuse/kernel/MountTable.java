@@ -9,7 +9,7 @@ import java.util.List;
 
 /** What is mounted, as the kernel tells this process. */
 final class MountTable {
-    private static final Path SOURCE = Path.of("/proc/self/mountinfo");
+    static final Path SOURCE = Path.of("/proc/self/mountinfo");
 
     private MountTable() {}
 
