@@ -5,8 +5,10 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** Logs the faults of plugins, and keeps the most recent one of each bundle for {@code plugin:list}. Thread safe. */
@@ -19,7 +21,15 @@ public final class PluginFaults {
 
     private static final Map<String, Entry> FAULTS = new HashMap<>();
 
+    private static final List<Runnable> WATCHERS = new CopyOnWriteArrayList<>();
+
     private PluginFaults() {}
+
+    /** Runs a non-blocking callback when a bundle has a new kind of fault, or none any more. Returns the action that unsubscribes. */
+    public static Runnable watch(Runnable onChange) {
+        WATCHERS.add(onChange);
+        return () -> WATCHERS.remove(onChange);
+    }
 
     /** Records that a call threw, and returns the exception for the caller. */
     public static PluginFaultException threw(PluginOrigin origin, String operation, Throwable failure) {
@@ -52,6 +62,7 @@ public final class PluginFaults {
         line = line.substring(0, Math.min(line.length(), MAX_DESCRIPTION_CHARS));
         var message = "plugin " + origin + ": " + line;
         if (record(origin, line)) {
+            WATCHERS.forEach(Runnable::run);
             LOG.log(Level.ERROR, message + "; the node continues. Update or remove the plugin", trace);
         }
         return new PluginFaultException(message);
@@ -78,6 +89,8 @@ public final class PluginFaults {
 
     /** Discards the faults of a bundle. Called when the bundle starts or is uninstalled. */
     public static synchronized void clear(String symbolicName) {
-        FAULTS.remove(symbolicName);
+        if (FAULTS.remove(symbolicName) != null) {
+            WATCHERS.forEach(Runnable::run);
+        }
     }
 }

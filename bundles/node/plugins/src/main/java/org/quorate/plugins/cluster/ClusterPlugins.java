@@ -46,7 +46,9 @@ import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
 /** Validates and audits requests, and starts a rollout for each. */
-@Component(service = Plugins.class, immediate = true)
+@Component(
+        service = {Plugins.class, ClusterPlugins.class},
+        immediate = true)
 public final class ClusterPlugins implements Plugins {
     private static final int MAX_QUOTE_CHARS = 200;
     private static final Logger LOG = System.getLogger(ClusterPlugins.class.getName());
@@ -193,6 +195,10 @@ public final class ClusterPlugins implements Plugins {
             }
         }
         run.await(progress);
+    }
+
+    boolean isRollingOut() {
+        return busy.get() || participant.view().trial().isPresent();
     }
 
     private void release() {

@@ -9,6 +9,7 @@ import org.quorate.plugins.rollout.Entry;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
+import org.quorate.tree.TreeWatch;
 
 /** Reads and writes the plugins that every node must run. Thread safe. */
 final class CommittedState {
@@ -22,6 +23,10 @@ final class CommittedState {
 
     void sync() throws TreeException, InterruptedException {
         ClusterTree.await(tree.sync());
+    }
+
+    TreeWatch watch(Runnable onChange) {
+        return tree.watch(PATH, onChange);
     }
 
     /** Reads the local replica. */

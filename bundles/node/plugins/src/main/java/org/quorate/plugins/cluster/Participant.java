@@ -2,6 +2,7 @@ package org.quorate.plugins.cluster;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -45,6 +46,7 @@ final class Participant implements RolloutGroup.Receiver {
     private volatile Results results = new Results(Answer.NONE, Map.of());
     private volatile Optional<Trial> trial = Optional.empty();
     private volatile boolean closed;
+    private volatile List<Runnable> unsubscribe = List.of();
 
     /** Guarded by this. The JAR that this node is about to offer, which must not be pruned. */
     private String pinned = "";
@@ -74,12 +76,13 @@ final class Participant implements RolloutGroup.Receiver {
     }
 
     void start() {
-        exchange.start();
-        worker.start();
+        unsubscribe = List.of(committed.watch(this::reportsChanged)::close, local.watch(this::reportsChanged));
+        reportsChanged();
     }
 
     void close() {
         closed = true;
+        unsubscribe.forEach(Runnable::run);
         worker.stop();
         exchange.stop();
         group.close();
@@ -100,6 +103,7 @@ final class Participant implements RolloutGroup.Receiver {
     /** Protects one JAR from being pruned; an empty digest ends the protection. */
     synchronized void pin(String sha256) {
         pinned = sha256;
+        reportsChanged();
     }
 
     Map<Integer, Report> departed() {
@@ -141,12 +145,13 @@ final class Participant implements RolloutGroup.Receiver {
         return views.apply(reports);
     }
 
-    private void exchange() {
+    /** Returns whether a report or a transfer is outstanding. */
+    private boolean exchange() {
         if (closed) {
-            return;
+            return false;
         }
         var view = view();
-        group.publish(view.own());
+        boolean unsent = group.publish(view.own());
         Map<String, Entry> entries;
         try {
             entries = committed.read();
@@ -154,15 +159,20 @@ final class Participant implements RolloutGroup.Receiver {
             entries = Map.of(); // the worker logs this
         }
         synchronized (transfers) {
+            boolean wasFetching = transfers.isFetching(); // the report above may show a transfer that is cancelled now
             transfers.fetch(now(), view.needed(entries), view::holders);
+            return unsent || wasFetching || transfers.isFetching();
         }
     }
 
-    private void work() {
+    /** Returns whether the agent has unfinished work. */
+    private boolean work() {
         try {
             while (!closed && step()) {
                 unreadable = "";
+                exchange.wake();
             }
+            return !agent.isIdle();
         } catch (PluginException e) {
             if (!unreadable.equals(e.getMessage())) {
                 unreadable = String.valueOf(e.getMessage());
@@ -171,6 +181,7 @@ final class Participant implements RolloutGroup.Receiver {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
+        return true;
     }
 
     private boolean step() throws PluginException, InterruptedException {
@@ -217,6 +228,9 @@ final class Participant implements RolloutGroup.Receiver {
             exchange.execute(PACE_MILLIS, () -> {
                 synchronized (transfers) {
                     transfers.serve(now(), chunk);
+                }
+                if (!store.has(chunk.sha256())) {
+                    reportsChanged(); // a corrupt JAR was deleted
                 }
             });
         }

@@ -4,30 +4,48 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.quorate.threads.Supervised;
 
-/** Runs a task on its own thread once a second, and sooner on request. */
+/** Runs a task on its own thread on request, and then once a second while the task returns true or throws. */
 final class PeriodicTask {
+    private static final long PERIOD_MILLIS = 1000;
+
     private final ScheduledThreadPoolExecutor executor;
-    private final Runnable task;
+    private final BooleanSupplier task;
     private final AtomicBoolean requested = new AtomicBoolean();
 
-    PeriodicTask(String name, Runnable task) {
+    /** Confined to the thread. */
+    private boolean repeating;
+
+    PeriodicTask(String name, BooleanSupplier task) {
         this.executor =
                 Supervised.executor(Thread.ofPlatform().name(name).daemon().factory());
         this.task = task;
-    }
-
-    void start() {
-        var _ = executor.scheduleWithFixedDelay(task, 0, 1, TimeUnit.SECONDS);
+        executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
 
     void wake() {
         if (requested.compareAndSet(false, true)) {
             execute(0, () -> {
                 requested.set(false);
-                task.run();
+                run();
             });
+        }
+    }
+
+    private void run() {
+        boolean unfinished = true;
+        try {
+            unfinished = task.getAsBoolean();
+        } finally {
+            if (unfinished && !repeating) {
+                repeating = true;
+                execute(PERIOD_MILLIS, () -> {
+                    repeating = false;
+                    run();
+                });
+            }
         }
     }
 

@@ -66,10 +66,10 @@ final class RolloutGroup implements GroupListener, Transfers.Sender {
         return Map.copyOf(departed);
     }
 
-    /** Sends this node's report if it or the membership has changed, or if the last attempt failed. */
-    synchronized void publish(Report report) {
+    /** Sends this node's report if it or the membership has changed, or if the last attempt failed. Returns whether to try again. */
+    synchronized boolean publish(Report report) {
         if (closed) {
-            return;
+            return false;
         }
         if (group == null || expelled) {
             leave();
@@ -79,6 +79,7 @@ final class RolloutGroup implements GroupListener, Transfers.Sender {
         if (resend.getAndSet(false) || !report.equals(published)) {
             published = send(REPORT, ByteBuffer.allocate(0), JsonFormat.encode(report)) ? report : null;
         }
+        return published == null;
     }
 
     synchronized void close() {
@@ -138,7 +139,10 @@ final class RolloutGroup implements GroupListener, Transfers.Sender {
         byte type = in.hasRemaining() ? in.get() : 0;
         if (type == REPORT) {
             try {
-                reports.put(sender.nodeId(), JsonFormat.report(take(in, in.remaining())));
+                var report = JsonFormat.report(take(in, in.remaining()));
+                if (report.equals(reports.put(sender.nodeId(), report))) {
+                    return; // every node repeats its report after a membership change
+                }
             } catch (IllegalArgumentException e) {
                 reports.remove(sender.nodeId());
                 LOG.log(

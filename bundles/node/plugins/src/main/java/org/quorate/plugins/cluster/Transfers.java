@@ -85,6 +85,10 @@ final class Transfers {
         return Optional.ofNullable(problems.get(sha256));
     }
 
+    boolean isFetching() {
+        return !downloads.isEmpty();
+    }
+
     /** Starts and cancels downloads, and repeats unanswered requests to the next node that has the JAR. */
     void fetch(long now, Set<Artifact> needed, Function<String, List<Integer>> holders) {
         for (var download : List.copyOf(downloads.values())) {

@@ -41,6 +41,9 @@ public interface LocalPlugins {
     /** Lists the plugins, and the built-in bundles that were replaced or have a fault. Never waits for a change in progress. */
     List<Installed> list();
 
+    /** Runs a non-blocking callback whenever {@link #list} may have changed. Returns the action that unsubscribes. */
+    Runnable watch(Runnable onChange);
+
     /** Returns whether the node runs with {@code --safe-mode}, in which {@link #activate} refuses every JAR. */
     boolean isSafeMode();
 }

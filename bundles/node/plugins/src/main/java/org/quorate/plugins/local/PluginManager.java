@@ -10,19 +10,27 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.osgi.framework.FrameworkUtil;
+import org.osgi.framework.SynchronousBundleListener;
+import org.quorate.containment.PluginFaults;
 import org.quorate.plugin.PluginException;
 import org.quorate.plugins.local.jar.PluginJar;
 import org.quorate.threads.Supervised;
 
-/** Runs the operations of the {@link Deployer} on one thread, and polls the deploy directory. Thread safe. */
+/** Runs the operations of the {@link Deployer} on one thread, and scans the deploy directory after each change. Thread safe. */
 final class PluginManager implements LocalPlugins {
     private static final Logger LOG = System.getLogger(PluginManager.class.getName());
     private static final Duration POLL = Duration.ofMillis(500);
+
+    /** The scans after a change: one that may be under way, and two that must agree. */
+    private static final int SCANS = 3;
 
     /** An operation on the manager's thread. */
     interface Operation {
@@ -38,11 +46,29 @@ final class PluginManager implements LocalPlugins {
             .factory());
     private final CountDownLatch started = new CountDownLatch(1);
     private final Set<CompletableFuture<?>> pending = ConcurrentHashMap.newKeySet();
+    private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
+
+    /** A scan is scheduled while this is positive; {@link #start} schedules the first. */
+    private final AtomicInteger scansDue = new AtomicInteger(SCANS);
+
+    private final DeployWatch deployWatch;
     private String lastError = "";
 
     PluginManager(Deployer deployer, boolean safeMode) {
         this.deployer = deployer;
         this.safeMode = safeMode;
+        var context = FrameworkUtil.getBundle(PluginManager.class).getBundleContext();
+        this.deployWatch = new DeployWatch(
+                Source.DEPLOY.directory(Path.of(context.getProperty("quorate.home"))), this::requestScans);
+        thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        context.addBundleListener((SynchronousBundleListener) _ -> bundleChanged());
+    }
+
+    private void bundleChanged() {
+        if (started.getCount() == 0) {
+            requestScans();
+            watchers.forEach(Runnable::run);
+        }
     }
 
     /** Runs a step of the node's start, and waits for it. A failure is logged, because the node starts without its plugins too. */
@@ -62,12 +88,41 @@ final class PluginManager implements LocalPlugins {
     void start() {
         try {
             thread.execute(() -> background(Deployer::start));
-            var _ = thread.scheduleWithFixedDelay(
-                    () -> background(Deployer::poll), POLL.toMillis(), POLL.toMillis(), TimeUnit.MILLISECONDS);
+            scheduleScan();
         } catch (RejectedExecutionException _) {
             // the node is stopping
         }
         started.countDown();
+    }
+
+    private void requestScans() {
+        if (scansDue.getAndSet(SCANS) == 0) {
+            scheduleScan();
+        }
+    }
+
+    private void scheduleScan() {
+        try {
+            var _ = thread.schedule(this::scan, POLL.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException _) {
+            // the manager has stopped
+        }
+    }
+
+    private void scan() {
+        boolean complete = false;
+        try {
+            boolean watched = deployWatch.renew();
+            background(Deployer::poll);
+            complete = watched && lastError.isEmpty();
+        } finally {
+            if (!complete) {
+                scansDue.set(SCANS);
+            }
+            if (scansDue.decrementAndGet() > 0) {
+                scheduleScan();
+            }
+        }
     }
 
     private void background(Operation operation) {
@@ -81,11 +136,14 @@ final class PluginManager implements LocalPlugins {
             lastError = e.toString();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
+        } finally {
+            watchers.forEach(Runnable::run);
         }
     }
 
     /** Stops the thread. A change in progress is completed, unless the whole node is stopping. */
     void close(boolean nodeStops) throws InterruptedException {
+        deployWatch.close();
         if (nodeStops) {
             thread.shutdownNow();
         } else {
@@ -128,6 +186,8 @@ final class PluginManager implements LocalPlugins {
         } catch (RuntimeException | Error e) {
             result.completeExceptionally(e);
             throw e;
+        } finally {
+            watchers.forEach(Runnable::run);
         }
     }
 
@@ -166,6 +226,16 @@ final class PluginManager implements LocalPlugins {
     @Override
     public List<Installed> list() {
         return deployer.list();
+    }
+
+    @Override
+    public Runnable watch(Runnable onChange) {
+        watchers.add(onChange);
+        var unwatchFaults = PluginFaults.watch(onChange);
+        return () -> {
+            watchers.remove(onChange);
+            unwatchFaults.run();
+        };
     }
 
     @Override

@@ -49,10 +49,16 @@ public final class Agent {
 
     private long lastProbe;
     private long lastHealthy;
+    private boolean idle;
 
     /** Returns the answer for this node's report. */
     public Answer answer() {
         return answer;
+    }
+
+    /** Returns whether {@link #next} has no action until the reports or the committed state change, whatever the time and the quorum. */
+    public boolean isIdle() {
+        return idle;
     }
 
     /** Returns the failures for this node's report. */
@@ -76,7 +82,8 @@ public final class Agent {
         if (!answer.trial().equals(id)) {
             answer = new Answer(id, Answer.Stage.WAITING, "");
         }
-        if (view.own().safeMode()) {
+        idle = view.own().safeMode();
+        if (idle) {
             return Optional.empty();
         }
         var step = trial.flatMap(current -> takePart(now, view, current, unconfirmed));
@@ -85,6 +92,7 @@ public final class Agent {
         }
         var due = due(now, view, committed, unconfirmed);
         if (due.isEmpty()) {
+            idle = trial.isEmpty() && failures.isEmpty();
             return Optional.empty();
         }
         if (outcome.isEmpty() && view.quorate()) {

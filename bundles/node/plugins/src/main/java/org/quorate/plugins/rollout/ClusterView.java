@@ -58,7 +58,7 @@ public record ClusterView(
         }
         return Optional.of(
                 ring.contains(node)
-                        ? "has no plugin manager (release 0.1.0, corosync, or still starting)"
+                        ? "has no plugin manager (feature disabled, still starting, release 0.1.0 or corosync)"
                         : "is offline");
     }
 }

@@ -52,6 +52,7 @@ final class SimulatedCluster {
         String refuses = "", cannotStart = "", faultyWith = "", stallsWith = "";
 
         private Agent agent = new Agent();
+        List<?> lastInputs = List.of();
         private Agent.@Nullable Action pending;
         private @Nullable Coordinator coordinator;
         private @Nullable Change change;
@@ -126,8 +127,13 @@ final class SimulatedCluster {
                     .filter(digest -> !view.holders(digest).isEmpty() && random.nextInt(5) == 0)
                     .forEach(jars::add);
             if (pending == null) {
-                pending = agent.next(now, view(), replica, Set.copyOf(unconfirmed))
-                        .orElse(null);
+                var current = view();
+                var inputs = List.of(Map.copyOf(current.reports()), Map.copyOf(replica));
+                if (!agent.isIdle() || !inputs.equals(lastInputs)) { // a node does not poll an idle agent
+                    pending = agent.next(now, current, replica, Set.copyOf(unconfirmed))
+                            .orElse(null);
+                }
+                lastInputs = inputs;
                 if (pending instanceof Agent.Prune) {
                     finish(pending);
                 }

@@ -1,0 +1,49 @@
+package org.quorate.plugins.cluster;
+
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+import org.osgi.service.component.annotations.ReferencePolicyOption;
+import org.quorate.node.mode.FeatureUsage;
+import org.quorate.plugins.local.LocalPlugins;
+
+/** Keeps the plugin manager enabled while this node has plugins or a rollout runs. */
+@Component
+public final class PluginUsage implements FeatureUsage {
+    private final LocalPlugins local;
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    private volatile @Nullable ClusterPlugins cluster;
+
+    /** Called by the component runtime. */
+    @Activate
+    public PluginUsage(@Reference LocalPlugins local) {
+        this.local = local;
+    }
+
+    @Override
+    public Optional<String> reason() {
+        if (Boolean.getBoolean("quorate.starting")) {
+            return Optional.of("the node has not loaded its plugins yet; try again when it has started");
+        }
+        var rollouts = cluster;
+        if (rollouts != null && rollouts.isRollingOut()) {
+            return Optional.of("a plugin rollout is in progress; try again when it has finished");
+        }
+        var names = local.list().stream()
+                .filter(plugin -> !plugin.source().equals("built-in"))
+                .map(LocalPlugins.Installed::name)
+                .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of("plugins are installed (" + String.join(", ", names)
+                        + "); run plugin:remove, or delete them from the deploy directory");
+    }
+}
