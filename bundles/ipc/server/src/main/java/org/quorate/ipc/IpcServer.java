@@ -31,7 +31,7 @@ public final class IpcServer implements AutoCloseable {
                 new Limits(Path.of("/dev/shm"), 256, Runtime.getRuntime().maxMemory() / 8);
     }
 
-    private record Running(Thread thread, boolean refused) {}
+    private record Running(Thread thread, int pid, boolean refused) {}
 
     private final String name;
     private final IpcService service;
@@ -118,7 +118,7 @@ public final class IpcServer implements AutoCloseable {
                             connections.remove(connection);
                         }
                     }));
-            connections.put(connection, new Running(thread, errno != 0));
+            connections.put(connection, new Running(thread, credentials.pid(), errno != 0));
             thread.start();
             started = true;
         } finally {
@@ -145,6 +145,21 @@ public final class IpcServer implements AutoCloseable {
             return Libc.EAGAIN;
         }
         return service.isReady() ? 0 : Libc.EAGAIN;
+    }
+
+    /** Returns a message that names the connected clients, or empty if there are none. */
+    public Optional<String> usage() {
+        var pids = connections.values().stream()
+                .filter(running -> !running.refused())
+                .map(Running::pid)
+                .distinct()
+                .sorted()
+                .map(String::valueOf)
+                .toList();
+        return pids.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "the socket " + name + " has clients (PID " + String.join(", ", pids) + "); stop them first");
     }
 
     private long count(boolean refused) {

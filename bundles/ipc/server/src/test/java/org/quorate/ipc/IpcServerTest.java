@@ -118,6 +118,16 @@ class IpcServerTest {
     }
 
     @Test
+    void theUsageNamesConnectedClients() throws Exception {
+        try (var _ = connect()) {
+            assertThat(server.usage().orElseThrow())
+                    .contains(name, "PID " + ProcessHandle.current().pid());
+        }
+        awaitDisconnect();
+        assertThat(server.usage()).isEmpty();
+    }
+
+    @Test
     void messagesOfAnySizeWrapAroundTheRings() throws Exception {
         var random = new Random(1);
         try (var client = connect()) {

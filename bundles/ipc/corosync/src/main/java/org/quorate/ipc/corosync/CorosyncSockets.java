@@ -26,6 +26,7 @@ import org.quorate.ipc.IpcServer;
 import org.quorate.ipc.IpcService;
 import org.quorate.ipc.IpcSession;
 import org.quorate.node.NodeHome;
+import org.quorate.node.mode.FeatureUsage;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumListener;
 import org.quorate.ring.ClusterRing;
@@ -33,10 +34,8 @@ import org.quorate.ring.RingControl;
 import org.quorate.threads.Supervised;
 
 /** Serves corosync's five sockets while this node runs its own ring. */
-@Component(
-        immediate = true,
-        service = {})
-public final class CorosyncSockets {
+@Component(immediate = true, service = FeatureUsage.class)
+public final class CorosyncSockets implements FeatureUsage {
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 
     private final ClusterView view = new ClusterView();
@@ -46,6 +45,7 @@ public final class CorosyncSockets {
     /** Run in reverse order. */
     private final List<Runnable> cleanups = new ArrayList<>();
 
+    private final List<IpcServer> servers = new ArrayList<>();
     private final NodeHome home;
     private final Admission admission;
     private final TrackedKeys keys;
@@ -134,7 +134,12 @@ public final class CorosyncSockets {
                 return sessions.apply(client);
             }
         };
-        IpcServer.start(name, service).ifPresent(server -> cleanups.add(server::close));
+        IpcServer.start(name, service).ifPresent(servers::add);
+    }
+
+    @Override
+    public Optional<String> reason() {
+        return servers.stream().flatMap(server -> server.usage().stream()).findFirst();
     }
 
     private void loadAdmission() {
@@ -154,6 +159,7 @@ public final class CorosyncSockets {
 
     @Deactivate
     void close() {
+        servers.reversed().forEach(IpcServer::close);
         cleanups.reversed().forEach(Runnable::run);
     }
 }

@@ -16,16 +16,15 @@ import org.quorate.ipc.IpcService;
 import org.quorate.ipc.IpcSession;
 import org.quorate.ipc.SystemAccounts;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.mode.FeatureUsage;
 import org.quorate.status.ClusterLog;
 import org.quorate.status.ClusterStatus;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 
 /** Serves {@code pve2} while this node has a cluster file system. */
-@Component(
-        immediate = true,
-        service = {})
-public final class Pve2Socket implements IpcService {
+@Component(immediate = true, service = FeatureUsage.class)
+public final class Pve2Socket implements IpcService, FeatureUsage {
     /** Half the interval of Proxmox VE's status daemon. */
     private static final int ARCHIVE_SECONDS = 5;
 
@@ -65,6 +64,11 @@ public final class Pve2Socket implements IpcService {
     @Override
     public IpcSession open(IpcClient client) {
         return new Pve2Session(client, services, isWebServer(client.credentials()));
+    }
+
+    @Override
+    public Optional<String> reason() {
+        return server.flatMap(IpcServer::usage);
     }
 
     private boolean isWebServer(Credentials client) {

@@ -7,7 +7,6 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +14,10 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -33,6 +34,7 @@ import org.quorate.timeseries.measurement.Kind;
 import org.quorate.timeseries.measurement.Measurement;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
+import org.quorate.tree.TreeWatch;
 
 /** Sends this node's measurements to each server every ten seconds. A server that fails does not affect the others. */
 @Component(immediate = true, property = HealthCheck.NAME + "=metric-servers")
@@ -45,15 +47,18 @@ public final class Exporter implements HealthCheck {
     private final ClusterStatus status;
     private final Inventory inventory;
     private final NodePoints own;
-    private final ScheduledExecutorService timer = Supervised.executor(
+    private final ScheduledThreadPoolExecutor timer = Supervised.executor(
             Thread.ofVirtual().name("quorate-metric-servers").factory());
-    private byte[] content = new byte[0];
-    private volatile StatusConfig config = StatusConfig.parse(content);
+    private final TreeWatch watch;
+
+    // Confined to the timer.
+    private List<MetricServer> servers = List.of();
+    private @Nullable Future<?> schedule;
 
     /** The reason for each server that the last attempt did not reach. */
     private volatile Map<MetricServer, String> failures = Map.of();
 
-    /** Starts sending. */
+    /** Sends while {@code status.cfg} has servers. */
     @Activate
     public Exporter(
             @Reference ClusterTree tree,
@@ -64,11 +69,14 @@ public final class Exporter implements HealthCheck {
         this.status = status;
         this.inventory = inventory;
         this.own = new NodePoints(identity.name(), Path.of("/proc"));
-        timer.scheduleAtFixedRate(this::export, 1, PERIOD_SECONDS, TimeUnit.SECONDS);
+        timer.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+        this.watch = tree.watch(StatusConfig.FILE, () -> timer.execute(this::configure));
+        timer.execute(this::configure);
     }
 
     @Deactivate
     void close() {
+        watch.close();
         timer.shutdownNow();
     }
 
@@ -80,14 +88,27 @@ public final class Exporter implements HealthCheck {
         return findings;
     }
 
-    private void export() {
-        var current = read(StatusConfig.FILE).orElse(new byte[0]);
-        if (!Arrays.equals(current, content)) {
-            content = current;
-            config = StatusConfig.parse(current);
+    /** Returns the enabled servers. */
+    static List<MetricServer> configured(ClusterTree tree) {
+        return read(tree, StatusConfig.FILE)
+                .map(content -> StatusConfig.parse(content).servers())
+                .orElse(List.of());
+    }
+
+    private void configure() {
+        servers = configured(tree);
+        if (schedule == null && !servers.isEmpty()) {
+            schedule = timer.scheduleAtFixedRate(this::export, 1, PERIOD_SECONDS, TimeUnit.SECONDS);
+        } else if (schedule != null && servers.isEmpty()) {
+            schedule.cancel(false);
+            schedule = null;
+            failures = Map.of();
         }
+    }
+
+    private void export() {
         try {
-            report(config.servers().isEmpty() ? Map.of() : send(config.servers()));
+            report(send());
         } catch (IOException e) {
             throw new IllegalStateException("cannot read the measurements in /proc", e);
         } catch (InterruptedException _) {
@@ -95,14 +116,14 @@ public final class Exporter implements HealthCheck {
         }
     }
 
-    private Map<MetricServer, String> send(List<MetricServer> servers) throws IOException, InterruptedException {
+    private Map<MetricServer, String> send() throws IOException, InterruptedException {
         var points = points();
         long seconds = Instant.now().getEpochSecond();
         var deliveries = servers.stream()
                 .<Callable<Boolean>>map(server -> () -> {
                     Delivery.send(
                             server,
-                            read(tokenFile(server)).map(token -> new String(token, UTF_8).strip()),
+                            read(tree, tokenFile(server)).map(token -> new String(token, UTF_8).strip()),
                             server.graphite()
                                     ? LineFormats.graphite(server.path(), points, seconds)
                                     : LineFormats.influx(points, seconds));
@@ -164,7 +185,7 @@ public final class Exporter implements HealthCheck {
         return "priv/metricserver/" + server.id() + ".pw";
     }
 
-    private Optional<byte[]> read(String path) {
+    private static Optional<byte[]> read(ClusterTree tree, String path) {
         try {
             return Optional.of(tree.content(path));
         } catch (TreeException _) {
