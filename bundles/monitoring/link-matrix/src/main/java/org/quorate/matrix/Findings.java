@@ -2,9 +2,13 @@ package org.quorate.matrix;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.quorate.ring.LinkMatrix.Cell;
 import org.quorate.ring.LinkMatrix.Row;
@@ -18,11 +22,23 @@ final class Findings {
 
     private final List<String> found = new ArrayList<>();
 
-    private Findings() {}
+    private final Map<Direction, Cell> cells = new HashMap<>();
+    private final Set<Integer> links = new TreeSet<>();
+
+    private record Direction(int from, int to, int link) {}
+
+    private Findings(List<Row> rows) {
+        for (var row : rows) {
+            for (var cell : row.cells()) {
+                cells.putIfAbsent(new Direction(row.nodeId(), cell.nodeId(), cell.link()), cell);
+                links.add(cell.link());
+            }
+        }
+    }
 
     /** Ordered by pair and link. */
     static List<String> of(List<Row> rows) {
-        var findings = new Findings();
+        var findings = new Findings(rows);
         for (int a = 0; a < rows.size(); a++) {
             for (int b = a + 1; b < rows.size(); b++) {
                 findings.pair(rows.get(a), rows.get(b));
@@ -35,7 +51,7 @@ final class Findings {
         if (a.telling() != Telling.TELLS && b.telling() != Telling.TELLS) {
             return;
         }
-        for (int link = 0; link < 8; link++) {
+        for (int link : links) {
             var there = cell(a, b, link);
             var back = cell(b, a, link);
             if (there.isPresent() && back.isPresent()) {
@@ -58,10 +74,8 @@ final class Findings {
         return cell.connected() && cell.measured() && cell.roundTripNanos() > MAX_ROUND_TRIP_MILLIS * NANOS_OF_MILLI;
     }
 
-    private static Optional<Cell> cell(Row from, Row to, int link) {
-        return from.cells().stream()
-                .filter(cell -> cell.nodeId() == to.nodeId() && cell.link() == link)
-                .findFirst();
+    private Optional<Cell> cell(Row from, Row to, int link) {
+        return Optional.ofNullable(cells.get(new Direction(from.nodeId(), to.nodeId(), link)));
     }
 
     private void both(Row a, Cell there, Row b, Cell back) {

@@ -41,9 +41,6 @@ public final class LinkReports implements ClusterLinks, GroupListener {
     private static final Duration LOOK = Duration.ofSeconds(1);
     private static final Duration SEND_WITHIN = Duration.ofMillis(500);
 
-    /** Looks after which is told what has hardly changed. */
-    private static final int TELL_AFTER = 30;
-
     private final ClusterRing ring;
     private final ActiveConfiguration configuration;
     private final ScheduledExecutorService looks = Supervised.executor(
@@ -77,9 +74,9 @@ public final class LinkReports implements ClusterLinks, GroupListener {
     // ---- telling
 
     private void look() {
-        var now = cells(ring.status());
-        boolean news = wanted || Changes.matter(told, now);
-        if (!news && ++quietLooks < TELL_AFTER) {
+        var status = ring.status();
+        var now = cells(status);
+        if (!wanted && !Changes.isDue(told, now, ++quietLooks, status.members().size())) {
             return;
         }
         try {

@@ -18,6 +18,17 @@ class FindingsTest {
     }
 
     @Test
+    void aLargerRingDelaysMeasurementsButNotFailures() {
+        var before = List.of(good(2));
+        var slower = List.of(cell(2, 1500, 3 * MILLI, 0));
+        assertThat(Changes.isDue(before, List.of(down(2, true)), 1, 32)).isTrue();
+        assertThat(Changes.isDue(before, slower, 3, 3)).isTrue();
+        assertThat(Changes.isDue(before, slower, 31, 32)).isFalse();
+        assertThat(Changes.isDue(before, before, 30, 3)).isTrue();
+        assertThat(Changes.isDue(before, before, 319, 32)).isFalse();
+    }
+
+    @Test
     void whoHearsAndIsNotHeardIsNamedFirst() {
         assertThat(Findings.of(rows(down(2, true), down(1, false))))
                 .containsExactly("link 0: n1 receives from n2, n2 does not receive from n1");

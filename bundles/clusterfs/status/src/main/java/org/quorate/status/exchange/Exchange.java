@@ -57,6 +57,10 @@ public final class Exchange {
     private Phase phase = Phase.OUT;
     private @Nullable Set<Integer> configured;
     private @Nullable Epoch epoch;
+
+    /** The last packed log that was added to the states. Most members have the same log, which need not be merged again. */
+    private @Nullable ByteBuffer lastPacked;
+
     private boolean plainSent;
     private int epochs;
     private int uid;
@@ -175,7 +179,7 @@ public final class Exchange {
             return;
         }
         epoch = new Epoch(++epochs, now.seconds(), self.nodeId(), self.pid());
-        states.clear();
+        clearStates();
         var why = members.stream().map(Member::toString).collect(Collectors.joining(", ", "members ", ""));
         if (members.size() == 1) {
             synced(why, now);
@@ -229,7 +233,7 @@ public final class Exchange {
 
     private void syncStart(Member sender, Epoch begun, Moment now) {
         if (phase == Phase.EXCHANGING) {
-            states.clear();
+            clearStates();
             effects.add(new StatusEffect.Arm(++timer, PATIENCE_NANOS));
         }
         if (!sender.equals(members.first())) {
@@ -244,7 +248,19 @@ public final class Exchange {
 
     private void packed(Member sender, ByteBuffer ring, Moment now) {
         packing.add(sender);
+        if (ring.equals(lastPacked)) {
+            collect(sender, List.of(), now);
+            return;
+        }
+        if (phase == Phase.EXCHANGING && !states.containsKey(sender)) {
+            lastPacked = ring;
+        }
         state(sender, ring, now);
+    }
+
+    private void clearStates() {
+        states.clear();
+        lastPacked = null;
     }
 
     private void plain(Member sender, Epoch of, ByteBuffer ring, Moment now) {
@@ -266,6 +282,10 @@ public final class Exchange {
             report("ignored the log of " + sender + ": " + e.getMessage());
             entries = List.of();
         }
+        collect(sender, entries, now);
+    }
+
+    private void collect(Member sender, List<LogEntry> entries, Moment now) {
         if (phase == Phase.SYNCED) {
             log.merge(List.of(entries)); // late
             return;
@@ -282,7 +302,7 @@ public final class Exchange {
 
     private void synced(String why, Moment now) {
         log.merge(states.values());
-        states.clear();
+        clearStates();
         move(Phase.SYNCED, why);
         values.of(self.nodeId()).forEach((key, value) -> send(new StatusMessage.Value(key, value.bytes()), now));
         var address = addresses.get(self.nodeId());
