@@ -119,7 +119,7 @@ public final class Peers implements GroupListener {
         return EventSource.unavailable(
                 name,
                 inRing
-                        ? "it has no event log; it runs corosync or release 0.1.0, or its bundle org.quorate.events is stopped"
+                        ? "it has no event log; the feature is disabled or still starting, or it runs corosync or release 0.1.0"
                         : "it is offline or in another partition; run 'quorate timeline' there");
     }
 

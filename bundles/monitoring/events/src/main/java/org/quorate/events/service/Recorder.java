@@ -39,7 +39,7 @@ import org.quorate.node.NodeHome;
 import org.quorate.node.NodeIdentity;
 import org.quorate.threads.Supervised;
 
-/** The event log of this node. It starts before the ring and stops after it. */
+/** The event log of this node. It may start after the ring has formed, and stops after the ring. */
 @Component(
         service = {EventLog.class, Recorder.class},
         immediate = true)
@@ -79,20 +79,22 @@ public final class Recorder implements EventLog {
         this.localId = self.nodeId();
         this.engine = String.valueOf(homeProperties.get(NodeHome.ENGINE));
         var run = context.getProperty(Constants.FRAMEWORK_UUID);
-        this.resumed = run.equals(System.setProperty(RUN, run));
+        boolean startRecorded = run.equals(System.setProperty(RUN, run));
+        this.resumed = startRecorded || !Boolean.getBoolean("quorate.starting");
         var files = new EventFiles(home.log());
         var last = last(files, "");
         this.stamper = new Stamper(self.name(), last.map(Event::clock).orElse(0L));
         this.writer = new EventWriter(files, RETRY, this::dropped);
         this.local = new LocalSource(self.name(), files, writer::unwritten, reader);
         reader.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
-        if (!resumed) {
+        if (!startRecorded) {
             var boot = bootId();
             var lastBoot = last(files, EventTypes.NODE_STARTED)
                     .map(event -> event.what().text("boot"))
                     .orElse("");
             last.flatMap(event -> Lifecycle.crash(event, lastBoot, boot)).ifPresent(this::record);
-            record(Lifecycle.started(ProcessHandle.current().pid(), engine, boot));
+            var started = Lifecycle.started(ProcessHandle.current().pid(), engine, boot);
+            record(resumed ? started.withReason("recorded late, when the event log was enabled") : started);
         }
     }
 

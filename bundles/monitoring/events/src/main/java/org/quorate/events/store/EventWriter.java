@@ -60,6 +60,7 @@ public final class EventWriter {
     // Confined to the thread.
     private boolean failing;
     private boolean reserved;
+    private boolean retrying;
 
     /**
      * Creates a writer.
@@ -72,7 +73,7 @@ public final class EventWriter {
         this.retry = retry;
         this.onDropped = onDropped;
         thread.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
-        thread.scheduleWithFixedDelay(this::write, retry.toMillis(), retry.toMillis(), TimeUnit.MILLISECONDS);
+        thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
 
     /** Queues an event. */
@@ -121,6 +122,20 @@ public final class EventWriter {
                         retry.toSeconds());
             }
             failing = true;
+            retryLater();
+        }
+    }
+
+    private void retryLater() {
+        if (!retrying) {
+            retrying = true;
+            var _ = thread.schedule(
+                    () -> {
+                        retrying = false;
+                        write();
+                    },
+                    retry.toMillis(),
+                    TimeUnit.MILLISECONDS);
         }
     }
 

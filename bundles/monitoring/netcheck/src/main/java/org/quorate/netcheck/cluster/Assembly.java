@@ -123,6 +123,8 @@ final class Assembly implements GroupListener, AutoCloseable {
         }
         var next = Round.of(begin, node);
         current = next;
+        // A node can leave the group between its selection and this message.
+        begin.nodes().stream().filter(id -> !members.contains(id)).forEach(next::gone);
         if (begin.nodes().contains(self())) {
             participant.accept(next);
         }

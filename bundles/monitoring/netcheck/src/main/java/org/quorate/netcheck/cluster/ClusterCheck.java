@@ -120,7 +120,7 @@ public final class ClusterCheck implements NetworkCheck {
                                             .toList())));
             if (!present.contains(node.nodeId())) {
                 throw new CheckException("node " + name
-                        + " is not currently a member, or has no network check bundle; start it, or run 'quorate"
+                        + " is not currently a member, or does not run the network check; see its feature:list, or run 'quorate"
                         + " netcheck' on both machines");
             }
             taking.add(node.nodeId());
@@ -133,7 +133,8 @@ public final class ClusterCheck implements NetworkCheck {
         }
         taking.add(members.localNodeId());
         if (taking.size() < 2) {
-            throw new CheckException("this node is the only member: a check needs a second node; see pvecm:nodes");
+            throw new CheckException(
+                    "this node is the only member that runs the network check: a check needs a second node; see pvecm:nodes and feature:list");
         }
         return taking;
     }
@@ -165,7 +166,7 @@ public final class ClusterCheck implements NetworkCheck {
             } else if (taking.contains(node.nodeId())) {
                 hints.add(absent(node, true, ready == null ? "it left the cluster during the check" : ready.problem()));
             } else if (all) {
-                hints.add(absent(node, false, "it is not currently a member"));
+                hints.add(absent(node, false, "it is not currently a member, or does not run the network check"));
             }
         }
         try {
@@ -188,7 +189,7 @@ public final class ClusterCheck implements NetworkCheck {
                 Defect.SILENT,
                 failed,
                 node.name() + " did not take part: " + (why.isEmpty() ? "it reported no results" : why),
-                "see its log, and repeat the check when it is a member; 'quorate netcheck' works without a cluster");
+                "see its log and its feature:list, and repeat the check; 'quorate netcheck' works without a cluster");
     }
 
     private static String text(int nodeId) {
