@@ -35,6 +35,12 @@ final class FailureDetector {
     private static final long FAILED_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(1100);
     private static final long MAX_TIMEOUT_NANOS = FAILED_AFTER_NANOS << FalseExclusions.MAX_LEVEL;
 
+    /** With more other members than this, a roll call skips intervals. */
+    private static final int PACKETS_PER_INTERVAL = 7;
+
+    /** Maximum intervals between two heartbeats of a roll call. One lost heartbeat must not make its sender missing. */
+    private static final int MAX_STRIDE = 3;
+
     /** With two members, no third one could confirm a failure. */
     private static final int MIN_MEMBERS = 3;
 
@@ -205,11 +211,7 @@ final class FailureDetector {
         var call = currentRollCall(silenceNanos >= ROLL_CALL_AFTER_NANOS);
         if (call != null) {
             var kind = silenceNanos >= ROLL_CALL_AFTER_NANOS ? Kind.ROLL_CALL : Kind.PLAIN;
-            effects.add(new Broadcast(heartbeat(kind, missing())));
-            // A member that cannot receive the caller knows nothing of the roll call.
-            for (int node : call.silent(2 * SHORT_INTERVAL_NANOS, runningNanos)) {
-                effects.add(new Send(node, heartbeat(Kind.QUERY, missing())));
-            }
+            sendRollCall(call, kind);
             schedule(SHORT_INTERVAL_NANOS, now);
             return verdict(call, silenceNanos);
         }
@@ -223,6 +225,23 @@ final class FailureDetector {
         }
         schedule(overdue ? SHORT_INTERVAL_NANOS : sentNanos + INTERVAL_NANOS - runningNanos, now);
         return List.of();
+    }
+
+    /** Limits the packets in a large ring. Otherwise they would delay the heartbeats of slow members, and the roll call would never end. */
+    private void sendRollCall(RollCall call, Kind kind) {
+        int round = call.nextRound();
+        int stride = Math.min(Math.ceilDiv(others.size(), PACKETS_PER_INTERVAL), MAX_STRIDE);
+        var missing = missing();
+        if (round % stride == 0) {
+            effects.add(new Broadcast(heartbeat(kind, missing)));
+        }
+        // A member that cannot receive the caller knows nothing of the roll call.
+        var silent = call.silent((stride + 1) * SHORT_INTERVAL_NANOS, runningNanos);
+        int queries = Math.min(silent.size(), Math.ceilDiv(PACKETS_PER_INTERVAL, stride));
+        for (int i = 0; i < queries; i++) {
+            int node = silent.get(Math.floorMod(round * queries + i, silent.size()));
+            effects.add(new Send(node, heartbeat(Kind.QUERY, missing)));
+        }
     }
 
     private @Nullable RollCall currentRollCall(boolean needed) {

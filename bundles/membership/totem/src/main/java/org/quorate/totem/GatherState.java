@@ -13,6 +13,8 @@ import org.quorate.totem.frame.Join;
  * whether the remaining nodes have reached consensus. {@link Ring} sends the messages and owns the timers.
  */
 final class GatherState {
+    private static final int JOINS_PER_INTERVAL = 7;
+
     private final int self;
     private final Peers peers;
     private final Candidates candidates;
@@ -169,6 +171,17 @@ final class GatherState {
     void repeat() {
         unansweredJoins++;
         joinsSinceNews++;
+    }
+
+    /**
+     * Returns whether to send the join in this interval. Every candidate sends to all others, so a large group skips intervals and each
+     * node handles about the same number of joins at any size. A join is still sent twice before a silent node is declared failed.
+     */
+    boolean isRepeatDue() {
+        long stride = Math.min(
+                Math.ceilDiv(candidates.known().size(), JOINS_PER_INTERVAL),
+                settings.silenceNanos() / (2 * settings.joinNanos()));
+        return joinsSinceNews % stride == 0;
     }
 
     /**

@@ -399,6 +399,10 @@ public final class Ring {
 
     private void sendJoin() {
         effects.add(new Broadcast(gatherState.join(ring().sequence())));
+        armJoin();
+    }
+
+    private void armJoin() {
         arm(RingTimer.JOIN, settings.joinNanos());
         joinDueNanos = now + settings.joinNanos();
     }
@@ -621,10 +625,12 @@ public final class Ring {
             return;
         }
         var others = gatherState.takeSides(patienceNanos());
-        if (others.isEmpty()) {
+        if (!others.isEmpty()) {
+            gather("no agreement; declared failed: " + others);
+        } else if (gatherState.isRepeatDue()) {
             sendJoin();
         } else {
-            gather("no agreement; declared failed: " + others);
+            armJoin();
         }
     }
 

@@ -10,6 +10,7 @@ final class RollCall {
     private final List<Integer> others;
     private final long beganNanos;
     private final Map<Integer, Answer> answers = new HashMap<>();
+    private int rounds;
 
     private record Answer(long atNanos, List<Integer> silent) {}
 
@@ -17,6 +18,11 @@ final class RollCall {
     RollCall(List<Integer> others, long nowNanos) {
         this.others = others;
         this.beganNanos = nowNanos;
+    }
+
+    /** Counts an interval, and returns its number, from 0. */
+    int nextRound() {
+        return rounds++;
     }
 
     void received(Heartbeat heartbeat, long nowNanos) {

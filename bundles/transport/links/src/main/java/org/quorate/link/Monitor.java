@@ -20,6 +20,8 @@ final class Monitor {
     /** Pings at that pace to a node of which nothing is heard; then at the configured one. */
     static final int QUICK_PINGS = 20;
 
+    private static final int RETRIES_PER_INTERVAL = 25;
+
     /** Unanswered pings in a row that make a link suspect. One or two get lost on a bad day. */
     static final int SUSPICIOUS = 3;
 
@@ -237,14 +239,19 @@ final class Monitor {
         if (up) {
             if (!waiting) { // pings may follow each other faster than answers come
                 waiting = true;
-                answerDue = now + usualNanos();
+                answerDue = now + (isSuspect() ? Math.max(usualNanos(), retryNanos()) : usualNanos());
             }
         } else if (quickPings > 0) {
             quickPings--;
-            pace = Math.min(pace, QUICK_NANOS);
+            pace = Math.min(pace, retryNanos());
         }
         nextPing = now + pace;
         return number;
+    }
+
+    /** Returns the interval of pings on a link that is down or suspect. Like the default ping interval, it grows with the cluster. */
+    private long retryNanos() {
+        return Math.max(QUICK_NANOS, settings.pingIntervalNanos() / RETRIES_PER_INTERVAL);
     }
 
     /** Any answer came; says whether it was asked for and not yet there. */
@@ -293,7 +300,7 @@ final class Monitor {
     void heard(long now) {
         if (!up && quickPings < QUICK_PINGS) {
             quickPings = QUICK_PINGS;
-            nextPing = Times.earlier(nextPing, now + Math.min(QUICK_NANOS, settings.pingIntervalNanos()));
+            nextPing = Times.earlier(nextPing, now + Math.min(retryNanos(), settings.pingIntervalNanos()));
         }
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -186,11 +187,13 @@ final class Durability {
         var sorted = new ArrayList<>(reports.entrySet());
         sorted.sort(Map.Entry.comparingByValue(
                 Comparator.comparingLong(Report::version).reversed()));
-        var holders = new ArrayList<Member>();
+        var holders = new HashSet<Integer>();
+        int missing = state.votes.majority();
         for (var report : sorted) {
-            if (counts.test(report.getValue())) {
-                holders.add(report.getKey());
-                if (state.votes.isMajority(holders)) {
+            int node = report.getKey().nodeId();
+            if (counts.test(report.getValue()) && holders.add(node)) {
+                missing -= state.votes.configured().getOrDefault(node, 0);
+                if (missing <= 0) {
                     return report.getValue().version();
                 }
             }

@@ -52,8 +52,12 @@ public record RingVotes(
                 .distinct()
                 .map(id -> configured.getOrDefault(id, 0))
                 .sum();
-        int all = configured.values().stream().mapToInt(Integer::intValue).sum();
-        return 2 * present > all;
+        return present >= majority();
+    }
+
+    /** Returns the smallest number of votes that is more than half of the configured ones. */
+    int majority() {
+        return configured.values().stream().mapToInt(Integer::intValue).sum() / 2 + 1;
     }
 
     /** Returns whether every configured node is among these members. */

@@ -28,7 +28,9 @@ final class MatrixText {
             switch (row.telling()) {
                 case TELLS -> {}
                 case SILENT ->
-                    text.append(row.name()).append(" reports no link data: it runs corosync, or has just joined\n");
+                    text.append(row.name())
+                            .append(
+                                    " reports no link data: it runs corosync, lacks the feature netcheck, or is starting\n");
                 case ABSENT -> text.append(row.name()).append(" is not in the ring\n");
             }
         }

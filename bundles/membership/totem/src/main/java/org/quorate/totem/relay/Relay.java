@@ -1,6 +1,7 @@
 package org.quorate.totem.relay;
 
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -135,8 +136,16 @@ public final class Relay {
 
     private void heard(Report report, long now) {
         var neighbour = know(report.sender(), now);
-        if (neighbour != null && neighbour.hear(report, now + pauseNanos * HEARD_HALVES / 2)) {
+        if (neighbour == null) {
+            return;
+        }
+        boolean wasHeard = neighbour.isHeard(now);
+        if (neighbour.hear(report, now + pauseNanos * HEARD_HALVES / 2)) {
             findWays(now);
+        }
+        if (!wasHeard) {
+            // Until the sender learns that it is received, it would also relay each frame for this node.
+            effects.accept(new Send(report.sender(), report(now)));
         }
     }
 
@@ -190,6 +199,8 @@ public final class Relay {
     /** The lowest neighbour that hears this node leads to each that does not, and hears the neighbour. */
     private void findWays(long now) {
         var found = none();
+        var direct = new HashSet<Integer>();
+        neighbours.keySet().stream().filter(node -> hearsThis(node, now)).forEach(direct::add);
         for (var entry : List.copyOf(neighbours.entrySet())) {
             var neighbour = entry.getValue();
             for (int target : neighbour.heardBy(now)) {
@@ -197,7 +208,7 @@ public final class Relay {
                     continue;
                 }
                 know(target, now);
-                if (neighbour.hears(self, now) && !hearsThis(target, now)) {
+                if (direct.contains(entry.getKey()) && !direct.contains(target)) {
                     found.putIfAbsent(target, entry.getKey());
                 }
             }

@@ -1,5 +1,6 @@
 package org.quorate.simulator.run;
 
+import java.util.ArrayDeque;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -16,6 +17,7 @@ import org.quorate.simulator.world.World;
  * @param noticedNanos from the death of a machine until the first of the others looks for members
  * @param newRingNanos from there until all the others are in one ring
  * @param stallNanos from the death until a later write is acknowledged
+ * @param framesPerSecond the most frames that the average node sent per second, over 300 ms, until the new ring formed
  */
 public record Scale(
         int nodes,
@@ -24,7 +26,8 @@ public record Scale(
         long rotationNanos,
         long noticedNanos,
         long newRingNanos,
-        long stallNanos) {
+        long stallNanos,
+        long framesPerSecond) {
     private static final long STEP = World.MILLISECOND;
     private static final long LIMIT = 120 * World.SECOND;
     private static final long MEASURED = 2 * World.SECOND;
@@ -54,21 +57,59 @@ public record Scale(
         }
         world.client().end();
         var acknowledged = world.client().writeOn(world.nodes().getFirst());
-        long noticed = await(world, () -> world.nodes().stream().anyMatch(Scale::isLooking));
-        long whole = await(world, () -> isWhole(world, nodes - 1));
+        var peak = new PeakRate(world);
+        long noticed = await(world, peak::sample, () -> world.nodes().stream().anyMatch(Scale::isLooking));
+        long whole = await(world, peak::sample, () -> isWhole(world, nodes - 1));
         world.client().writeOn(world.nodes().getFirst()); // the first write may have passed its deadline
         long resumed = await(world, acknowledged);
-        return new Scale(nodes, token, formed, rotation, noticed - death, whole - noticed, resumed - death);
+        return new Scale(
+                nodes,
+                token,
+                formed,
+                rotation,
+                noticed - death,
+                whole - noticed,
+                resumed - death,
+                peak.framesPerSecond() / nodes);
     }
 
     private static long await(World world, BooleanSupplier condition) {
+        return await(world, () -> {}, condition);
+    }
+
+    private static long await(World world, Runnable eachStep, BooleanSupplier condition) {
         while (!condition.getAsBoolean()) {
             if (world.now() > LIMIT) {
                 throw new IllegalStateException("the simulated cluster did not recover");
             }
             world.run(world.now() + STEP);
+            eachStep.run();
         }
         return world.now();
+    }
+
+    /** Samples the network's counter after each step. */
+    private static final class PeakRate {
+        private static final int WINDOW_STEPS = 300;
+
+        private final World world;
+        private final ArrayDeque<Long> counts = new ArrayDeque<>();
+        private long peak;
+
+        PeakRate(World world) {
+            this.world = world;
+        }
+
+        void sample() {
+            counts.addLast(world.network().sent());
+            if (counts.size() > WINDOW_STEPS) {
+                peak = Math.max(peak, counts.getLast() - counts.removeFirst());
+            }
+        }
+
+        long framesPerSecond() {
+            return peak * World.SECOND / (WINDOW_STEPS * STEP);
+        }
     }
 
     private static boolean isWhole(World world, int nodes) {
@@ -92,14 +133,15 @@ public record Scale(
     public String toString() {
         return String.format(
                 "%3d nodes, token %5d ms: one ring after %6.2f s, rotation %6.2f ms, failure detected after %6.2f s, new ring"
-                        + " %6.2f s later, writers stalled for %6.2f s",
+                        + " %6.2f s later, writers stalled for %6.2f s, up to %d frames/s per node",
                 nodes,
                 tokenMillis,
                 formedNanos / 1e9,
                 rotationNanos / 1e6,
                 noticedNanos / 1e9,
                 newRingNanos / 1e9,
-                stallNanos / 1e9);
+                stallNanos / 1e9,
+                framesPerSecond);
     }
 
     /** Prints the table. */

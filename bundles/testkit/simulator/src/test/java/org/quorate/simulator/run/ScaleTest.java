@@ -6,6 +6,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.simulator.world.World;
 
 /** The laws that docs/design/scale.md names; all times are the simulated world's. */
@@ -36,5 +37,15 @@ class ScaleTest {
         System.out.println(scale);
 
         assertThat(scale.stallNanos()).isBetween(World.SECOND, 3 * World.SECOND / 2);
+    }
+
+    /** At the pace of a small ring, the joins or the roll call alone would be 20 frames per second to each of the 31 others. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFailureDoesNotFloodALargeRing(boolean heartbeats) {
+        var scale = Scale.of(32, heartbeats);
+        System.out.println(scale);
+
+        assertThat(scale.framesPerSecond()).isBetween(31L, 20L * 31 * 4 / 5);
     }
 }
