@@ -22,7 +22,6 @@ import org.quorate.access.AccessRefusedException;
 import org.quorate.access.Caller;
 import org.quorate.access.LocalCredentials;
 import org.quorate.access.UserConfig;
-import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
 /**
@@ -62,12 +61,12 @@ public final class SignedCredentials implements LocalCredentials {
 
     /** Creates the service. */
     @Activate
-    public SignedCredentials(@Reference ClusterTree tree) {
-        this(tree, InstantSource.system());
+    public SignedCredentials(@Reference TicketKeys keys) {
+        this(keys, InstantSource.system());
     }
 
-    SignedCredentials(ClusterTree tree, InstantSource clock) {
-        this.keys = new TicketKeys(tree);
+    SignedCredentials(TicketKeys keys, InstantSource clock) {
+        this.keys = keys;
         this.clock = clock;
     }
 

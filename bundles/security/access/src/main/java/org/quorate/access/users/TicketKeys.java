@@ -2,6 +2,7 @@ package org.quorate.access.users;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import java.lang.System.Logger.Level;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -12,15 +13,28 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
+import org.osgi.framework.BundleContext;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
 import org.quorate.access.files.Pem;
 import org.quorate.access.files.TreeFiles;
+import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
 /** The key that signs tickets on all nodes. Each day there is a new one; the one before is good as long as its tickets are. */
-final class TicketKeys {
+@Component(service = TicketKeys.class)
+public final class TicketKeys {
+    private static final System.Logger LOG = System.getLogger(TicketKeys.class.getName());
+
     private static final String KEY = "priv/authkey.key";
     private static final String PUBLIC = "authkey.pub";
     private static final String BEFORE = "authkey.pub.old";
@@ -29,9 +43,13 @@ final class TicketKeys {
     private static final Duration LIFE = Duration.ofDays(1);
     private static final int BITS = 2048;
 
+    /** Leaves the processor to the start of the node. */
+    private static final Duration PREPARATION_DELAY = Duration.ofSeconds(10);
+
     private final ClusterTree tree;
     private final TreeFiles files;
     private final Generator generator;
+    private final Executor background;
 
     /** Keeps simultaneous callers from generating a key each. */
     private final ReentrantLock renewal = new ReentrantLock();
@@ -44,14 +62,52 @@ final class TicketKeys {
         KeyPair generate() throws GeneralSecurityException;
     }
 
-    TicketKeys(ClusterTree tree) {
-        this(tree, TicketKeys::generate);
+    /** Schedules {@link #prepare} on a node that serves the REST API. */
+    @Activate
+    public TicketKeys(BundleContext context, @Reference ClusterTree tree) {
+        // A virtual thread would keep its carrier from the requests for the whole computation.
+        this(
+                tree,
+                TicketKeys::generate,
+                Supervised.executor(
+                        Thread.ofPlatform().daemon().name("quorate-ticket-key").factory()));
+        if (context.getProperty("quorate.rest") != null && !tree.has(KEY)) {
+            CompletableFuture.delayedExecutor(PREPARATION_DELAY.toSeconds(), TimeUnit.SECONDS, background)
+                    .execute(this::prepare);
+        }
     }
 
-    TicketKeys(ClusterTree tree, Generator generator) {
+    /** Replaces an old key on the caller's thread. */
+    TicketKeys(ClusterTree tree) {
+        this(tree, TicketKeys::generate, Runnable::run);
+    }
+
+    TicketKeys(ClusterTree tree, Generator generator, Executor background) {
         this.tree = tree;
         this.files = new TreeFiles(tree);
         this.generator = generator;
+        this.background = background;
+    }
+
+    @Deactivate
+    void close() {
+        if (background instanceof ExecutorService thread) {
+            thread.shutdownNow();
+        }
+    }
+
+    /** Generates the spare pair if the cluster has no key, so that its first login only has to write it. */
+    void prepare() {
+        renewal.lock();
+        try {
+            if (spare == null && !tree.has(KEY)) {
+                spare = generator.generate();
+            }
+        } catch (GeneralSecurityException e) {
+            LOG.log(Level.WARNING, "cannot generate {0}: {1}; retrying at the next login", KEY, e.getMessage());
+        } finally {
+            renewal.unlock();
+        }
     }
 
     static KeyPair generate() throws GeneralSecurityException {
@@ -60,18 +116,34 @@ final class TicketKeys {
         return generator.generateKeyPair();
     }
 
-    /** Returns the key to sign with. An old one stays in use without quorum, and while another caller replaces it. */
+    /**
+     * Returns the key to sign with, and waits only if the cluster has none. An old key stays in use while it is replaced in the background,
+     * and without quorum.
+     */
     PrivateKey signing(Instant now) throws GeneralSecurityException, TreeException, InterruptedException {
-        if (!isFresh(now)) {
+        if (files.content(KEY).isEmpty()) {
             try {
-                renew(now, files.content(KEY).isEmpty());
+                renew(now, true);
             } catch (TreeException e) {
                 if (files.content(KEY).isEmpty()) {
                     throw e;
                 }
             }
+        } else if (!isFresh(now) && !renewal.isLocked()) {
+            background.execute(() -> rotate(now));
         }
         return Pem.key(files.content(KEY).orElseThrow(() -> new GeneralSecurityException(KEY + " is missing")));
+    }
+
+    private void rotate(Instant now) {
+        try {
+            renew(now, false);
+        } catch (TreeException | GeneralSecurityException e) {
+            var level = e instanceof TreeException ? Level.DEBUG : Level.WARNING;
+            LOG.log(level, "cannot replace {0}: {1}; retrying at the next login", KEY, e.getMessage());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Generates the key before it takes the cluster's lock, so that other nodes wait only for the writes. */

@@ -49,11 +49,19 @@ public final class UserDirectory implements AccessControl {
 
     /** Over the tree of this node. */
     @Activate
-    public UserDirectory(@Reference ClusterTree tree) {
+    public UserDirectory(@Reference ClusterTree tree, @Reference TicketKeys keys) {
+        this(tree, InstantSource.system(), keys);
+    }
+
+    UserDirectory(ClusterTree tree) {
         this(tree, InstantSource.system());
     }
 
     UserDirectory(ClusterTree tree, InstantSource clock) {
+        this(tree, clock, new TicketKeys(tree));
+    }
+
+    private UserDirectory(ClusterTree tree, InstantSource clock, TicketKeys keys) {
         this.tree = tree;
         this.clock = clock;
         var files = new TreeFiles(tree);
@@ -64,7 +72,7 @@ public final class UserDirectory implements AccessControl {
         this.verifier = new FactorVerifier(factors);
         this.secrets = new Secrets(files);
         this.origins = new KnownOrigins(files);
-        this.keys = new TicketKeys(tree);
+        this.keys = keys;
     }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC, updated = "addRealm")

@@ -13,8 +13,8 @@ import org.quorate.access.files.MemoryTree;
 class SignedCredentialsTest {
     private final MemoryTree memory = new MemoryTree();
     private Instant now = Instant.ofEpochSecond(1000);
-    private final SignedCredentials issuer = new SignedCredentials(memory.tree, () -> now);
-    private final SignedCredentials otherNode = new SignedCredentials(memory.tree, () -> now);
+    private final SignedCredentials issuer = new SignedCredentials(new TicketKeys(memory.tree), () -> now);
+    private final SignedCredentials otherNode = new SignedCredentials(new TicketKeys(memory.tree), () -> now);
 
     @Test
     void aCredentialIsValidOnAllNodesForItsScopeAndTime() throws Exception {

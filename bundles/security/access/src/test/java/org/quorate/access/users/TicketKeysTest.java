@@ -9,6 +9,7 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -43,7 +44,7 @@ class TicketKeysTest {
                 }
             });
 
-    private final TicketKeys node = new TicketKeys(tree, this::generate);
+    private final TicketKeys node = new TicketKeys(tree, this::generate, Runnable::run);
 
     private ClusterLock lock() throws TreeException {
         if (locked.getAndSet(true)) {
@@ -88,11 +89,14 @@ class TicketKeysTest {
     void aFirstLoginDoesNotWaitForAnotherNodeToGenerateItsKey() throws Exception {
         var generating = new CompletableFuture<Boolean>();
         var finish = new CompletableFuture<Boolean>();
-        var slowNode = new TicketKeys(tree, () -> {
-            generating.complete(true);
-            finish.join();
-            return generate();
-        });
+        var slowNode = new TicketKeys(
+                tree,
+                () -> {
+                    generating.complete(true);
+                    finish.join();
+                    return generate();
+                },
+                Runnable::run);
         try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
             var first = executor.submit(() -> login(slowNode));
             generating.join();
@@ -132,6 +136,27 @@ class TicketKeysTest {
         assertValid(early);
         assertThat(memory.files()).containsKey("authkey.pub.old");
         assertThat(generated).hasValue(2);
+    }
+
+    @Test
+    void aLoginDoesNotWaitForTheDailyRotation() throws Exception {
+        expireKey();
+        var background = new ArrayList<Runnable>();
+        var ticket = login(new TicketKeys(tree, this::generate, background::add));
+        assertThat(generated).hasValue(1);
+        background.forEach(Runnable::run);
+        assertThat(memory.files()).containsKey("authkey.pub.old");
+        assertValid(ticket);
+    }
+
+    @Test
+    void theFirstLoginWritesThePreparedKey() throws Exception {
+        node.prepare();
+        assertThat(generated).hasValue(1);
+        assertThat(memory.files()).isEmpty();
+        assertValid(login(node));
+        node.prepare();
+        assertThat(generated).hasValue(1);
     }
 
     @Test
