@@ -36,7 +36,10 @@ import org.quorate.config.KnownNodes;
 import org.quorate.node.NodeHome;
 import org.quorate.rest.plugin.RouteProtection;
 import org.quorate.rest.request.RequestLimits;
+import org.quorate.threads.DelayedTask;
 import org.quorate.threads.Supervised;
+import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TreeWatch;
 
 /**
  * Configures the HTTP service with its port and this node's certificate, and again when the certificate changes. Nothing listens until
@@ -62,7 +65,11 @@ public final class HttpsSettings {
     private static final String WHITEBOARD = "JakartarsServletWhiteboardRuntimeComponent";
     private static final String TYPE = "PKCS12";
     private static final int SECRET_BYTES = 24;
-    private static final int CHECK_SECONDS = 5;
+    private static final int STOP_SECONDS = 5;
+
+    /** Leaves time to write both a key and its certificate. */
+    private static final Duration UPDATE_DELAY = Duration.ofSeconds(3);
+
     private static final Duration START_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration RESTART_TIMEOUT = Duration.ofSeconds(60);
 
@@ -90,6 +97,8 @@ public final class HttpsSettings {
     private final @Nullable String listen;
     private final ScheduledExecutorService timer =
             Supervised.executor(Thread.ofVirtual().name("quorate-https").factory());
+    private final DelayedTask nextUpdate = new DelayedTask(timer, UPDATE_DELAY, this::update);
+    private final Optional<TreeWatch> watch;
 
     /** Held while the server restarts. */
     private final ReentrantLock restart = new ReentrantLock();
@@ -112,6 +121,7 @@ public final class HttpsSettings {
             @Reference ConfigurationAdmin admin,
             @Reference NodeCertificates certificates,
             @Reference KnownNodes nodes,
+            @Reference ClusterTree tree,
             @Reference NodeHome home) {
         this.context = context;
         this.admin = admin;
@@ -120,9 +130,11 @@ public final class HttpsSettings {
         this.store = home.run().resolve("https.p12");
         this.listen = context.getProperty(LISTEN);
         TOO_LOUD.forEach(logger -> logger.setLevel(Level.SEVERE));
+        this.watch = Optional.ofNullable(listen).map(_ -> tree.watch("nodes", nextUpdate::request));
         if (listen != null) {
             System.setProperty(AS_WRITTEN, "true");
-            timer.scheduleWithFixedDelay(this::update, 0, CHECK_SECONDS, TimeUnit.SECONDS);
+            timer.execute(this::update);
+            nextUpdate.request(); // in case the first attempt throws
         }
     }
 
@@ -133,11 +145,12 @@ public final class HttpsSettings {
     @Deactivate
     void close() throws IOException, InterruptedException {
         closed = true;
+        watch.ifPresent(TreeWatch::close);
         if (restart.tryLock(RESTART_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
             restart.unlock();
         }
         timer.shutdownNow().forEach(task -> ((Future<?>) task).cancel(false));
-        timer.awaitTermination(CHECK_SECONDS, TimeUnit.SECONDS);
+        timer.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
         awaitServerStart();
         Files.deleteIfExists(store);
     }
@@ -182,6 +195,8 @@ public final class HttpsSettings {
                 return Optional.empty();
             } catch (CertificatesException | GeneralSecurityException | IOException e) {
                 return Optional.of(String.valueOf(e.getMessage()));
+            } finally {
+                nextUpdate.request(); // retries after a failure
             }
         });
     }
@@ -190,6 +205,7 @@ public final class HttpsSettings {
         try {
             serveCurrentCertificate();
         } catch (CertificatesException | GeneralSecurityException | IOException e) {
+            nextUpdate.request();
             if (!told) {
                 LOG.log(
                         System.Logger.Level.WARNING,

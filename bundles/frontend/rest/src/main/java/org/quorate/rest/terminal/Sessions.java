@@ -98,6 +98,10 @@ final class Sessions implements AutoCloseable {
         }
     }
 
+    boolean isEmpty() {
+        return sessions.isEmpty();
+    }
+
     private List<Session> running() {
         return sessions.values().stream().filter(Session::isOpen).toList();
     }

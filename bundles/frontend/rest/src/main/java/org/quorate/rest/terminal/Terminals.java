@@ -3,7 +3,6 @@ package org.quorate.rest.terminal;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -20,6 +19,7 @@ import org.quorate.access.Caller;
 import org.quorate.guest.GuestConsole;
 import org.quorate.rest.response.ApiException;
 import org.quorate.terminal.ShellPrompts;
+import org.quorate.threads.DelayedTask;
 import org.quorate.threads.Supervised;
 
 /** Opens each kind of terminal. The component is immediate, so that sessions outlast a restart of the whiteboard. */
@@ -34,6 +34,7 @@ public final class Terminals {
     private final Sessions sessions;
     private final ScheduledExecutorService timer =
             Supervised.executor(Thread.ofVirtual().name("quorate-terminals").factory());
+    private final DelayedTask nextSweep = new DelayedTask(timer, Duration.ofSeconds(1), this::sweep);
 
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
@@ -41,14 +42,12 @@ public final class Terminals {
             policyOption = ReferencePolicyOption.GREEDY)
     volatile @Nullable ShellPrompts prompts;
 
-    /** Starts to check the sessions every second. */
+    /** Creates the service, which checks its sessions every second while it has any. */
     @Activate
-    @SuppressWarnings("FutureReturnValueIgnored") // the executor logs failures
     public Terminals(@Reference AccessControl access, @Reference AuditLog audit, TerminalSettings settings) {
         this.settings = settings;
         var idleTimeout = Duration.ofMinutes(Math.max(1, settings.idle_minutes()));
         sessions = new Sessions(access::revalidate, audit, idleTimeout, System::nanoTime);
-        timer.scheduleWithFixedDelay(sessions::sweep, 1, 1, TimeUnit.SECONDS);
     }
 
     @Deactivate
@@ -72,7 +71,7 @@ public final class Terminals {
             throw new ApiException(UNAVAILABLE, name + " needs the bundle org.quorate.shell; start it on this node");
         }
         var admits = has("Sys.Console", "/nodes/" + node).and(Caller::isRootEquivalent);
-        return sessions.open(
+        return open(
                 caller,
                 new Target(
                         name, EXITED, admits, Optional.empty(), () -> service.open(caller.getName(), columns, rows)));
@@ -82,7 +81,7 @@ public final class Terminals {
         var name = "the system shell";
         requireEnabled(settings.system_shell(), name, "system.shell");
         Target.Connector login = () -> PseudoTerminal.start(PseudoTerminal.LOGIN_SHELL, columns, rows);
-        return sessions.open(caller, new Target(name, EXITED, Caller::isRoot, Optional.empty(), login));
+        return open(caller, new Target(name, EXITED, Caller::isRoot, Optional.empty(), login));
     }
 
     /** Opens a console. {@code kind} is {@code VM} or {@code container}. */
@@ -102,7 +101,22 @@ public final class Terminals {
                         Optional.empty(),
                         () -> PseudoTerminal.start(command, columns, rows));
         };
-        return sessions.open(caller, target);
+        return open(caller, target);
+    }
+
+    private String open(Caller caller, Target target) {
+        try {
+            return sessions.open(caller, target);
+        } finally {
+            nextSweep.request();
+        }
+    }
+
+    private void sweep() {
+        sessions.sweep();
+        if (!sessions.isEmpty()) {
+            nextSweep.request();
+        }
     }
 
     private static Predicate<Caller> has(String privilege, String path) {

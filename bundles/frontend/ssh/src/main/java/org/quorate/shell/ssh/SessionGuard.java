@@ -2,30 +2,34 @@ package org.quorate.shell.ssh;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.apache.sshd.common.session.Session;
-import org.apache.sshd.server.SshServer;
+import org.apache.sshd.common.session.SessionListener;
+import org.quorate.threads.DelayedTask;
 import org.quorate.threads.Supervised;
 
-/** Closes the sessions of users who may no longer use the shell. It polls, because accounts also expire without any change of a file. */
-final class SessionGuard implements AutoCloseable {
+/** Closes the sessions of users who may no longer use the shell. It polls while sessions exist, because accounts expire without an event. */
+final class SessionGuard implements SessionListener, AutoCloseable {
     private static final System.Logger LOG = System.getLogger(SessionGuard.class.getName());
-    private static final long INTERVAL_MILLIS = 500;
+    private static final Duration INTERVAL = Duration.ofMillis(500);
 
-    private final SshServer server;
     private final Users users;
     private final ScheduledExecutorService timer =
             Supervised.executor(Thread.ofVirtual().name("quorate-ssh-sessions").factory());
+    private final DelayedTask nextCheck = new DelayedTask(timer, INTERVAL, this::checkAll);
+    private final Set<Session> sessions = ConcurrentHashMap.newKeySet();
 
-    SessionGuard(SshServer server, Users users) {
-        this.server = server;
+    SessionGuard(Users users) {
         this.users = users;
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the executor logs failures
-    void start() {
-        timer.scheduleWithFixedDelay(this::checkAll, INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+    @Override
+    public void sessionCreated(Session session) {
+        sessions.add(session);
+        nextCheck.request();
     }
 
     /** Checks a session before it starts a command or a prompt. */
@@ -36,7 +40,11 @@ final class SessionGuard implements AutoCloseable {
     }
 
     private void checkAll() {
-        server.getActiveSessions().stream().filter(Session::isAuthenticated).forEach(this::check);
+        sessions.removeIf(Session::isClosed);
+        sessions.stream().filter(Session::isAuthenticated).forEach(this::check);
+        if (!sessions.isEmpty()) {
+            nextCheck.request();
+        }
     }
 
     private void check(Session session) {

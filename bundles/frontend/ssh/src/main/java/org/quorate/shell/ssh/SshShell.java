@@ -22,6 +22,7 @@ import org.apache.sshd.server.auth.pubkey.UserAuthPublicKeyFactory;
 import org.apache.sshd.server.channel.ChannelSession;
 import org.apache.sshd.server.forward.ForwardingFilter;
 import org.apache.sshd.server.keyprovider.SimpleGeneratorHostKeyProvider;
+import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -60,7 +61,10 @@ public final class SshShell {
     }
 
     private final ClusterStatus status;
-    private final SshServer server = SshServer.setUpDefaultServer();
+
+    /** Null without {@code --ssh}, because creating a server loads much of SSHD and Bouncy Castle. */
+    private final @Nullable SshServer server;
+
     private final SessionGuard guard;
 
     /** Listens from now on. */
@@ -73,11 +77,13 @@ public final class SshShell {
             @Reference Users users)
             throws IOException {
         this.status = status;
-        this.guard = new SessionGuard(server, users);
+        this.guard = new SessionGuard(users);
         var listen = context.getProperty(LISTEN);
         if (listen == null) {
+            server = null;
             return;
         }
+        server = SshServer.setUpDefaultServer();
         int colon = listen.lastIndexOf(':');
         var local = nodes.members().local().addresses().firstEntry().getValue().getAddress();
         server.setHost(colon > 0 ? listen.substring(0, colon) : "0.0.0.0");
@@ -99,12 +105,12 @@ public final class SshShell {
         server.setUserAuthFactories(List.of(
                 UserAuthPublicKeyFactory.INSTANCE, InteractiveLogin.factory(users), UserAuthPasswordFactory.INSTANCE));
         server.addSessionListener(users);
+        server.addSessionListener(guard);
         server.setShellFactory(channel -> command(channel, home, ""));
         server.setCommandFactory((channel, command) -> command(channel, home, command));
         server.setForwardingFilter(new OnlyToNodes(status));
         CoreModuleProperties.IDLE_TIMEOUT.set(server, IDLE);
         server.start();
-        guard.start();
         boolean everywhere = InetAddress.getByName(server.getHost()).isAnyLocalAddress();
         var host = everywhere ? local.getHostAddress() : server.getHost();
         status.put(PLACE, (host + ":" + server.getPort()).getBytes(UTF_8));
@@ -119,7 +125,7 @@ public final class SshShell {
     @Deactivate
     void close() throws IOException {
         guard.close();
-        if (server.isStarted()) {
+        if (server != null && server.isStarted()) {
             status.put(PLACE, new byte[0]);
             server.stop(true);
         }
@@ -128,7 +134,7 @@ public final class SshShell {
     /** Of all addresses that it listens on. */
     @Descriptor("Shows the SSH port of this node's shell")
     public int port() {
-        if (!server.isStarted()) {
+        if (server == null) {
             throw new IllegalStateException(
                     "this node does not listen for SSH; start it with 'quorate node --ssh 2022'");
         }

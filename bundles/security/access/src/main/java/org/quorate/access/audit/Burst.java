@@ -45,6 +45,10 @@ final class Burst {
         return false;
     }
 
+    boolean hasCounted() {
+        return counted > 0;
+    }
+
     boolean isDue(Instant now) {
         return counted > 0 && !now.isBefore(begin.plus(period));
     }

@@ -6,13 +6,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.access.AuditLog;
 import org.quorate.status.ClusterLog;
+import org.quorate.threads.DelayedTask;
 import org.quorate.threads.Supervised;
 
 /** Keeps a flood from pushing everything else out of the log: what follows each other is a {@link Burst}. */
@@ -23,7 +23,7 @@ public final class BurstLog implements AuditLog {
 
     private static final Duration CALM_IF_REFUSED = Duration.ofDays(1);
     private static final Duration CALM = Duration.ofHours(1);
-    private static final int CHECK_SECONDS = 10;
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
 
     private final ClusterLog log;
     private final InstantSource clock;
@@ -37,12 +37,12 @@ public final class BurstLog implements AuditLog {
 
     private final ScheduledExecutorService timer =
             Supervised.executor(Thread.ofVirtual().name("quorate-audit").factory());
+    private final DelayedTask check = new DelayedTask(timer, CHECK_INTERVAL, this::tellCounted);
 
     /** Writes into this one. */
     @Activate
     public BurstLog(@Reference ClusterLog log) {
         this(log, InstantSource.system());
-        timer.scheduleWithFixedDelay(this::tellCounted, CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
     }
 
     BurstLog(ClusterLog log, InstantSource clock) {
@@ -83,9 +83,12 @@ public final class BurstLog implements AuditLog {
 
     private <K> void add(Map<K, Burst> bursts, K key, Duration calm, Entry entry) {
         var now = clock.instant();
-        if (bursts.computeIfAbsent(key, _ -> new Burst(now, calm)).isTold(entry, now)) {
+        var burst =
+                bursts.compute(key, (_, known) -> known == null || known.isOver(now) ? new Burst(now, calm) : known);
+        if (burst.isTold(entry, now)) {
             tell(entry);
         }
+        check.request();
     }
 
     private void tell(Entry entry) {
@@ -96,12 +99,15 @@ public final class BurstLog implements AuditLog {
         burst.take().ifPresent(this::tell);
     }
 
-    /** Those of which it is time. */
+    /** Logs the counts that are due, and runs again while others remain. */
     synchronized void tellCounted() {
         var now = clock.instant();
         for (var bursts : all()) {
             bursts.values().stream().filter(burst -> burst.isDue(now)).forEach(this::tellCounted);
             bursts.values().removeIf(burst -> burst.isOver(now));
+            if (bursts.values().stream().anyMatch(Burst::hasCounted)) {
+                check.request();
+            }
         }
     }
 }

@@ -31,9 +31,11 @@ import org.quorate.config.KnownNodes;
 import org.quorate.config.LocalAddresses;
 import org.quorate.config.LocalAddresses.InterfaceAddress;
 import org.quorate.health.Finding;
+import org.quorate.threads.DelayedTask;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
+import org.quorate.tree.TreeWatch;
 
 /** Stores the CA and the node certificate in the cluster file system, at the paths of Proxmox VE, and renews the latter. */
 @Component(immediate = true)
@@ -51,7 +53,7 @@ public final class CertificateFiles implements NodeCertificates {
     private static final Duration RENEWAL = Duration.ofDays(14);
 
     private static final long CHECK_HOURS = 12;
-    private static final long REVIEW_SECONDS = 5;
+    private static final Duration REVIEW_DELAY = Duration.ofSeconds(5);
 
     private final ClusterTree tree;
     private final TreeFiles files;
@@ -60,6 +62,8 @@ public final class CertificateFiles implements NodeCertificates {
     private final List<Finding> logged = new ArrayList<>();
     private final ScheduledExecutorService timer =
             Supervised.executor(Thread.ofVirtual().name("quorate-certificates").factory());
+    private final DelayedTask nextReview = new DelayedTask(timer, REVIEW_DELAY, this::review);
+    private final TreeWatch watch;
 
     /** Schedules renewal; creates no certificate until {@link #update} is called. */
     @Activate
@@ -68,12 +72,14 @@ public final class CertificateFiles implements NodeCertificates {
         this.files = new TreeFiles(tree);
         this.nodes = nodes;
         this.pairs = new ServerPairs(files::content);
-        timer.scheduleWithFixedDelay(this::review, REVIEW_SECONDS, REVIEW_SECONDS, TimeUnit.SECONDS);
+        this.watch = tree.watch("nodes", nextReview::request);
+        nextReview.request();
         timer.scheduleWithFixedDelay(this::renew, 1, CHECK_HOURS, TimeUnit.HOURS);
     }
 
     @Deactivate
     void close() {
+        watch.close();
         timer.shutdownNow();
     }
 
@@ -172,6 +178,7 @@ public final class CertificateFiles implements NodeCertificates {
             try {
                 updateCopy(ServerPairs.copyPath(node), selection);
             } catch (TreeException e) {
+                nextReview.request();
                 LOG.log(
                         System.Logger.Level.DEBUG,
                         "cannot update {0}: {1}; retrying",

@@ -78,6 +78,16 @@ class BurstLogTest {
     }
 
     @Test
+    void aBurstExpiresWithoutATimer() {
+        for (int i = 0; i < 5; i++) {
+            audit.accepted("rest", "ann@pve", "192.0.2.1");
+        }
+        now = now.plus(Duration.ofHours(1));
+        audit.accepted("rest", "ann@pve", "192.0.2.1");
+        assertThat(told).hasSize(6);
+    }
+
+    @Test
     void oneThatLastsForDaysFromEverywhereLeavesTheLogToOthers() {
         for (int minute = 0; minute < 7 * 24 * 60; minute++) {
             for (int i = 0; i < 10; i++) {

@@ -13,6 +13,7 @@ import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
+import org.quorate.tree.TreeWatch;
 
 /** A tree with as much as files and locks need. */
 public final class MemoryTree {
@@ -31,6 +32,7 @@ public final class MemoryTree {
             (self, method, words) -> switch (method.getName()) {
                 case "has", "makeFolders" -> InvocationHandler.invokeDefault(self, method, words);
                 case "lock" -> lock();
+                case "watch" -> (TreeWatch) () -> {};
                 default -> answer(method.getName(), words);
             });
 
