@@ -1,8 +1,9 @@
 #!/bin/sh
 # Usage: archive.sh DISTRIBUTION CACHE
 #
-# Records the AOT caches in lib, with their checksums. They hold the loaded classes and the method profiles of a client command, of a
-# node, and of a node with the REST API. Each training node runs alone on a loopback address.
+# Records the AOT caches in lib, with their checksums. They hold the loaded classes and the method profiles of the client commands, of
+# a node, and of a node with the REST API. Each training node forms an encrypted ring with a peer on loopback addresses, and writes files.
+# If the user may create namespaces, it also mounts the cluster file system and serves the IPC sockets.
 #
 # The distribution works without the caches, so a failure is only reported. CACHE keeps the result for the next build with the same
 # jars and the same JVM.
@@ -11,6 +12,16 @@ set -u
 distribution=$(readlink -f -- "$1")
 cache=$(readlink -m -- "$2")
 lib=$distribution/lib
+
+# The IPC sockets and their files have fixed names, which cluster software on this machine may use. The first call is a trial.
+# shellcheck disable=SC2016 # the inner shell expands them
+isolate='ip link set lo up && for directory in /run /dev/shm /var/lib/rrdcached; do
+    [ ! -d $directory ] || mount -n -t tmpfs training $directory || exit
+done && exec "$@"'
+isolated=${3:-false} # only the script itself passes this argument
+if ! $isolated && unshare --net --mount sh -c "$isolate" sh ls "$lib" "${TMPDIR:-/tmp}" >/dev/null 2>&1; then
+    exec unshare --net --mount sh -c "$isolate" sh "$0" "$distribution" "$cache" true
+fi
 
 . "$lib/java25.sh"
 . "$lib/aot.sh"
@@ -21,14 +32,17 @@ if [ ! -d "$distribution/runtime" ]; then
         || echo "picocli is not archived, pvecm will start slower" >&2
 fi
 key=$(cat "$lib"/*.jar "$lib/aot.sh" "$distribution"/system/*.jar "$distribution/bin/quorate" "$0" "${java%/bin/*}/release" \
-    | sha256sum | cut -c1-32)
+    | sha256sum | cut -c1-32)-$isolated
 if [ -d "$cache/$key" ]; then
     cp -p "$cache/$key"/* "$lib"
     exit 0
 fi
 
 home=$(mktemp -d)
-trap 'rm -rf "$home"' EXIT
+node=
+peer=
+trap 'kill -KILL $node $peer 2>/dev/null; wait; umount -l "$home/pve" 2>/dev/null; rm -rf "$home"' EXIT
+trap 'exit 1' HUP INT TERM
 
 # Options of the second JVM, which writes a cache after its training run. By default, it would store machine code for this processor,
 # and the paths of the jars on this machine. A JVM that uses the cache substitutes its own directory for /proc/self/cwd.
@@ -49,37 +63,92 @@ install_cache() {
     fi
 }
 
-# start_node NAME DEMO_OPTION...
+# configure: writes the configuration of both nodes. The network is random, so that concurrent builds do not collide.
+configure() {
+    network=127.$(shuf -i 1-254 -n 1).$(shuf -i 1-254 -n 1)
+    mkdir -p "$home/n1/etc" "$home/pve"
+    (umask 077 && head -c 256 /dev/urandom >"$home/n1/etc/authkey")
+    cat >"$home/n1/etc/corosync.conf" <<END
+totem {
+    version: 2
+    cluster_name: training
+    config_version: 1
+    transport: knet
+    crypto_cipher: aes256
+    crypto_hash: sha256
+}
+nodelist {
+    node {
+        name: n1
+        nodeid: 1
+        ring0_addr: $network.1
+    }
+    node {
+        name: n2
+        nodeid: 2
+        ring0_addr: $network.2
+    }
+}
+quorum {
+    provider: corosync_votequorum
+}
+logging {
+    to_syslog: no
+}
+END
+    cp -pR "$home/n1" "$home/n2"
+}
+
+# client JAVA_OPTION COMMAND...: runs the commands against n1, with the options of bin/quorate, which the JVM compares.
+client() {
+    option=$1
+    shift
+    LC_ALL=C.UTF-8 QUORATE_HOME=$home/n1 "$java" "$option" -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
+        -Dquorate.distribution="$distribution" -cp "$lib/org.quorate.cli.jar" org.quorate.cli.packaging.TrainingRun \
+        "wait-quorate --timeout 120" "shell -c tree:put training text" "shell -c tree:rm training" "pvecm status" "$@"
+}
+
+use_mount() (
+    cd "$home/pve" && mkdir training && echo one >training/new && echo two >>training/new && mv training/new training/file \
+        && ls -l . training && cat training/file .members .vmlist .version && rm -r training
+)
+
+# start_node NAME NODE_OPTION...
 start_node() {
     name=$1
     shift
-    QUORATE_JAVA_OPTS="-XX:AOTCacheOutput=$home/$name.aot" \
-        "$distribution/bin/quorate" demo --nodes 1 --transport knet --no-mount --dir "$home/$name" --detach "$@" >>"$home/out" 2>&1
+    if $isolated; then set -- --ipc "$@"; fi
+    if $mounts; then set -- --mount "$home/pve" "$@"; fi
+    QUORATE_JAVA_OPTS="-XX:AOTCacheOutput=$home/$name.aot" bin/quorate node --home "$home/n1" --name n1 "$@" >>"$home/out" 2>&1 &
+    node=$!
 }
 
-# stop_node NAME
-# The node writes its cache when it exits. On a busy machine, that takes longer than 'demo --stop' waits.
-stop_node() {
-    pid=$(cat "$home/$1/n1/run/quorate.pid")
-    kill "$pid"
-    left=180
-    while [ "$left" -gt 0 ] && kill -0 "$pid" 2>/dev/null; do
-        left=$((left - 1))
-        sleep 1
-    done
-    "$distribution/bin/quorate" demo --stop --dir "$home/$1" >>"$home/out" 2>&1
+# train CLIENT_ARGUMENT...: uses the node and stops it. The node writes its cache when it exits.
+train() {
+    if ! { client "$@" && { ! $mounts || use_mount; }; } >/dev/null 2>"$home/errors"; then
+        echo "the training of lib/$name.aot is incomplete, so the start will be slower: $(head -n 5 "$home/errors")" >&2
+        complete=false
+    fi
+    kill "$node"
+    timeout 180 tail --pid="$node" -s 0.1 -f /dev/null || kill -KILL "$node"
+    node=
+    install_cache "$name"
 }
 
-if start_node node --no-rest; then
-    # With the options of bin/quorate, which the JVM compares.
-    "$java" -XX:AOTCacheOutput="$home/client.aot" -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
-        -jar "$lib/org.quorate.cli.jar" pvecm --home "$home/node/n1" status >>"$home/out" 2>&1
-    stop_node node
-fi
+mounts=false
+if $isolated && [ -c /dev/fuse ] && (: </dev/fuse) 2>/dev/null; then mounts=true; fi
+configure
+QUORATE_JAVA_OPTS=-XX:TieredStopAtLevel=1 bin/quorate node --home "$home/n2" --name n2 >>"$home/out" 2>&1 &
+peer=$!
+
+start_node node
+train -Xshare:auto
+
+start_node node-rest --rest 127.0.0.1:0
+train -XX:AOTCacheOutput="$home/client.aot" help "pvesh get /cluster/status" "qm list" "ha-manager status" \
+    "pvesh get /cluster/resources --output-format json" "pveum user add training@pve --password" "pveum user list" \
+    "pvesh create /access/ticket --username training@pve --password"
 install_cache client
-install_cache node
-start_node node-rest && stop_node node-rest
-install_cache node-rest
 
 if $complete; then
     rm -rf "$cache"

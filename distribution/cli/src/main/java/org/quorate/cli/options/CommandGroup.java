@@ -1,5 +1,6 @@
 package org.quorate.cli.options;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,7 +35,26 @@ public record CommandGroup(String name, String summary, String description, Map<
 
     /** Returns the list of commands. */
     public String help() {
-        return Commands.help(model());
+        var outlines = new LinkedHashMap<>(commands);
+        outlines.replaceAll((_, definition) -> outline(definition));
+        return Commands.help(new CommandGroup(name, summary, description, outlines).model());
+    }
+
+    /** Omits the options and subcommands of a command, which the list does not show and which are slow to model. */
+    private static Object outline(Object definition) {
+        var spec = CommandSpec.create();
+        var annotation = definition.getClass().getAnnotation(CommandLine.Command.class);
+        if (definition instanceof CommandGroup group) {
+            spec.usageMessage().header(group.summary());
+        } else if (annotation != null && annotation.header().length > 0) {
+            spec.aliases(annotation.aliases())
+                    .usageMessage()
+                    .header(annotation.header())
+                    .hidden(annotation.hidden());
+        } else {
+            return definition;
+        }
+        return spec;
     }
 
     /** Returns the list of commands, followed by the help of each. */

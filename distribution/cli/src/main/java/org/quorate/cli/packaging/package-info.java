@@ -1,4 +1,4 @@
-/** Programs that the scripts of the Debian package run. */
+/** Programs that the build and the scripts of the Debian package run. */
 @NullMarked
 package org.quorate.cli.packaging;
 
