@@ -9,7 +9,7 @@ import org.quorate.totem.quarantine.Quarantined.Cause;
 
 /** Probes all other members at once, to find the ones that hold up the ring. */
 final class Diagnosis {
-    /** More members than this share the rate of this many. All members probe, so each one still receives that much. */
+    /** More members than this share the rate of this many. Several members probe, so their rates add up. */
     private static final int FULL_RATE_MEMBERS = 4;
 
     private final Map<Integer, ProbeSeries> series = new TreeMap<>(Integer::compareUnsigned);

@@ -42,6 +42,9 @@ public final class Quarantine {
 
     private static final int WITHDRAWN_NOTICE_TICKS = 5;
 
+    /** A ring with at least twice this many members is probed by about this many at a time. */
+    private static final int PROBING_MEMBERS = 4;
+
     private final int self;
     private final Surroundings surroundings;
     private final Prober prober;
@@ -56,6 +59,7 @@ public final class Quarantine {
     private List<Integer> remainingAtEviction = List.of();
     private final Set<Integer> departed = new TreeSet<>();
     private @Nullable Diagnosis diagnosis;
+    private long turns;
     private long diagnosedNanos = Long.MIN_VALUE;
     private long restrainedUntilNanos = Long.MIN_VALUE;
     private long committedNanos;
@@ -226,6 +230,7 @@ public final class Quarantine {
             }
         }
         departed.clear();
+        turns = 0;
         keepTicking(now);
     }
 
@@ -233,12 +238,26 @@ public final class Quarantine {
     public void visited(Token token, long now) {
         switch (progress.visited(token, now)) {
             case NORMAL -> {}
-            case SLOW -> diagnose(SLOW_PAUSE_NANOS, SLOW_ROUNDS, now);
-            case STALLED -> diagnose(STALLED_PAUSE_NANOS, STALLED_ROUNDS, now);
+            case SLOW -> diagnoseInTurn(SLOW_PAUSE_NANOS, SLOW_ROUNDS, now);
+            case STALLED -> diagnoseInTurn(STALLED_PAUSE_NANOS, STALLED_ROUNDS, now);
         }
     }
 
     // ---- decisions
+
+    /** All members see the same tokens. In a large ring they take turns, because the probes of all would themselves slow it down. */
+    private void diagnoseInTurn(long pauseNanos, int rounds, long now) {
+        if (diagnosis != null || now < diagnosedNanos + pauseNanos) {
+            return;
+        }
+        var members = surroundings.members();
+        int groups = Math.max(1, members.size() / PROBING_MEMBERS);
+        if ((members.indexOf(self) + turns++) % groups == 0) {
+            diagnose(pauseNanos, rounds, now);
+        } else {
+            diagnosedNanos = now + ProbeSeries.TICKS * TICK_NANOS; // when the others will have finished
+        }
+    }
 
     private void diagnose(long pauseNanos, int rounds, long now) {
         if (diagnosis != null || now < diagnosedNanos + pauseNanos) {
