@@ -127,6 +127,7 @@ start_node() {
 train() {
     if ! { client "$@" && { ! $mounts || use_mount; }; } >/dev/null 2>"$home/errors"; then
         echo "the training of lib/$name.aot is incomplete, so the start will be slower: $(head -n 5 "$home/errors")" >&2
+        tail -n 20 "$home/out" "$home/n1/log/quorate.log" >&2
         complete=false
     fi
     kill "$node"
