@@ -1,9 +1,11 @@
 package org.quorate.integration.nodes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.example.health.FaultyCheck;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,11 +31,62 @@ class DoctorTest {
         Await.match("(?s)" + pattern, () -> doctor(node).output());
     }
 
+    private void featuresStartWhenAnotherNodeConfiguresThem(TestCluster cluster) throws Exception {
+        var second = new NodeFootprint(cluster.home(2));
+        assertThat(second.featureThreads()).isEmpty();
+        cluster.shell(3, "bundle:stop org.quorate.ha");
+        Files.writeString(
+                Files.createDirectories(cluster.file(1, "ha")).resolve("resources.cfg"), "ocf: a\n\tstate ignored\n");
+        Await.until("HA runs on n2", () -> Files.exists(cluster.file(1, "nodes/n2/lrm_status")));
+        assertThat(second.featureThreads()).contains("quorate-ha", "quorate-fence");
+        await(1, "features on n3: HA manages 1 resource, but the feature ha is not running.*feature:enable ha");
+
+        cluster.shell(3, "bundle:start org.quorate.ha");
+        Await.until("HA runs on n3", () -> Files.exists(cluster.file(1, "nodes/n3/lrm_status")));
+        cluster.shell(1, "ha:remove ocf:a");
+
+        cluster.shell(3, "status:put quorate-starting 1");
+        await(1, "nodes on n3: the node is still starting");
+        cluster.shell(3, "status:put quorate-starting ''");
+    }
+
+    @Test
+    void neitherHealthChecksNorTheApiStartAnUnconfiguredFeature() throws Exception {
+        var configuration = LoneNode.configuration("udpu", "127.0.57.1", "127.0.57.2");
+        try (var node =
+                LoneNode.start(directory, configuration, "--rest=127.0.57.1:18006", "--metrics=127.0.57.1:19664")) {
+            Await.match(
+                    "\\A(?!.*(still starting|not run yet)).*no quorum",
+                    () -> node.program()
+                            .run("doctor", "--home", node.home().toString())
+                            .output());
+            try (var metrics =
+                    URI.create("http://127.0.57.1:19664/metrics").toURL().openStream()) {
+                assertThat(new String(metrics.readAllBytes(), UTF_8))
+                        .contains("quorate_ha_master 0", "quorate_watchdog_armed 0", "quorate_fence_config_valid 1");
+            }
+            var footprint = new NodeFootprint(node.home());
+            assertThat(footprint.featureThreads()).isEmpty();
+            assertThat(footprint.featureClasses())
+                    .contains("ha.service.Rings")
+                    .doesNotContain(
+                            "ha.service.ResourceManager",
+                            "fence.service.FenceService",
+                            "guest.service.LocalGuests",
+                            "firewall.service.FirewallService")
+                    .hasSizeLessThan(20);
+
+            assertThat(node.shell("fence:agents").output()).contains("fence_ipmilan");
+            assertThat(footprint.featureThreads()).contains("quorate-fence").doesNotContain("quorate-ha");
+        }
+    }
+
     @Test
     void findingsOfAllNodesAppearAndDisappear() throws Exception {
         try (var cluster = TestCluster.start(directory)) {
             await(1, "No problems found");
             assertThat(doctor(1).exitCode()).isZero();
+            featuresStartWhenAnotherNodeConfiguresThem(cluster);
 
             TestPlugin.of("com.example.health", "1.0.0", FaultyCheck.class)
                     .write(Files.createDirectories(cluster.home(2).resolve("deploy"))

@@ -20,6 +20,7 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
+import org.quorate.node.demand.FenceAgentSource;
 import org.quorate.spi.fence.FenceAgent;
 import org.quorate.threads.Supervised;
 
@@ -27,10 +28,9 @@ import org.quorate.threads.Supervised;
 @Component(
         name = "org.quorate.fence.exec",
         configurationPolicy = ConfigurationPolicy.REQUIRE,
-        service = {},
-        immediate = true)
+        service = FenceAgentSource.class)
 @Designate(ocd = InstalledAgents.Config.class)
-public final class InstalledAgents {
+public final class InstalledAgents implements FenceAgentSource {
     private static final System.Logger LOG = System.getLogger(InstalledAgents.class.getName());
     private static final String PROGRAMS = "fence_*";
 
@@ -51,11 +51,11 @@ public final class InstalledAgents {
     private final WatchService watch;
     private final Thread worker;
 
-    // Of the worker.
+    // Used by the worker while it runs.
 
     private final Map<Path, ServiceRegistration<FenceAgent>> agents = new TreeMap<>();
 
-    /** Finds what is there, and what comes. */
+    /** Registers the installed agents before it returns, then watches the directory. */
     @Activate
     public InstalledAgents(BundleContext context, Config config) throws IOException {
         this(context, Path.of(config.folder()));
@@ -65,6 +65,12 @@ public final class InstalledAgents {
         this.context = context;
         this.folder = folder;
         watch = folder.getFileSystem().newWatchService();
+        try {
+            folder.register(watch, StandardWatchEventKinds.ENTRY_CREATE, StandardWatchEventKinds.ENTRY_DELETE);
+            find();
+        } catch (IOException _) {
+            warn();
+        }
         worker = Thread.ofVirtual().name("quorate-fence-agents").start(Supervised.restarting(this::follow));
     }
 
@@ -76,21 +82,24 @@ public final class InstalledAgents {
 
     private void follow() {
         try {
-            folder.register(watch, StandardWatchEventKinds.ENTRY_CREATE, StandardWatchEventKinds.ENTRY_DELETE);
             while (true) {
-                find();
                 var key = watch.take();
                 key.pollEvents(); // whatever it was, all is looked at
                 key.reset();
+                find();
             }
         } catch (ClosedWatchServiceException | InterruptedException e) {
             // The bundle stops, and its services are gone with it.
-        } catch (IOException e) {
-            LOG.log(
-                    Level.WARNING,
-                    "fence agents: cannot list {0}; correct the setting ''folder'' of org.quorate.fence.exec",
-                    folder);
+        } catch (IOException _) {
+            warn();
         }
+    }
+
+    private void warn() {
+        LOG.log(
+                Level.WARNING,
+                "fence agents: cannot list {0}; correct the setting ''folder'' of org.quorate.fence.exec",
+                folder);
     }
 
     private void find() throws IOException {

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.quorate.fence.FenceAgentInfo;
 import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.config.Step;
+import org.quorate.node.demand.NodeStart;
 import org.quorate.spi.fence.FenceAgent;
 import org.quorate.spi.fence.FenceAgentException;
 
@@ -144,6 +145,9 @@ final class Agents {
     }
 
     static String notInstalled(String name) {
+        if (NodeStart.isUnderWay()) {
+            return "agent " + name + " is not available, because this node is still starting; try again";
+        }
         return "agent " + name
                 + " is not installed on this node; install the package fence-agents, or the bundle that provides it";
     }

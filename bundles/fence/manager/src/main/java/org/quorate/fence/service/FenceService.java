@@ -40,6 +40,10 @@ import org.quorate.fence.FenceRequest;
 import org.quorate.fence.Fencing;
 import org.quorate.fence.sequence.Permit;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.FenceAgentSource;
+import org.quorate.node.demand.NodeStart;
+import org.quorate.node.demand.OnDemand;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumStatus;
 import org.quorate.spi.fence.FenceAgent;
@@ -54,6 +58,7 @@ import org.quorate.tree.TreeException;
         configurationPolicy = ConfigurationPolicy.REQUIRE,
         service = {Fencing.class, FenceService.class})
 @Designate(ocd = FenceService.Config.class)
+@OnDemand(Subsystem.FENCING)
 public final class FenceService implements Fencing {
     private static final System.Logger LOG = System.getLogger(FenceService.class.getName());
     private static final String TAG = "fence";
@@ -144,7 +149,14 @@ public final class FenceService implements Fencing {
         long interval = TimeUnit.MINUTES.toNanos(config.check_minutes());
         if (interval > 0) {
             timer.scheduleWithFixedDelay(
-                    () -> paths.checkIfDue(interval), PAUSE_SECONDS, PAUSE_SECONDS, TimeUnit.SECONDS);
+                    () -> {
+                        if (!NodeStart.isUnderWay()) {
+                            paths.checkIfDue(interval);
+                        }
+                    },
+                    PAUSE_SECONDS,
+                    PAUSE_SECONDS,
+                    TimeUnit.SECONDS);
         }
     }
 
@@ -156,6 +168,12 @@ public final class FenceService implements Fencing {
     void removeAgent(FenceAgent agent) {
         agents.remove(agent);
     }
+
+    /** Binding a source makes it register its agents. References are bound in the order of their names, so this one precedes them. */
+    @Reference(name = "Activation", cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    void addSource(FenceAgentSource unused) {}
+
+    void removeSource(FenceAgentSource unused) {}
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     void bindLog(ClusterLog service) {
@@ -193,7 +211,9 @@ public final class FenceService implements Fencing {
 
     @Override
     public String unfencing() {
-        return unfencing.poll(quorum.status().quorate());
+        return NodeStart.isUnderWay()
+                ? UnfencingGate.PENDING
+                : unfencing.poll(quorum.status().quorate());
     }
 
     String unfencingFailure() {

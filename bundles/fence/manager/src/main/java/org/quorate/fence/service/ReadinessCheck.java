@@ -7,10 +7,13 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
+import org.quorate.node.demand.OnDemand;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.spi.health.HealthCheck;
 
 /** Reports that the limit on fence actions is reached, or that this node could not be unfenced. */
 @Component(property = HealthCheck.NAME + "=fence-readiness")
+@OnDemand(Subsystem.FENCING)
 public final class ReadinessCheck implements HealthCheck {
     private final FenceService fencing;
 

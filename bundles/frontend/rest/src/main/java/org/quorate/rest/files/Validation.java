@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.quorate.filter.Firewall;
 import org.quorate.health.Severity;
+import org.quorate.node.demand.Demands;
 import org.quorate.pve.formats.FirewallDocument;
 import org.quorate.pve.formats.FirewallFile;
 import org.quorate.rest.response.ApiException;
@@ -29,9 +31,13 @@ public final class Validation {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable FileChecks checks;
 
-    /** A firewall file depends on cluster.fw, so it has no {@code FileCheck}. */
-    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-    volatile @Nullable Firewall firewall;
+    private final Demands demands;
+
+    /** Called by the component runtime. */
+    @Activate
+    public Validation(@Reference Demands demands) {
+        this.demands = demands;
+    }
 
     FileReplies.Verdict of(String path, byte[] content) throws InterruptedException, IOException {
         var service = checks;
@@ -41,7 +47,9 @@ public final class Validation {
             problems.add(FileReplies.LineProblem.of(
                     problem.line(), problem.severity() == Severity.CRITICAL, problem.message()));
         }
-        var filter = FirewallFile.isFirewall(path) ? firewall : null;
+        // A firewall file depends on cluster.fw, so it has no FileCheck.
+        var filter =
+                FirewallFile.isFirewall(path) ? demands.find(Firewall.class).orElse(null) : null;
         if (filter != null) {
             var text = new String(content, UTF_8);
             var damaged = FirewallDocument.parse(text).damage().stream()

@@ -9,17 +9,21 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.filter.Firewall;
+import org.quorate.node.demand.Demands;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.pve.formats.FirewallFile;
 import org.quorate.rest.edit.ConfigFiles;
 import org.quorate.rest.edit.DigestParameter;
 import org.quorate.rest.edit.UpdateParameters;
 import org.quorate.rest.request.OpenParameters;
+import org.quorate.rest.response.FeatureServices;
 import org.quorate.rest.response.IndexEntry;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
@@ -33,13 +37,13 @@ public final class ClusterFirewallResource {
     private static final String AUDIT = "Sys.Audit";
     private static final String MODIFY = "Sys.Modify";
 
-    private final Firewall firewall;
+    private final Supplier<Firewall> firewall;
     private final RuleFile file;
 
     /** Creates the resource. */
     @Activate
-    public ClusterFirewallResource(@Reference ClusterTree tree, @Reference Firewall firewall) {
-        this.firewall = firewall;
+    public ClusterFirewallResource(@Reference ClusterTree tree, @Reference Demands demands) {
+        firewall = FeatureServices.of(demands, Firewall.class, Subsystem.FIREWALL);
         file = new RuleFile(new ConfigFiles(tree), firewall, FirewallFile.CLUSTER, OptionSet.CLUSTER);
     }
 
@@ -156,7 +160,7 @@ public final class ClusterFirewallResource {
     @Path("macros")
     @Allowed(Allowed.USERS)
     public List<FirewallReplies.Macro> macros() {
-        return firewall.macros().entrySet().stream()
+        return firewall.get().macros().entrySet().stream()
                 .map(macro -> new FirewallReplies.Macro(macro.getKey(), macro.getValue()))
                 .toList();
     }

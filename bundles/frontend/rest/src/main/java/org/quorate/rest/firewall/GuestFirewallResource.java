@@ -9,9 +9,12 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.filter.Firewall;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.Demands;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.pve.formats.FirewallFile;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.rest.edit.ConfigFiles;
@@ -20,6 +23,7 @@ import org.quorate.rest.edit.UpdateParameters;
 import org.quorate.rest.guest.GuestPath;
 import org.quorate.rest.request.OpenParameters;
 import org.quorate.rest.response.ApiException;
+import org.quorate.rest.response.FeatureServices;
 import org.quorate.rest.response.IndexEntry;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
@@ -33,13 +37,13 @@ public abstract class GuestFirewallResource {
 
     private final GuestType type;
     private final ClusterTree tree;
-    private final Firewall firewall;
+    private final Supplier<Firewall> firewall;
     private final String node;
 
-    GuestFirewallResource(GuestType type, ClusterTree tree, Firewall firewall, NodeIdentity self) {
+    GuestFirewallResource(GuestType type, ClusterTree tree, Demands demands, NodeIdentity self) {
         this.type = type;
         this.tree = tree;
-        this.firewall = firewall;
+        this.firewall = FeatureServices.of(demands, Firewall.class, Subsystem.FIREWALL);
         node = self.name();
     }
 

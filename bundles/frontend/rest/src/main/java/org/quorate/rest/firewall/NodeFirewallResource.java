@@ -11,6 +11,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -19,11 +20,14 @@ import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.Caller;
 import org.quorate.filter.Firewall;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.Demands;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.pve.formats.FirewallFile;
 import org.quorate.rest.edit.ConfigFiles;
 import org.quorate.rest.edit.DigestParameter;
 import org.quorate.rest.edit.UpdateParameters;
 import org.quorate.rest.request.OpenParameters;
+import org.quorate.rest.response.FeatureServices;
 import org.quorate.rest.response.IndexEntry;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
@@ -38,14 +42,13 @@ public final class NodeFirewallResource {
     private static final String MODIFY = "Sys.Modify";
     private static final String PLACE = "/nodes/{node}";
 
-    private final Firewall firewall;
+    private final Supplier<Firewall> firewall;
     private final RuleFile file;
 
     /** Creates the resource. */
     @Activate
-    public NodeFirewallResource(
-            @Reference ClusterTree tree, @Reference Firewall firewall, @Reference NodeIdentity self) {
-        this.firewall = firewall;
+    public NodeFirewallResource(@Reference ClusterTree tree, @Reference Demands demands, @Reference NodeIdentity self) {
+        firewall = FeatureServices.of(demands, Firewall.class, Subsystem.FIREWALL);
         file = new RuleFile(
                 new ConfigFiles(tree), firewall, FirewallFile.ofNode(self.name().split("\\.", 2)[0]), OptionSet.NODE);
     }
@@ -150,7 +153,7 @@ public final class NodeFirewallResource {
     public FirewallReplies.Status status(
             @PathParam("node") @Field("node name") String node, @Context SecurityContext security) {
         var caller = (Caller) security.getUserPrincipal();
-        var status = firewall.status();
+        var status = firewall.get().status();
         var guests = status.guests().stream()
                 .filter(guest -> caller.isRoot() || caller.may("VM.Audit", "/vms/" + guest))
                 .toList();

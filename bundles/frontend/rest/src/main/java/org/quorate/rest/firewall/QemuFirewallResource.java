@@ -5,8 +5,8 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
-import org.quorate.filter.Firewall;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.Demands;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.tree.ClusterTree;
 
@@ -17,8 +17,7 @@ import org.quorate.tree.ClusterTree;
 public final class QemuFirewallResource extends GuestFirewallResource {
     /** Creates the resource. */
     @Activate
-    public QemuFirewallResource(
-            @Reference ClusterTree tree, @Reference Firewall firewall, @Reference NodeIdentity self) {
-        super(GuestType.QEMU, tree, firewall, self);
+    public QemuFirewallResource(@Reference ClusterTree tree, @Reference Demands demands, @Reference NodeIdentity self) {
+        super(GuestType.QEMU, tree, demands, self);
     }
 }

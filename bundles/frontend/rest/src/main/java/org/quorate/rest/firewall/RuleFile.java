@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.filter.Firewall;
 import org.quorate.filter.FirewallProblem;
@@ -26,7 +27,7 @@ import org.quorate.rest.edit.UpdateParameters;
 import org.quorate.rest.response.ApiException;
 
 /** Reads and edits one firewall file, and reports failures as {@link ApiException}. Thread safe. */
-record RuleFile(ConfigFiles files, Firewall firewall, String path, OptionSet supported) {
+record RuleFile(ConfigFiles files, Supplier<Firewall> firewall, String path, OptionSet supported) {
     static final String MOVE = "move the rule before the one that is now at this position, or to the end";
 
     private static final int MAX_PROBLEMS = 100;
@@ -251,7 +252,7 @@ record RuleFile(ConfigFiles files, Firewall firewall, String path, OptionSet sup
 
     private List<FirewallProblem> check(byte[] content) {
         try {
-            return firewall.check(path, new String(content, UTF_8));
+            return firewall.get().check(path, new String(content, UTF_8));
         } catch (IOException e) {
             throw ApiException.conflict("cannot check " + path + ": " + e.getMessage());
         }

@@ -3,8 +3,10 @@ package org.quorate.rest.guest;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
@@ -15,9 +17,12 @@ import org.quorate.guest.GuestConsole;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.Guests;
 import org.quorate.guest.Migrations;
+import org.quorate.node.demand.Demands;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.node.mode.PassiveMode;
 import org.quorate.rest.request.OpenParameters;
 import org.quorate.rest.response.ApiException;
+import org.quorate.rest.response.FeatureServices;
 import org.quorate.tasks.Tasks;
 import org.quorate.timeseries.TimeSeries;
 
@@ -34,18 +39,6 @@ public final class GuestServices {
             cardinality = ReferenceCardinality.OPTIONAL,
             policy = ReferencePolicy.DYNAMIC,
             policyOption = ReferencePolicyOption.GREEDY)
-    volatile @Nullable Guests guests;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    volatile @Nullable Migrations migrations;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
     volatile @Nullable Tasks tasks;
 
     @Reference(
@@ -54,17 +47,29 @@ public final class GuestServices {
             policyOption = ReferencePolicyOption.GREEDY)
     volatile @Nullable TimeSeries series;
 
+    private final Demands demands;
+
+    /** Called by the component runtime. */
+    @Activate
+    public GuestServices(@Reference Demands demands) {
+        this.demands = demands;
+    }
+
     /** One call of a service, with the caller and the undeclared parameters of a request. */
     interface Call<T> {
         T run(Caller caller, Map<String, String> parameters) throws GuestException, InterruptedException;
     }
 
+    Optional<Guests> findGuests() {
+        return demands.find(Guests.class);
+    }
+
     Guests guests() {
-        return required(guests, "org.quorate.guest");
+        return FeatureServices.of(demands, Guests.class, Subsystem.GUESTS).get();
     }
 
     Migrations migrations() {
-        return required(migrations, "org.quorate.guest.migration");
+        return FeatureServices.of(demands, Migrations.class, Subsystem.GUESTS).get();
     }
 
     Tasks tasks() {

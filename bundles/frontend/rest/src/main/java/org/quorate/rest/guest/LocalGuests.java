@@ -127,7 +127,7 @@ record LocalGuests(
 
     /** Asks the guest service, because the published status can be some seconds old. */
     private State state(Guest guest) throws InterruptedException {
-        var service = services.guests;
+        var service = services.findGuests().orElse(null);
         if (service == null) {
             return publishedState(guest);
         }

@@ -15,14 +15,15 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.inventory.Inventory;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.Demands;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.pve.formats.ReplicationConfig;
 import org.quorate.rest.edit.ConfigFiles;
 import org.quorate.rest.response.ApiException;
+import org.quorate.rest.response.FeatureServices;
 import org.quorate.rest.response.Inline;
 import org.quorate.rest.response.JsonName;
 import org.quorate.rest.response.Reply;
@@ -38,11 +39,8 @@ import org.quorate.tree.ClusterTree;
 @JakartarsResource
 @Path("nodes/{node}/replication")
 public final class NodeReplicationResource {
-    private static final int UNAVAILABLE = 503;
 
-    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
-    volatile @Nullable Replications replications;
-
+    private final Demands demands;
     private final String self;
     private final Inventory inventory;
     private final ConfigFiles files;
@@ -68,8 +66,12 @@ public final class NodeReplicationResource {
     /** Creates the resource. */
     @Activate
     public NodeReplicationResource(
-            @Reference NodeIdentity self, @Reference Inventory inventory, @Reference ClusterTree tree) {
+            @Reference Demands demands,
+            @Reference NodeIdentity self,
+            @Reference Inventory inventory,
+            @Reference ClusterTree tree) {
         this.self = self.name();
+        this.demands = demands;
         this.inventory = inventory;
         files = new ConfigFiles(tree);
     }
@@ -157,12 +159,8 @@ public final class NodeReplicationResource {
     }
 
     private Replications service() {
-        var service = replications;
-        if (service == null) {
-            throw new ApiException(
-                    UNAVAILABLE, "this request needs a cluster and the bundle org.quorate.storage.replication");
-        }
-        return service;
+        return FeatureServices.of(demands, Replications.class, Subsystem.REPLICATION)
+                .get();
     }
 
     private List<ReplicationStatus> statuses() {

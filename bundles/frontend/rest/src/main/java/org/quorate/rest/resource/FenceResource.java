@@ -19,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.fence.FenceAction;
 import org.quorate.fence.FenceAdministration;
@@ -32,8 +29,10 @@ import org.quorate.fence.FenceProof;
 import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.FenceRequest;
 import org.quorate.fence.Fencing;
-import org.quorate.node.mode.PassiveMode;
+import org.quorate.node.demand.Demands;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.rest.response.ApiException;
+import org.quorate.rest.response.FeatureServices;
 import org.quorate.rest.response.IndexEntry;
 import org.quorate.rest.response.Reply;
 import org.quorate.spi.rest.Allowed;
@@ -53,17 +52,7 @@ public final class FenceResource {
     static final String REVISION =
             "refuse the request if the staged or the active file has changed since this revision";
 
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable Fencing fencing;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable FenceAdministration administration;
+    private final Demands demands;
 
     private interface Call<T> {
         T get() throws FenceRefusedException, InterruptedException;
@@ -87,14 +76,16 @@ public final class FenceResource {
 
     /** Creates the resource. */
     @Activate
-    public FenceResource() {}
+    public FenceResource(@Reference Demands demands) {
+        this.demands = demands;
+    }
 
     private Fencing fencing() {
-        return running(fencing);
+        return running(Fencing.class);
     }
 
     private FenceAdministration administration() {
-        return running(administration);
+        return running(FenceAdministration.class);
     }
 
     private static <T> T call(Call<T> call) throws InterruptedException {
@@ -105,12 +96,10 @@ public final class FenceResource {
         }
     }
 
-    private static <T> T running(@Nullable T present) {
-        if (present == null) {
-            throw ApiException.conflict(
-                    "the fencing service is not running on this node; " + PassiveMode.orElse("see bundle:list"));
-        }
-        return present;
+    private <T> T running(Class<T> type) {
+        return demands.find(type)
+                .orElseThrow(() -> ApiException.conflict("the fencing service is not running on this node; "
+                        + FeatureServices.remedy(Subsystem.FENCING)));
     }
 
     /** What there is below. */

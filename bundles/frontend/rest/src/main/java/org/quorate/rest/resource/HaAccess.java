@@ -4,18 +4,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.ha.HaFile;
 import org.quorate.ha.HaRefusedException;
 import org.quorate.ha.HaSection;
 import org.quorate.ha.HighAvailability;
-import org.quorate.node.mode.PassiveMode;
+import org.quorate.node.demand.Demands;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.pve.formats.Values;
 import org.quorate.rest.response.ApiException;
+import org.quorate.rest.response.FeatureServices;
 import org.quorate.rest.response.Numeric;
 
 /** Gives the HA routes the HA service, which may be absent, and converts its values and refusals. */
@@ -29,21 +29,23 @@ public final class HaAccess {
 
     private static final int NOT_FOUND = 404;
 
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable HighAvailability availability;
+    private final Demands demands;
+
+    /** Called by the component runtime. */
+    @Activate
+    public HaAccess(@Reference Demands demands) {
+        this.demands = demands;
+    }
 
     interface Change {
         void apply(HighAvailability availability) throws HaRefusedException, InterruptedException;
     }
 
     HighAvailability service() {
-        var present = availability;
+        var present = demands.find(HighAvailability.class).orElse(null);
         if (present == null) {
             throw ApiException.conflict(
-                    "the HA service is not running on this node; " + PassiveMode.orElse("see bundle:list"));
+                    "the HA service is not running on this node; " + FeatureServices.remedy(Subsystem.HA));
         }
         return present;
     }

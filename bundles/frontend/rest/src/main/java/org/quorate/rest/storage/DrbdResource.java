@@ -3,13 +3,13 @@ package org.quorate.rest.storage;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
-import org.quorate.rest.response.ApiException;
+import org.quorate.node.demand.Demands;
+import org.quorate.node.demand.Subsystem;
+import org.quorate.rest.response.FeatureServices;
 import org.quorate.rest.response.Reply;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.storage.Drbd;
@@ -20,10 +20,14 @@ import org.quorate.storage.DrbdStatus;
 @JakartarsResource
 @Path("cluster/drbd")
 public final class DrbdResource {
-    private static final int UNAVAILABLE = 503;
 
-    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
-    volatile @Nullable Drbd drbd;
+    private final Demands demands;
+
+    /** Called by the component runtime. */
+    @Activate
+    public DrbdResource(@Reference Demands demands) {
+        this.demands = demands;
+    }
 
     /** The resources, and one error for each node whose resources cannot be read. */
     public record DrbdReport(List<DrbdState> resources, List<String> errors) implements Reply {}
@@ -40,11 +44,8 @@ public final class DrbdResource {
     @GET
     @Allowed("Sys.Audit")
     public DrbdReport status() {
-        var service = drbd;
-        if (service == null) {
-            throw new ApiException(UNAVAILABLE, "this request needs a cluster and the bundle org.quorate.storage.drbd");
-        }
-        var status = service.status();
+        var status =
+                FeatureServices.of(demands, Drbd.class, Subsystem.DRBD).get().status();
         return new DrbdReport(
                 status.resources().stream().map(DrbdResource::state).toList(), status.errors());
     }

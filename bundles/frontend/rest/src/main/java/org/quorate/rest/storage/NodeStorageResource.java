@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -19,12 +20,15 @@ import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.Caller;
 import org.quorate.inventory.Inventory;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.Demands;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.pve.formats.StorageConfig;
 import org.quorate.pve.formats.StorageDefinition;
 import org.quorate.rest.edit.ConfigFiles;
 import org.quorate.rest.guest.GuestReplies;
 import org.quorate.rest.response.ApiException;
+import org.quorate.rest.response.FeatureServices;
 import org.quorate.rest.response.JsonName;
 import org.quorate.rest.response.Reply;
 import org.quorate.spi.rest.Allowed;
@@ -45,7 +49,7 @@ public final class NodeStorageResource {
     private final String self;
     private final Inventory inventory;
     private final ClusterTree tree;
-    private final Storages storages;
+    private final Supplier<Storages> storages;
 
     /** A storage on this node. The sizes are 0 unless it is active. */
     public record Status(
@@ -71,11 +75,11 @@ public final class NodeStorageResource {
             @Reference NodeIdentity self,
             @Reference Inventory inventory,
             @Reference ClusterTree tree,
-            @Reference Storages storages) {
+            @Reference Demands demands) {
         this.self = self.name();
         this.inventory = inventory;
         this.tree = tree;
-        this.storages = storages;
+        this.storages = FeatureServices.of(demands, Storages.class, Subsystem.STORAGE);
     }
 
     /** Lists the storages that the caller may use. One that does not respond within 3 s is inactive. */
@@ -141,7 +145,7 @@ public final class NodeStorageResource {
         usable(id, security);
         try {
             var containers = new HashMap<Long, Boolean>();
-            return storages.content(id).stream()
+            return storages.get().content(id).stream()
                     .map(listed -> volume(listed, containers))
                     .filter(volume -> content == null || volume.content().equals(content))
                     .filter(volume -> vmid == null || volume.vmid().equals(Optional.of(vmid)))
@@ -190,7 +194,8 @@ public final class NodeStorageResource {
         var ids = selected.stream().map(StorageDefinition::id).toList();
         var usages = new HashMap<String, StorageUsage>();
         try {
-            storages.status(ids::contains, false)
+            storages.get()
+                    .status(ids::contains, false)
                     .forEach(status -> status.usage().ifPresent(usage -> usages.put(status.id(), usage)));
         } catch (StorageException e) {
             throw ApiException.conflict(e.getMessage());

@@ -9,17 +9,21 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.Caller;
+import org.quorate.node.demand.Demands;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.pve.formats.StorageConfig;
 import org.quorate.pve.formats.VolumeId;
 import org.quorate.pve.formats.VolumeSize;
 import org.quorate.rest.edit.ConfigFiles;
 import org.quorate.rest.response.ApiException;
+import org.quorate.rest.response.FeatureServices;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 import org.quorate.storage.StorageException;
@@ -33,20 +37,16 @@ import org.quorate.tree.ClusterTree;
 @JakartarsResource
 @Path("nodes/{node}") // as in NodeStorageResource, which serves GET of the same path
 public final class VolumesResource {
-    private final Volumes volumes;
-    private final Storages storages;
+    private final Supplier<Volumes> volumes;
+    private final Supplier<Storages> storages;
     private final Tasks tasks;
     private final ConfigFiles files;
 
     /** Creates the resource. */
     @Activate
-    public VolumesResource(
-            @Reference Volumes volumes,
-            @Reference Storages storages,
-            @Reference Tasks tasks,
-            @Reference ClusterTree tree) {
-        this.volumes = volumes;
-        this.storages = storages;
+    public VolumesResource(@Reference Demands demands, @Reference Tasks tasks, @Reference ClusterTree tree) {
+        this.volumes = FeatureServices.of(demands, Volumes.class, Subsystem.STORAGE);
+        this.storages = FeatureServices.of(demands, Storages.class, Subsystem.STORAGE);
         this.tasks = tasks;
         this.files = new ConfigFiles(tree);
     }
@@ -77,7 +77,8 @@ public final class VolumesResource {
         long bytes =
                 VolumeSize.parse(size).orElseThrow(() -> ApiException.invalid("size", "must be " + VolumeSize.RULE));
         try {
-            return volumes.allocate(
+            return volumes.get()
+                    .allocate(
                             id,
                             vmid,
                             Optional.ofNullable(name).filter(text -> !text.isEmpty()),
@@ -105,12 +106,12 @@ public final class VolumesResource {
         authorize(caller, volume);
         requireStorage(id);
         try {
-            storages.requireUnused(volume.toString());
+            storages.get().requireUnused(volume.toString());
         } catch (StorageException e) {
             throw ApiException.conflict(e.getMessage());
         }
         return tasks.run("imgdel", volume.owner().map(String::valueOf).orElse(""), caller.getName(), log -> {
-            storages.freeUnused(volume.toString());
+            storages.get().freeUnused(volume.toString());
             log.accept("Removed volume '" + volume + "'");
         });
     }

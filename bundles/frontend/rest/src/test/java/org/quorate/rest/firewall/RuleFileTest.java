@@ -33,7 +33,7 @@ class RuleFileTest {
                 }
                 return content;
             })),
-            fake(
+            () -> fake(
                     Firewall.class,
                     (_, _, arguments) -> FirewallDocument.parse((String) arguments[1]).rules().stream()
                             .filter(rule ->

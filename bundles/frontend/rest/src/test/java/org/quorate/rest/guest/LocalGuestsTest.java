@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.quorate.guest.GuestException;
 import org.quorate.guest.Guests;
 import org.quorate.inventory.Guest;
 import org.quorate.inventory.Inventory;
+import org.quorate.node.demand.Demands;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.rest.request.OpenParameters;
 import org.quorate.rest.response.ApiException;
@@ -36,7 +38,9 @@ class LocalGuestsTest {
                     "cipassword: old\ncores: 2\n[PENDING]\ncipassword: new\ncores: 4\n[before]\ncipassword: older\n",
             "ha/resources.cfg", "vm: 100\n"));
 
-    private final GuestServices services = new GuestServices();
+    private @Nullable Guests service;
+    private final GuestServices services =
+            new GuestServices(fake(Demands.class, (_, _, _) -> Optional.ofNullable(service)));
 
     @TempDir
     Path root;
@@ -101,14 +105,13 @@ class LocalGuestsTest {
 
     @Test
     void theGuestServiceOverridesAnOutdatedStatus() throws Exception {
-        services.guests =
-                fake(Guests.class, (_, _, _) -> Optional.of(new GuestActivity(7, "paused", Map.of("mem", 9L))));
+        service = fake(Guests.class, (_, _, _) -> Optional.of(new GuestActivity(7, "paused", Map.of("mem", 9L))));
         var paused = guests("n1", "stopped", Map.of("mem", 5L, "cpu", 0.5)).status(100);
         assertThat(paused.qmpstatus()).contains("paused");
         assertThat(paused.guest().status()).isEqualTo("running");
         assertThat(paused.guest().metrics()).containsAllEntriesOf(Map.of("pid", 7L, "mem", 9L, "cpu", 0.5, "disk", 0L));
 
-        services.guests = fake(Guests.class, (_, _, _) -> Optional.empty());
+        service = fake(Guests.class, (_, _, _) -> Optional.empty());
         var stopped = guests("n1", "running", Map.of("mem", 5L)).status(100).guest();
         assertThat(stopped.status()).isEqualTo("stopped");
         assertThat(stopped.metrics()).containsEntry("mem", 0L).doesNotContainKey("pid");
@@ -116,7 +119,7 @@ class LocalGuestsTest {
 
     @Test
     void aGuestThatProxmoxRunsIsRunning() throws Exception {
-        services.guests = fake(Guests.class, (_, _, _) -> Optional.empty());
+        service = fake(Guests.class, (_, _, _) -> Optional.empty());
         write("run/qemu-server/100.pid", "7\n");
         write("proc/7/cmdline", String.join("\0", "kvm", "-id", "100", ""));
         assertThat(guests("n1", "stopped", Map.of()).status(100).qmpstatus()).contains("running");

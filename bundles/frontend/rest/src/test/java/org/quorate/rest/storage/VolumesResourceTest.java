@@ -8,11 +8,12 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.access.Caller;
+import org.quorate.node.demand.Demands;
 import org.quorate.rest.response.ApiException;
 import org.quorate.storage.Storages;
-import org.quorate.storage.Volumes;
 import org.quorate.tasks.Tasks;
 import org.quorate.tree.ClusterTree;
 
@@ -22,8 +23,11 @@ class VolumesResourceTest {
 
     private final List<String> calls = new ArrayList<>();
     private final VolumesResource resource = new VolumesResource(
-            fake(Volumes.class, (_, _, _) -> null),
-            fake(Storages.class, (_, method, arguments) -> calls.add(method.getName() + " " + arguments[0])),
+            fake(
+                    Demands.class,
+                    (_, _, _) -> Optional.of(fake(
+                            Storages.class,
+                            (_, method, arguments) -> calls.add(method.getName() + " " + arguments[0])))),
             fake(Tasks.class, (_, _, arguments) -> {
                 ((Tasks.Work) arguments[3]).run(_ -> {});
                 return "UPID";

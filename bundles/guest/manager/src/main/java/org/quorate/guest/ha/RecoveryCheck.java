@@ -17,6 +17,8 @@ import org.quorate.health.Finding;
 import org.quorate.health.Severity;
 import org.quorate.inventory.ClusterNode;
 import org.quorate.inventory.NodeDirectory;
+import org.quorate.node.demand.OnDemand;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.spi.guest.ReplicaGuard;
 import org.quorate.spi.health.HealthCheck;
@@ -26,6 +28,7 @@ import org.quorate.tree.TreeException;
 
 /** Warns of HA guests that could not be recovered, because no other node reaches their disks. */
 @Component(property = HealthCheck.NAME + "=ha-storage")
+@OnDemand(Subsystem.HA)
 public final class RecoveryCheck implements HealthCheck {
     private static final Set<String> NEVER_RECOVERED = Set.of("disabled", "ignored");
 

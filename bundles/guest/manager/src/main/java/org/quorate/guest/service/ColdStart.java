@@ -16,6 +16,7 @@ import org.quorate.access.UserConfig;
 import org.quorate.guest.GuestException;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
+import org.quorate.node.demand.NodeStart;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
@@ -42,7 +43,8 @@ record ColdStart(GuestHost host, BulkRequests bulk, Consumer<List<Finding>> wait
             if (!boot.isDue()) {
                 return;
             }
-            awaitQuorum();
+            NodeStart.await();
+            awaitQuorum(host.files().tree(), bulk.pause());
             if (bulk.startable(false, id -> !boot.isSettled(id), _ -> {}).isEmpty()) {
                 boot.finish();
             } else {
@@ -150,7 +152,7 @@ record ColdStart(GuestHost host, BulkRequests bulk, Consumer<List<Finding>> wait
     }
 
     private void start(GuestId guest, Consumer<String> log) throws GuestException, InterruptedException {
-        awaitQuorum();
+        awaitQuorum(host.files().tree(), bulk.pause());
         try (var reserved = host.reserve(guest, "start", GuestHost.BUSY_TIMEOUT)) {
             if (bulk.boot().isSettled(guest.id()) || bulk.memberships().isHaManaged(guest)) {
                 log.accept("skipping " + guest + ", which has been stopped or added to HA in the meantime");
@@ -166,8 +168,7 @@ record ColdStart(GuestHost host, BulkRequests bulk, Consumer<List<Finding>> wait
     }
 
     /** Waits until the node is quorate and has caught up, so that guests that have moved are no longer listed here. */
-    private void awaitQuorum() throws InterruptedException {
-        var tree = host.files().tree();
+    static void awaitQuorum(ClusterTree tree, BulkRequests.Pause pause) throws InterruptedException {
         while (true) {
             try {
                 if (tree.status().quorate()) {
@@ -177,7 +178,7 @@ record ColdStart(GuestHost host, BulkRequests bulk, Consumer<List<Finding>> wait
             } catch (TreeException _) {
                 // the membership is changing
             }
-            bulk.pause().sleep(POLL);
+            pause.sleep(POLL);
         }
     }
 }

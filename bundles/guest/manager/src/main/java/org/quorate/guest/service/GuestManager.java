@@ -1,11 +1,10 @@
 package org.quorate.guest.service;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -23,8 +22,9 @@ import org.quorate.guest.GuestException.Kind;
 import org.quorate.guest.Guests;
 import org.quorate.ha.HighAvailability;
 import org.quorate.health.Finding;
-import org.quorate.node.NodeHome;
-import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.Demands;
+import org.quorate.node.demand.OnDemand;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.spi.health.HealthCheck;
 import org.quorate.tasks.Tasks;
 import org.quorate.threads.Supervised;
@@ -33,13 +33,12 @@ import org.quorate.tree.Author;
 /** Dispatches an operator's requests, and runs the cold start. HA calls {@link LocalGuests} instead, which does not refer to HA. */
 @Component(
         service = {Guests.class, HealthCheck.class},
-        immediate = true,
         property = HealthCheck.NAME + "=cold-start")
+@OnDemand(Subsystem.GUESTS)
 public final class GuestManager implements Guests, HealthCheck {
-    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
-    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
-    volatile @Nullable HighAvailability ha;
+    /** A reference would activate HA on a node that has only guests. */
+    volatile Supplier<Optional<HighAvailability>> ha = Optional::empty;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
     volatile @Nullable Accounts accounts;
@@ -57,11 +56,11 @@ public final class GuestManager implements Guests, HealthCheck {
     public GuestManager(
             @Reference LocalGuests local,
             @Reference Tasks tasks,
-            @Reference NodeHome home,
-            @Reference NodeIdentity identity) {
-        this(local.host(), tasks, new BootRecord(home.state().resolve("guests-boot"), BOOT_ID), Thread::sleep);
-        // In local mode, a cluster member is quorate on its own, and its guests may be running on other nodes.
-        if (identity.nodeId() != 0 || Files.notExists(home.configFile())) {
+            @Reference MachineBoot boot,
+            @Reference Demands demands) {
+        this(local.host(), tasks, boot.record(), Thread::sleep);
+        ha = () -> demands.find(HighAvailability.class);
+        if (boot.startsGuests()) {
             coldStart = Thread.ofVirtual().name("quorate-cold-start").start(Supervised.logged(this::coldStart));
         }
     }
@@ -69,7 +68,7 @@ public final class GuestManager implements Guests, HealthCheck {
     GuestManager(GuestHost host, Tasks tasks, BootRecord boot, BulkRequests.Pause pause) {
         this.host = host;
         this.tasks = new GuestTasks(tasks, host.reservations());
-        memberships = new Memberships(host.files(), () -> Optional.ofNullable(accounts), () -> Optional.ofNullable(ha));
+        memberships = new Memberships(host.files(), () -> Optional.ofNullable(accounts), () -> ha.get());
         power = new PowerRequests(host, memberships, this.tasks, boot);
         bulk = new BulkRequests(host, memberships, this.tasks, boot, pause);
     }

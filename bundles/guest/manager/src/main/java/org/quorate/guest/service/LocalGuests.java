@@ -31,9 +31,7 @@ import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 
 /** Reserves the guests of this node for other bundles, and monitors them. */
-@Component(
-        service = {GuestControl.class, LocalGuests.class},
-        immediate = true)
+@Component(service = {GuestControl.class, LocalGuests.class})
 public final class LocalGuests implements GuestControl {
     private static final int MONITOR_SECONDS = 10;
 

@@ -15,7 +15,7 @@ import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 
 /** Lets one operation at a time use a guest on this node. Has no references, so it outlives the replacement of other bundles. */
-@Component(service = Reservations.class, immediate = true)
+@Component(service = Reservations.class)
 public final class Reservations {
     private final Map<Long, Holder> holders = new HashMap<>();
 

@@ -16,7 +16,7 @@ import org.quorate.pve.formats.GuestType;
 import org.quorate.spi.guest.GuestRuntime;
 
 /** Finds the runtime of each type of guest. A runtime is activated only when it is first needed. */
-@Component(service = Runtimes.class, immediate = true)
+@Component(service = Runtimes.class)
 public final class Runtimes {
     private final Map<ServiceReference<GuestRuntime>, ComponentServiceObjects<GuestRuntime>> plugins = new HashMap<>();
     private final Map<ServiceReference<GuestRuntime>, GuestRuntime> activated = new ConcurrentHashMap<>();

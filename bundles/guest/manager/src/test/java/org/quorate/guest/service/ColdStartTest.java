@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -227,13 +228,13 @@ class ColdStartTest {
         var storage = new CountDownLatch(1);
         node.runtime.hanging.put(100L, storage);
         var runningForHa = new ArrayList<Long>();
-        node.manager.ha = TestNode.fake(HighAvailability.class, (method, _) -> {
+        node.manager.ha = () -> Optional.of(TestNode.fake(HighAvailability.class, (method, _) -> {
             if (method.equals("followMachineShutdown")) {
                 runningForHa.addAll(node.runtime.guests.keySet());
                 storage.countDown();
             }
             return true;
-        });
+        }));
         assertThat(node.await(node.manager.stopAll(ROOT, Map.of()))).isEqualTo("OK");
         assertThat(runningForHa).containsExactly(100L);
         assertThat(node.runtime.guests).isEmpty();

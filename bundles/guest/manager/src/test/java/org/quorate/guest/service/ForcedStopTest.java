@@ -7,6 +7,7 @@ import static org.quorate.guest.service.TestNode.ROOT;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
@@ -100,8 +101,8 @@ class ForcedStopTest {
     void cancelsTheMigrationOfAnHaGuest() throws Exception {
         node.tree.files.put("ha/resources.cfg", "vm: 100\n");
         var requests = new CompletableFuture<String>();
-        node.manager.ha = TestNode.fake(
-                HighAvailability.class, (method, _) -> method.equals("manages") || requests.complete(method));
+        node.manager.ha = () -> Optional.of(TestNode.fake(
+                HighAvailability.class, (method, _) -> method.equals("manages") || requests.complete(method)));
         var migration = migration(_ -> assertThat(requests).isCompletedWithValue("stop"));
         assertThat(node.power(100, "stop")).isEqualTo("OK");
         migration.get();

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.guest.GuestControl;
@@ -144,9 +145,9 @@ class PowerTest {
     void anHaGuestOnlyChangesItsRequestedState() throws Exception {
         var requests = new ArrayList<String>();
         node.tree.files.put("ha/resources.cfg", "vm: 100\n\tstate stopped\n");
-        node.manager.ha = TestNode.fake(
+        node.manager.ha = () -> Optional.of(TestNode.fake(
                 HighAvailability.class,
-                (method, arguments) -> method.equals("manages") || requests.add(method + " " + arguments[1]));
+                (method, arguments) -> method.equals("manages") || requests.add(method + " " + arguments[1])));
         var upid = node.manager.power(ROOT, "qemu", 100, "start", Map.of());
         node.await(upid);
         node.power(100, "shutdown", "timeout=5");

@@ -9,10 +9,13 @@ import org.osgi.service.component.annotations.Reference;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
 import org.quorate.node.NodeHome;
+import org.quorate.node.demand.OnDemand;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.spi.health.HealthCheck;
 
 /** Reports the interrupted migrations that this node cannot finish yet. */
 @Component(property = HealthCheck.NAME + "=guest-migrations")
+@OnDemand(Subsystem.GUESTS)
 public final class MigrationCheck implements HealthCheck {
     private final NodeHome home;
 

@@ -11,9 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
-import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.InvalidSyntaxException;
-import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -26,6 +24,10 @@ import org.quorate.ha.HighAvailability;
 import org.quorate.inventory.NodeDirectory;
 import org.quorate.node.NodeHome;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.NodeStart;
+import org.quorate.node.demand.OnDemand;
+import org.quorate.node.demand.Subsystem;
+import org.quorate.peer.PeerConnection;
 import org.quorate.peer.PeerService;
 import org.quorate.peer.Peers;
 import org.quorate.pve.formats.DatacenterConfig;
@@ -38,11 +40,12 @@ import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 
 /**
- * Connects {@link Migrator} to the framework. The peer service is registered by hand, and HA and the plugins are looked up for each use,
+ * Connects {@link Migrator} to the framework. HA and the plugins are looked up for each use,
  * because references to them would form cycles.
  */
-@Component(immediate = true)
-public final class MigrationService implements Migrations {
+@Component(service = Migrations.class, property = OnDemand.PEER + "=" + Channel.SERVICE)
+@OnDemand(Subsystem.GUESTS)
+public final class MigrationService implements Migrations, PeerService {
     private static final System.Logger LOG = System.getLogger(MigrationService.class.getName());
     private static final long RETRY_SECONDS = 1;
 
@@ -50,7 +53,6 @@ public final class MigrationService implements Migrations {
     private final Services services;
     private final Submissions submissions;
     private final Migrator migrator;
-    private final ServiceRegistration<PeerService> registration;
     private final ScheduledThreadPoolExecutor recovery = Supervised.executor(
             Thread.ofPlatform().daemon().name("quorate-migration-recovery").factory());
     private final AtomicBoolean scheduled = new AtomicBoolean();
@@ -80,8 +82,6 @@ public final class MigrationService implements Migrations {
                 () -> find(Replicas.class, null));
         migrator = new Migrator(services, () -> schedule(0));
         submissions = new Submissions(services, migrator, tasks, () -> find(HighAvailability.class, null));
-        registration = context.registerService(
-                PeerService.class, migrator, FrameworkUtil.asDictionary(Map.of(PeerService.NAME, Channel.SERVICE)));
         if (Journal.exists(home)) {
             schedule(0);
         }
@@ -90,9 +90,13 @@ public final class MigrationService implements Migrations {
     @Deactivate
     void deactivate() throws InterruptedException {
         recovery.shutdownNow();
-        registration.unregister();
         migrator.stop();
         recovery.awaitTermination(RETRY_SECONDS, TimeUnit.SECONDS);
+    }
+
+    @Override
+    public void serve(PeerConnection connection) throws IOException, InterruptedException {
+        migrator.serve(connection);
     }
 
     @Override
@@ -130,6 +134,7 @@ public final class MigrationService implements Migrations {
         scheduled.set(false);
         boolean remains = true;
         try {
+            NodeStart.await();
             remains = migrator.settleAll();
         } catch (IOException e) {
             LOG.log(System.Logger.Level.DEBUG, "cannot list the migrations", e); // MigrationCheck reports it.

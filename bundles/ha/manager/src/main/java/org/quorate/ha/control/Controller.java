@@ -235,12 +235,22 @@ public final class Controller {
     private void evaluateGate(Partition partition, Duration exclusiveFor) {
         var inRing = Duration.ofNanos(host.nanos() - enteredNanos);
         var next = StartGate.of(self.node(), partition, store, startup, fences, inRing, exclusiveFor)
+                .waitingFor(awaitedStart(partition))
                 .waitingFor(fences.unfencing());
         if (!next.hold().isEmpty() && !next.unaccounted().equals(gate.unaccounted())) {
             host.log(Level.WARNING, next.hold());
         }
         gate = next;
         accountedRing = next.hold().isEmpty() && !partition.isExclusive() ? partition.ring() : NO_RING;
+    }
+
+    /** A member needs no startup fencing, but may run services that only its own report shows. Returns empty if there is no such member. */
+    private String awaitedStart(Partition partition) {
+        return partition.names().stream()
+                .filter(node -> heartbeats.isStarting(node) && !startup.down().contains(node))
+                .findFirst()
+                .map(node -> "waiting for " + node + " to start and report its services")
+                .orElse("");
     }
 
     /** Releases the claims of this machine's earlier boots, which a replaced copy can bring back. Returns whether there were any. */

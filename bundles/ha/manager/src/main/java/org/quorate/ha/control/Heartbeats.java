@@ -22,6 +22,7 @@ final class Heartbeats {
 
     // Guarded by this.
     private final Map<String, Sample> samples = new HashMap<>();
+    private final StartingNodes starting;
     private long ring;
 
     /**
@@ -35,6 +36,7 @@ final class Heartbeats {
         this.self = self;
         this.store = ports.store();
         this.host = ports.host();
+        this.starting = new StartingNodes(ports);
     }
 
     /** Sends a heartbeat after a successful poll, for as long as the published status makes other nodes expect one. */
@@ -51,7 +53,7 @@ final class Heartbeats {
                 .isPresent();
     }
 
-    /** Reads the heartbeats, and returns the partition with the other stalled nodes marked as offline. */
+    /** Reads the heartbeats, and returns the partition with the other stalled or starting nodes marked as offline. */
     synchronized Partition filter(Partition partition) {
         if (partition.ring() != ring) {
             ring = partition.ring();
@@ -64,6 +66,10 @@ final class Heartbeats {
     }
 
     private boolean observe(Partition.Node node, Partition partition) {
+        if (!node.name().equals(self) && starting.observe(node, partition.ring())) {
+            samples.remove(node.name());
+            return true;
+        }
         if (!partition.quorate() || !node.online() || !areExpectedFrom(node.name())) {
             samples.remove(node.name());
             return false;
@@ -97,6 +103,11 @@ final class Heartbeats {
     synchronized boolean isStalled(String node) {
         var sample = samples.get(node);
         return sample != null && sample.stalled();
+    }
+
+    /** Returns whether the last {@link #filter} found that another member is still starting. */
+    synchronized boolean isStarting(String node) {
+        return starting.contains(node);
     }
 
     /** Returns true once each time that a stalled node has been silent for the given time. */

@@ -203,7 +203,7 @@ final class Master {
      * the node, so that faster detection does not shorten the pause that a node survives.
      */
     private void fenceWhenDue(Partition partition, String node, long untilNanos) {
-        if (heartbeats.isStalled(node)) {
+        if (heartbeats.isStalled(node) || heartbeats.isStarting(node)) {
             return; // still a member
         }
         if (absences.isOver(
@@ -327,7 +327,9 @@ final class Master {
                         + (fences.hasDevice(name)
                                 ? ", or run 'fence:reboot -f " + name + "'"
                                 : ", or power it off and run 'fence:ack " + name + "'")
-                : fences.problem(name, partition);
+                : heartbeats.isStarting(name)
+                        ? name + " has joined and is still starting"
+                        : fences.problem(name, partition);
         return node.presence() == Presence.RESTARTING && absences.isOver(name, Presence.RESTARTING, now)
                         || node.presence() == Presence.MISSING
                 ? new NodeView(Presence.MISSING, false, node.reports(), Map.of(), problem)

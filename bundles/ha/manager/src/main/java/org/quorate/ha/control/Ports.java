@@ -61,6 +61,11 @@ public record Ports(Host host, HaStore store, Agents agents, Devices devices, Op
             return nanos();
         }
 
+        /** Returns whether a member has announced that it is still starting its bundles. */
+        default boolean isStarting(int nodeId) {
+            return false;
+        }
+
         /** Asks the process of a member to exit, so that its node can be fenced; does not block. */
         default void expel(int nodeId, String reason) {}
 

@@ -17,6 +17,7 @@ import org.quorate.ha.control.Partition.Trait;
 import org.quorate.ha.control.Ports;
 import org.quorate.ha.manager.Loads;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.NodeStart;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumStatus;
 import org.quorate.ring.RingControl;
@@ -96,6 +97,11 @@ record NodeHost(
     @Override
     public long heartbeat(int nodeId) {
         return heartbeats.of(nodeId);
+    }
+
+    @Override
+    public boolean isStarting(int nodeId) {
+        return NodeStart.isUnderWay(status, nodeId);
     }
 
     @Override

@@ -56,6 +56,9 @@ import org.quorate.ha.manager.Place;
 import org.quorate.ha.manager.Request;
 import org.quorate.node.FatalErrors;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.NodeStart;
+import org.quorate.node.demand.OnDemand;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.quorum.Quorum;
 import org.quorate.ring.RingControl;
 import org.quorate.spi.ha.ResourceRuntime;
@@ -75,9 +78,9 @@ import org.quorate.tree.TreeWatch;
 @Component(
         name = "org.quorate.ha",
         configurationPolicy = ConfigurationPolicy.REQUIRE,
-        immediate = true,
         service = {HighAvailability.class, ResourceManager.class, MetricSource.class})
 @Designate(ocd = ResourceManager.Config.class)
+@OnDemand(Subsystem.HA)
 public final class ResourceManager implements HighAvailability, MetricSource {
     private static final System.Logger LOG = System.getLogger(ResourceManager.class.getName());
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
@@ -392,7 +395,8 @@ public final class ResourceManager implements HighAvailability, MetricSource {
 
     private void look() {
         waiting.set(false);
-        if (!devices.hasProofs()
+        if (NodeStart.isUnderWay()
+                || !devices.hasProofs()
                 || watchdogDevice.filter(SelectedWatchdog::isAwaited).isPresent()) {
             return; // only until these services have been registered for the first time
         }

@@ -8,10 +8,13 @@ import org.osgi.service.component.annotations.Reference;
 import org.quorate.health.Finding;
 import org.quorate.health.Health;
 import org.quorate.health.Severity;
+import org.quorate.node.demand.OnDemand;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.spi.health.HealthCheck;
 
 /** Checks that an armed watchdog is being fed. */
 @Component(property = {HealthCheck.NAME + "=watchdog", HealthCheck.TAGS + "=" + Health.LIVE})
+@OnDemand(Subsystem.HA)
 public final class WatchdogCheck implements HealthCheck {
     /** The watchdog is fed once a second, and a plugin's call may take three. */
     private static final Duration MAX_UNFED = Duration.ofSeconds(5);

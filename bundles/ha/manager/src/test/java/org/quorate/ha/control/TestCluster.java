@@ -95,6 +95,7 @@ final class TestCluster {
         Controller controller;
         boolean member;
         boolean hung;
+        boolean starting;
         boolean stopsFail;
         boolean armed;
 
@@ -126,7 +127,7 @@ final class TestCluster {
 
         private void tick() {
             try {
-                if (!hung) {
+                if (!hung && !starting) {
                     controller.poll();
                 }
             } catch (TreeException | InterruptedException e) {
@@ -147,7 +148,7 @@ final class TestCluster {
             leave();
         }
 
-        private void leave() {
+        void leave() {
             member = false;
             leftSeconds = seconds;
             ring += 4;
@@ -205,6 +206,11 @@ final class TestCluster {
         @Override
         public long heartbeat(int nodeId) {
             return node(nodeId).heartbeats;
+        }
+
+        @Override
+        public boolean isStarting(int nodeId) {
+            return node(nodeId).starting;
         }
 
         @Override

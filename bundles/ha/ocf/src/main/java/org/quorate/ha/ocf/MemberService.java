@@ -22,13 +22,16 @@ import org.quorate.ha.HaStatus;
 import org.quorate.ha.HighAvailability;
 import org.quorate.ha.RequestedState;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.OnDemand;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.spi.ha.Resource;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
 /** Follows the HA status: drives the {@link InstanceKeeper}, and publishes the states of this node's members and instances. */
-@Component(service = {})
+@Component(service = MemberService.class)
+@OnDemand(Subsystem.HA)
 public final class MemberService {
     private static final System.Logger LOG = System.getLogger(MemberService.class.getName());
     private static final long POLL_SECONDS = 2;

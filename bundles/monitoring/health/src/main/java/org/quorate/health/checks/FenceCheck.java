@@ -17,10 +17,13 @@ import org.quorate.fence.Fencing;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.OnDemand;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.spi.health.HealthCheck;
 
 /** Checks {@code ha/fence.cfg} and the results of this node's probes. It does not contact a device. */
 @Component(property = HealthCheck.NAME + "=fencing")
+@OnDemand(Subsystem.FENCING)
 public final class FenceCheck implements HealthCheck {
     /** Matters only if the periodic probes are disabled or rare. */
     private static final Duration MAX_PROBE_AGE = Duration.ofDays(7);
@@ -43,7 +46,7 @@ public final class FenceCheck implements HealthCheck {
     public List<Finding> check() {
         var service = fencing;
         if (service == null) {
-            return Findings.managerNotRunning("the fencing service");
+            return List.of(); // see FeatureCheck
         }
         try {
             return findings(identity.name(), service.paths(), Instant.now());

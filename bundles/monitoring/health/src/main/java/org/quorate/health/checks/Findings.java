@@ -3,7 +3,6 @@ package org.quorate.health.checks;
 import java.util.List;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
-import org.quorate.node.mode.PassiveMode;
 
 /** Creates findings that several checks have in common. */
 final class Findings {
@@ -15,11 +14,6 @@ final class Findings {
                 severity,
                 service + " is not running",
                 "unless the node is starting, see bundle:list, bundle:diag and the node's log"));
-    }
-
-    /** Reports that a service is not registered, unless the node leaves its work to other daemons. */
-    static List<Finding> managerNotRunning(String service) {
-        return PassiveMode.isOn() ? List.of() : notRunning(Severity.WARNING, service);
     }
 
     /** Splits a message of the form "problem; remedy". */

@@ -19,10 +19,13 @@ import org.quorate.ha.ServiceState;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
 import org.quorate.health.files.FilesCheck;
+import org.quorate.node.demand.OnDemand;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.spi.health.HealthCheck;
 
 /** Checks the HA configuration and services, and that the nodes that run services can be fenced. */
 @Component(property = HealthCheck.NAME + "=ha")
+@OnDemand(Subsystem.HA)
 public final class HaCheck implements HealthCheck {
     /** The check of the files cuts longer messages. */
     private static final int COMPARED_CHARS = 300;
@@ -48,7 +51,7 @@ public final class HaCheck implements HealthCheck {
     public List<Finding> check() {
         var service = ha;
         if (service == null) {
-            return Findings.managerNotRunning("the HA manager");
+            return List.of(); // see FeatureCheck
         }
         var fileCheck = files;
         return without(fileCheck == null ? List.of() : fileCheck.check(), findings(service.status()));

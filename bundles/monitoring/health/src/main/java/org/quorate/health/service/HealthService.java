@@ -1,11 +1,14 @@
 package org.quorate.health.service;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +28,9 @@ import org.quorate.health.Health;
 import org.quorate.inventory.ClusterNode;
 import org.quorate.inventory.NodeDirectory;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.Demands;
+import org.quorate.node.demand.NodeStart;
+import org.quorate.node.demand.OnDemand;
 import org.quorate.spi.health.HealthCheck;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeValues;
@@ -38,13 +44,17 @@ public final class HealthService implements Health {
     /** Most checks have ended this long after they were started. */
     private static final long PUBLISH_DELAY_MILLIS = 200;
 
-    /** A thread for each run, so that a check that blocks does not delay the others. */
+    /** Gives a run its own thread. */
     private static final Executor RUNS =
             run -> Thread.ofVirtual().name("quorate-health-check").start(Supervised.logged(run));
 
     /** By service id, because a plugin's {@code hashCode} is plugin code. */
     private final Map<Object, RegisteredCheck> checks = new ConcurrentHashMap<>();
 
+    /** The due runs of built-in checks. They share one thread; if a run blocks it, the thread of the next round takes the rest. */
+    private final Queue<Runnable> due = new ConcurrentLinkedQueue<>();
+
+    private final Demands demands;
     private final ScheduledExecutorService timer = Supervised.executor(
             Thread.ofPlatform().name("quorate-health").daemon().factory());
 
@@ -70,10 +80,16 @@ public final class HealthService implements Health {
     private @Nullable NodeReport published;
     private @Nullable ClusterStatus publishedTo;
 
+    /** Called by the component runtime. */
+    @Activate
+    public HealthService(@Reference Demands demands) {
+        this.demands = demands;
+    }
+
     @Activate
     void start() {
         var _ = timer.scheduleAtFixedRate(this::runChecks, INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
-        var _ = timer.scheduleAtFixedRate(this::publish, PUBLISH_DELAY_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = timer.schedule(this::publish, PUBLISH_DELAY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Withdraws the report, which the other nodes would otherwise take for current. */
@@ -86,11 +102,24 @@ public final class HealthService implements Health {
         }
     }
 
-    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    @Reference(
+            cardinality = ReferenceCardinality.MULTIPLE,
+            policy = ReferencePolicy.DYNAMIC,
+            target = "(!(" + OnDemand.PROPERTY + "=*))")
     void addCheck(HealthCheck check, Map<String, ?> properties) {
         var registered = new RegisteredCheck(check, PluginOrigin.of(check), properties, System::nanoTime);
         checks.put(id(properties), registered);
         registered.startIfDue(RUNS);
+    }
+
+    @Reference(
+            cardinality = ReferenceCardinality.MULTIPLE,
+            policy = ReferencePolicy.DYNAMIC,
+            service = HealthCheck.class,
+            target = "(" + OnDemand.PROPERTY + "=*)",
+            unbind = "removeCheck")
+    void addOnDemand(Map<String, ?> properties) {
+        addCheck(new OnDemandCheck(demands, properties), properties);
     }
 
     void removeCheck(Map<String, ?> properties) {
@@ -102,12 +131,28 @@ public final class HealthService implements Health {
     }
 
     private void runChecks() {
-        checks.values().forEach(check -> check.startIfDue(RUNS));
+        Executor shared = due::add;
+        for (var check : checks.values()) {
+            check.startIfDue(check.isBuiltIn() ? shared : RUNS);
+        }
+        RUNS.execute(() -> {
+            for (var run = due.poll(); run != null; run = due.poll()) {
+                run.run();
+            }
+            publish();
+        });
     }
 
     private synchronized void publish() {
         var target = status;
-        var report = NodeReport.of(local());
+        var results = new ArrayList<CheckResult>();
+        for (var check : checks.values()) {
+            if (!check.isClean()) {
+                results.add(check.result());
+            }
+        }
+        results.sort(Comparator.comparing(CheckResult::name));
+        var report = NodeReport.of(results);
         if (target != null && !timer.isShutdown() && (target != publishedTo || !report.equals(published))) {
             target.put(NodeReport.KEY, report.encode());
             published = report;
@@ -145,6 +190,15 @@ public final class HealthService implements Health {
                 .map(NodeValues::nodeId)
                 .collect(Collectors.toSet());
         for (var node : listed) {
+            if (node.local()
+                    ? NodeStart.isUnderWay()
+                    : inGroup.contains(node.nodeId()) && NodeStart.isUnderWay(values, node.nodeId())) {
+                report.addGap(
+                        node.name(), "the node is still starting", "try again shortly; if this persists, see its log");
+                if (!node.local()) {
+                    continue; // its report may be that of the previous process
+                }
+            }
             if (node.local()) {
                 report.add(node.name(), own);
             } else if (!inRing) {

@@ -161,6 +161,19 @@ final class RegisteredCheck {
         return previous == null || !previous.failure().equals(text);
     }
 
+    boolean isBuiltIn() {
+        return origin.builtIn();
+    }
+
+    /** Returns whether the {@link #result} has no findings. */
+    boolean isClean() {
+        var run = last;
+        return run != null
+                && run.findings().isEmpty()
+                && run.failure().isEmpty()
+                && nanos.getAsLong() - run.endedNanos() <= MAX_AGE.toNanos();
+    }
+
     /** Returns the result. If it is stale, its last finding gives the reason. */
     CheckResult result() {
         var run = last;

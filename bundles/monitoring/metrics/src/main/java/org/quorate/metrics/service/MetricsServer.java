@@ -5,8 +5,12 @@ import java.lang.System.Logger.Level;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceReference;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -18,7 +22,11 @@ import org.quorate.health.Health;
 import org.quorate.metrics.http.BoundedServer;
 import org.quorate.metrics.http.Endpoints;
 import org.quorate.metrics.scrape.Scraper;
+import org.quorate.metrics.sources.HaMetrics;
 import org.quorate.node.FatalErrors;
+import org.quorate.node.demand.Demands;
+import org.quorate.node.demand.OnDemand;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.spi.metrics.MetricSource;
 
 /** Serves the endpoints on the address of {@code --metrics}. It requires no cluster service, so it responds when those have failed. */
@@ -32,6 +40,8 @@ public final class MetricsServer {
     private final Scraper scraper = new Scraper(SOURCE_TIMEOUT);
     private final @Nullable String listen;
     private final FatalErrors errors;
+    private final Demands demands;
+    private final Map<ServiceReference<MetricSource>, MetricSource> onDemand = new ConcurrentHashMap<>();
     private @Nullable BoundedServer server;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL)
@@ -39,7 +49,8 @@ public final class MetricsServer {
 
     /** Created by the component runtime. */
     @Activate
-    public MetricsServer(BundleContext context, @Reference FatalErrors errors) {
+    public MetricsServer(BundleContext context, @Reference FatalErrors errors, @Reference Demands demands) {
+        this.demands = demands;
         this.listen = context.getProperty(PROPERTY);
         this.errors = errors;
     }
@@ -73,12 +84,40 @@ public final class MetricsServer {
         }
     }
 
-    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    @Reference(
+            cardinality = ReferenceCardinality.MULTIPLE,
+            policy = ReferencePolicy.DYNAMIC,
+            target = "(!(" + OnDemand.PROPERTY + "=*))")
     void addSource(MetricSource source) {
         scraper.add(source, PluginOrigin.of(source));
     }
 
     void removeSource(MetricSource source) {
         scraper.remove(source);
+    }
+
+    @Reference(
+            cardinality = ReferenceCardinality.MULTIPLE,
+            policy = ReferencePolicy.DYNAMIC,
+            service = MetricSource.class,
+            target = "(" + OnDemand.PROPERTY + "=*)")
+    void addOnDemand(ServiceReference<MetricSource> reference, Map<String, ?> properties) {
+        MetricSource idle =
+                Subsystem.HA.name().equals(properties.get(OnDemand.PROPERTY)) ? HaMetrics::collectIdleManager : _ -> {};
+        MetricSource source = sink -> demands.ifConfigured(MetricSource.class, properties)
+                .orElse(idle)
+                .collect(sink);
+        var bundle = reference.getBundle();
+        if (bundle != null) {
+            onDemand.put(reference, source);
+            scraper.add(
+                    source,
+                    PluginOrigin.ofBundle(
+                            bundle.getSymbolicName(), bundle.getVersion().toString()));
+        }
+    }
+
+    void removeOnDemand(ServiceReference<MetricSource> reference) {
+        Optional.ofNullable(onDemand.remove(reference)).ifPresent(scraper::remove);
     }
 }

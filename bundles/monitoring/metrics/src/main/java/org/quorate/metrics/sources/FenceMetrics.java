@@ -4,26 +4,34 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.fence.FencePath;
 import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.Fencing;
+import org.quorate.node.demand.Demands;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.spi.metrics.MetricSink;
 import org.quorate.spi.metrics.MetricSource;
 
 /** Reports this node's last probe of each fence device. */
-@Component
+@Component(reference = @Reference(name = "fencing", service = Fencing.class))
 public final class FenceMetrics implements MetricSource {
     private static final String VALID = "quorate_fence_config_valid";
     private static final String VALID_HELP = "Whether ha/fence.cfg is valid or absent.";
 
-    private final Fencing fencing;
+    private final Supplier<Optional<Fencing>> fencing;
 
     /** Created by the component runtime. */
     @Activate
-    public FenceMetrics(@Reference Fencing fencing) {
+    public FenceMetrics(@Reference Demands demands) {
+        this(() -> demands.isConfigured(Subsystem.FENCING) ? demands.find(Fencing.class) : Optional.empty());
+    }
+
+    FenceMetrics(Supplier<Optional<Fencing>> fencing) {
         this.fencing = fencing;
     }
 
@@ -31,7 +39,8 @@ public final class FenceMetrics implements MetricSource {
     public void collect(MetricSink sink) {
         List<FencePath> paths;
         try {
-            paths = fencing.paths();
+            var service = fencing.get();
+            paths = service.isPresent() ? service.get().paths() : List.of();
         } catch (FenceRefusedException _) {
             sink.flag(VALID, VALID_HELP, false);
             return;

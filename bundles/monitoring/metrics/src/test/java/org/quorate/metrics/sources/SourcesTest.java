@@ -60,7 +60,7 @@ class SourcesTest {
                 new FencePath("n2", 2, "bmc", "ipmi", failed),
                 new FencePath("n2", 2, "pdu", "apc", Optional.empty()));
 
-        assertThat(scrape(new FenceMetrics(returning(Fencing.class, paths))))
+        assertThat(scrape(new FenceMetrics(() -> Optional.of(returning(Fencing.class, paths)))))
                 .containsOnlyOnce("quorate_fence_test_success{agent=\"ipmi\",device=\"bmc\",node=\"n2\"} 0.0")
                 .doesNotContain("pdu");
     }

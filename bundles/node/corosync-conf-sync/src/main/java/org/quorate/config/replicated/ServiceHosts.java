@@ -1,18 +1,16 @@
 package org.quorate.config.replicated;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.NodelistEdit;
 import org.quorate.ha.HighAvailability;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.Demands;
+import org.quorate.node.demand.NodeStart;
 import org.quorate.tree.ClusterTree;
 
 /** Keeps a node in the node list while it may run HA services, because only a listed node can be fenced. Thread safe. */
@@ -23,15 +21,12 @@ public final class ServiceHosts {
 
     private final ClusterTree tree;
 
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable HighAvailability ha;
+    private final Demands demands;
 
     /** Called by the component runtime. */
     @Activate
-    public ServiceHosts(@Reference ClusterTree tree) {
+    public ServiceHosts(@Reference ClusterTree tree, @Reference Demands demands) {
+        this.demands = demands;
         this.tree = tree;
     }
 
@@ -47,12 +42,15 @@ public final class ServiceHosts {
     }
 
     private void checkIdle(String node) throws ConfigurationException {
-        var service = ha;
+        var service = tree.has("ha") && !NodeStart.isUnderWay()
+                ? demands.find(HighAvailability.class).orElse(null)
+                : null;
         if (service == null && tree.has(HA_OWNER)) {
             throw SharedFile.refused(
                     "cannot remove " + node + ": HA is not running on this node, so the services of " + node
                             + " are unknown",
-                    "start the bundle org.quorate.ha, or run this command on another node");
+                    (NodeStart.isUnderWay() ? "wait until this node has started" : "run 'feature:enable ha'")
+                            + ", or run this command on another node");
         }
         var services = service == null ? List.<String>of() : service.servicesOn(node);
         if (!services.isEmpty()) {

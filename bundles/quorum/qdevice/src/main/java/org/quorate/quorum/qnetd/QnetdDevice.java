@@ -63,7 +63,7 @@ public final class QnetdDevice {
     private final HeuristicsRuns runs;
     private final Certificates certificates;
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
-    private final Thread worker;
+    private @Nullable Thread worker;
 
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
@@ -80,7 +80,7 @@ public final class QnetdDevice {
     private String problem = "";
     private Heuristics.Result lastResult = Heuristics.Result.UNDEFINED;
 
-    /** Begins to ask. */
+    /** Creates the component, which starts no thread without a QNetd server. */
     @Activate
     public QnetdDevice(
             @Reference DeviceVotes votes,
@@ -93,13 +93,11 @@ public final class QnetdDevice {
         this.report = report;
         this.runs = new HeuristicsRuns(heuristics, (source, result) -> events.add(new Event.Checked(source, result)));
         this.certificates = new Certificates(home.etc().resolve(FOLDER), () -> tree);
-        counts.tell(next -> events.add(new Event.Counted(next)));
-        this.worker = Thread.ofVirtual().name("quorate-qnetd").start(Supervised.restarting(this::run));
     }
 
     /** Called with the configuration, and again when it was read anew: then properties of its service change. */
     @Reference(updated = "configure")
-    void configure(ActiveConfiguration configuration) {
+    synchronized void configure(ActiveConfiguration configuration) {
         var cluster = configuration.cluster();
         wanted = cluster.quorum()
                 .device()
@@ -107,14 +105,21 @@ public final class QnetdDevice {
                 .flatMap(device -> device.net()
                         .map(net -> QnetdSettings.of(net, device.timeoutMillis(), cluster, configuration.members())));
         report.configured(wanted.orElse(null));
-        events.add(new Event.Changed());
+        if (worker != null) {
+            events.add(new Event.Changed());
+        } else if (wanted.isPresent()) {
+            counts.tell(next -> events.add(new Event.Counted(next)));
+            worker = Thread.ofVirtual().name("quorate-qnetd").start(Supervised.restarting(this::run));
+        }
     }
 
     @Deactivate
-    void close() throws InterruptedException {
+    synchronized void close() throws InterruptedException {
         counts.tellNobody();
-        worker.interrupt();
-        worker.join();
+        if (worker != null) {
+            worker.interrupt();
+            worker.join();
+        }
         report.configured(null);
         votes.leave();
     }

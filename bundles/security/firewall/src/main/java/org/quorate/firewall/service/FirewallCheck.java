@@ -10,11 +10,14 @@ import org.quorate.filter.Firewall;
 import org.quorate.filter.FirewallStatus.State;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
+import org.quorate.node.demand.OnDemand;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.pve.formats.FirewallFile;
 import org.quorate.spi.health.HealthCheck;
 
 /** Reports rules that are not in effect. Silent while cluster.fw does not enable the firewall. */
 @Component(property = HealthCheck.NAME + "=firewall")
+@OnDemand(Subsystem.FIREWALL)
 public final class FirewallCheck implements HealthCheck {
     private static final int MAX_LINES = 20;
 

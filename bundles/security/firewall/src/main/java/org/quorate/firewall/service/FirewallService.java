@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
@@ -20,9 +21,11 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Modified;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
+import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.KnownNodes;
 import org.quorate.events.EventLog;
 import org.quorate.filter.Firewall;
@@ -33,19 +36,27 @@ import org.quorate.filter.GuestPort;
 import org.quorate.firewall.rules.Compiler;
 import org.quorate.firewall.service.IntactFiles.Settling;
 import org.quorate.node.NodeHome;
+import org.quorate.node.demand.OnDemand;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.pve.formats.FirewallFile;
 import org.quorate.ring.ClusterRing;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TreeWatch;
 
 /** Enforces the firewall if the node is set to. Otherwise it starts no thread and no process. The rules stay when the component stops. */
-@Component(immediate = true, service = Firewall.class, configurationPid = FirewallService.PID)
+@Component(service = Firewall.class, configurationPid = FirewallService.PID)
 @Designate(ocd = FirewallService.Config.class)
+@OnDemand(Subsystem.FIREWALL)
 public final class FirewallService implements Firewall {
     static final String PID = "org.quorate.firewall";
     static final String ENFORCE = "run 'settings:set " + PID + " enforce true' in the node's shell";
 
+    /** For what causes no event: deleted tables, and the addresses of the machine. */
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
+
+    /** The minimum time between updates, in which an editor finishes writing. */
+    private static final Duration UPDATE_GAP = Duration.ofSeconds(1);
 
     @ObjectClassDefinition(name = "Firewall")
     @interface Config {
@@ -64,9 +75,13 @@ public final class FirewallService implements Firewall {
     private final Review review;
     private volatile boolean enforce;
 
-    // Guarded by the lock.
-    private @Nullable ScheduledExecutorService timer;
-    private long nextCheckNanos = System.nanoTime();
+    private final AtomicBoolean scheduled = new AtomicBoolean();
+    private final AtomicBoolean checkDue = new AtomicBoolean();
+    private volatile long earliestNanos = System.nanoTime();
+
+    // Written with the lock.
+    private volatile @Nullable ScheduledExecutorService timer;
+    private List<TreeWatch> watches = List.of();
     private boolean closed;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL)
@@ -109,12 +124,41 @@ public final class FirewallService implements Firewall {
         try {
             enforce = value;
             if (timer == null && (value || Files.exists(stateFile))) {
-                timer = Supervised.executor(
+                var executor = Supervised.executor(
                         Thread.ofPlatform().daemon().name("quorate-firewall").factory());
-                var _ = timer.scheduleWithFixedDelay(this::poll, 0, 1, TimeUnit.SECONDS);
+                executor.setRejectedExecutionHandler((_, _) -> scheduled.set(false));
+                timer = executor;
+                watches = sources.watch(this::pollSoon);
+                var _ = executor.scheduleWithFixedDelay(
+                        () -> {
+                            checkDue.set(true);
+                            pollSoon();
+                        },
+                        0,
+                        CHECK_INTERVAL.toSeconds(),
+                        TimeUnit.SECONDS);
             }
+            pollSoon();
         } finally {
             lock.unlock();
+        }
+    }
+
+    /** Follows the nodes and links of corosync.conf, also during a trial. */
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            updated = "nodesChanged",
+            unbind = "nodesChanged")
+    void nodesChanged(ActiveConfiguration unused) {
+        pollSoon();
+    }
+
+    /** Does not block. */
+    private void pollSoon() {
+        var executor = timer;
+        if (executor != null && scheduled.compareAndSet(false, true)) {
+            var _ = executor.schedule(this::poll, earliestNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
         }
     }
 
@@ -133,17 +177,24 @@ public final class FirewallService implements Firewall {
         if (timer != null) {
             timer.shutdown();
             timer = null;
+            watches.forEach(TreeWatch::close);
         }
     }
 
     private void poll() {
         lock.lock();
         try {
+            earliestNanos = System.nanoTime() + UPDATE_GAP.toNanos();
+            scheduled.set(false);
             if (closed) {
                 return;
             }
             if (enforce) {
                 follow();
+                var state = enforcer.outcome().state();
+                if (intact.takeUnsettled() || state == State.VERIFYING || state == State.FAILED) {
+                    pollSoon();
+                }
             } else {
                 enforcer.remove();
                 intact.retain(List.of());
@@ -151,6 +202,7 @@ public final class FirewallService implements Firewall {
             }
         } catch (IOException e) {
             enforcer.fail(enforcer.outcome().files(), e);
+            pollSoon();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
@@ -161,9 +213,9 @@ public final class FirewallService implements Firewall {
     private void follow() throws IOException, InterruptedException {
         var inputs = inputs(Settling.POLL);
         enforcer.update(inputs);
-        if (System.nanoTime() - nextCheckNanos >= 0) {
-            nextCheckNanos = System.nanoTime() + CHECK_INTERVAL.toNanos();
+        if (checkDue.getAndSet(false)) {
             enforcer.checkTables();
+            enforcer.update(inputs); // restores a deleted table
             if (!inputs.keepGuests()) {
                 var paths = new ArrayList<>(List.of(FirewallFile.CLUSTER, sources.hostFile()));
                 inputs.ports().keySet().forEach(guest -> paths.add(FirewallFile.ofGuest(guest)));
@@ -254,6 +306,7 @@ public final class FirewallService implements Firewall {
             }
         } finally {
             lock.unlock();
+            pollSoon();
         }
     }
 
@@ -277,6 +330,7 @@ public final class FirewallService implements Firewall {
             }
         } finally {
             lock.unlock();
+            pollSoon();
         }
     }
 

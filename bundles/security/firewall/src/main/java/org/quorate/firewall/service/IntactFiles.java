@@ -40,6 +40,8 @@ final class IntactFiles {
     private final Map<String, String> polled = new HashMap<>();
     private final Map<String, String> copies = new HashMap<>();
 
+    private boolean unsettled;
+
     IntactFiles(Reader reader, Path directory) {
         this.reader = reader;
         this.directory = directory;
@@ -65,6 +67,7 @@ final class IntactFiles {
             case UNLESS_EMPTY -> !text.isEmpty();
             case NONE -> true;
         };
+        unsettled |= !settled && !text.equals(intact);
         if (!settled || text.equals(intact)) {
             return intact;
         }
@@ -80,6 +83,13 @@ final class IntactFiles {
             faults.add("cannot store a copy of " + path + ": " + e);
         }
         return text;
+    }
+
+    /** Returns whether a change has been held back since the last call, so that another poll is needed. */
+    boolean takeUnsettled() {
+        boolean result = unsettled;
+        unsettled = false;
+        return result;
     }
 
     private Path file(String path) {

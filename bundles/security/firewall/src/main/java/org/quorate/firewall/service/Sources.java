@@ -23,6 +23,7 @@ import org.quorate.pve.formats.FirewallFile;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
+import org.quorate.tree.TreeWatch;
 
 /** Collects the inputs of the compiler from the cluster file system, corosync.conf and the machine. Thread safe. */
 final class Sources {
@@ -58,6 +59,13 @@ final class Sources {
             }
             throw new IOException("cannot read " + path + ": " + e.getMessage(), e);
         }
+    }
+
+    /** Watches the files from which rules are compiled. The callback must not block. */
+    List<TreeWatch> watch(Runnable onChange) {
+        return Stream.of("firewall", hostFile(), "datacenter.cfg")
+                .map(path -> tree.watch(path, onChange))
+                .toList();
     }
 
     boolean enables(String path) throws IOException {

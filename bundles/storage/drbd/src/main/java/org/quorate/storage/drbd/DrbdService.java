@@ -4,13 +4,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.osgi.framework.BundleContext;
-import org.osgi.framework.FrameworkUtil;
-import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
@@ -27,6 +23,8 @@ import org.quorate.health.Finding;
 import org.quorate.health.Severity;
 import org.quorate.node.NodeHome;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.OnDemand;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.peer.PeerConnection;
 import org.quorate.peer.PeerService;
 import org.quorate.peer.Peers;
@@ -38,15 +36,15 @@ import org.quorate.storage.Drbd;
 import org.quorate.storage.DrbdStatus;
 import org.quorate.storage.drbd.core.Diagnosis;
 
-/** Connects DRBD to the framework. The peer service is registered by hand, because a component for it would form a cycle. */
+/** Connects DRBD to the framework. */
 @Component(
         name = "org.quorate.storage.drbd",
-        immediate = true,
         service = {Drbd.class, HealthCheck.class, MetricSource.class, DrbdService.class},
-        property = HealthCheck.NAME + "=drbd",
+        property = {HealthCheck.NAME + "=drbd", OnDemand.PEER + "=" + RemoteSession.SERVICE},
         configurationPolicy = ConfigurationPolicy.REQUIRE)
 @Designate(ocd = DrbdService.Config.class)
-public final class DrbdService implements Drbd, HealthCheck, MetricSource {
+@OnDemand(Subsystem.DRBD)
+public final class DrbdService implements Drbd, HealthCheck, MetricSource, PeerService {
     @ObjectClassDefinition(name = "DRBD")
     @interface Config {
         @AttributeDefinition(
@@ -65,12 +63,10 @@ public final class DrbdService implements Drbd, HealthCheck, MetricSource {
     private final LocalDrbd local;
     private final Reports reports;
     private final Monitor monitor;
-    private final ServiceRegistration<PeerService> registration;
 
     /** Starts no thread or program on a machine without DRBD. */
     @Activate
     public DrbdService(
-            BundleContext context,
             Config config,
             @Reference NodeIdentity identity,
             @Reference NodeHome home,
@@ -81,20 +77,16 @@ public final class DrbdService implements Drbd, HealthCheck, MetricSource {
         local = new LocalDrbd(home.root().toAbsolutePath().resolve(config.root()));
         reports = new Reports(status);
         monitor = new Monitor(self, local, reports, this::record);
-        registration = context.registerService(
-                PeerService.class,
-                this::serve,
-                FrameworkUtil.asDictionary(Map.of(PeerService.NAME, RemoteSession.SERVICE)));
         monitor.startIfPresent();
     }
 
     @Deactivate
     void close() throws InterruptedException {
-        registration.unregister();
         monitor.stop();
     }
 
-    private void serve(PeerConnection connection) throws IOException, InterruptedException {
+    @Override
+    public void serve(PeerConnection connection) throws IOException, InterruptedException {
         try {
             RemoteSession.serve(connection, self, this::open);
         } finally {

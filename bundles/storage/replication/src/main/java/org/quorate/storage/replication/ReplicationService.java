@@ -5,14 +5,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.osgi.framework.BundleContext;
-import org.osgi.framework.FrameworkUtil;
-import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -26,6 +22,10 @@ import org.quorate.health.Severity;
 import org.quorate.inventory.ClusterNode;
 import org.quorate.inventory.NodeDirectory;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.NodeStart;
+import org.quorate.node.demand.OnDemand;
+import org.quorate.node.demand.Subsystem;
+import org.quorate.peer.PeerConnection;
 import org.quorate.peer.PeerService;
 import org.quorate.peer.Peers;
 import org.quorate.pve.formats.ReplicationConfig;
@@ -39,9 +39,12 @@ import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
-/** Connects replication to the framework. The peer service is registered by hand, because a component for it would form a cycle. */
-@Component(immediate = true, property = HealthCheck.NAME + "=replication")
-public final class ReplicationService implements Replications, HealthCheck, MetricSource {
+/** Connects replication to the framework. */
+@Component(
+        service = {Replications.class, HealthCheck.class, MetricSource.class},
+        property = {HealthCheck.NAME + "=replication", OnDemand.PEER + "=" + Wire.SERVICE})
+@OnDemand(Subsystem.REPLICATION)
+public final class ReplicationService implements Replications, HealthCheck, MetricSource, PeerService {
     private static final System.Logger LOG = System.getLogger(ReplicationService.class.getName());
     private static final long START_DELAY_SECONDS = 10;
     private static final long TICK_SECONDS = 3;
@@ -52,7 +55,7 @@ public final class ReplicationService implements Replications, HealthCheck, Metr
 
     private final Site site;
     private final Scheduler scheduler;
-    private final ServiceRegistration<PeerService> registration;
+    private final Receiver receiver;
     private final ScheduledExecutorService timer =
             Supervised.executor(Thread.ofVirtual().name("quorate-replication").factory());
 
@@ -65,7 +68,6 @@ public final class ReplicationService implements Replications, HealthCheck, Metr
     /** Starts the scheduler, whose first round waits for the other nodes and for the guests that start at boot. */
     @Activate
     public ReplicationService(
-            BundleContext context,
             @Reference NodeIdentity self,
             @Reference ClusterTree tree,
             @Reference NodeDirectory nodes,
@@ -78,10 +80,7 @@ public final class ReplicationService implements Replications, HealthCheck, Metr
                 InstantSource.system(),
                 node -> nodes.find(node).filter(ClusterNode::online).isPresent(),
                 event -> Optional.ofNullable(events).ifPresent(log -> log.record(event)));
-        registration = context.registerService(
-                PeerService.class,
-                new Receiver(site),
-                FrameworkUtil.asDictionary(Map.of(PeerService.NAME, Wire.SERVICE)));
+        receiver = new Receiver(site);
         var _ = timer.scheduleWithFixedDelay(this::tick, START_DELAY_SECONDS, TICK_SECONDS, TimeUnit.SECONDS);
         var _ = surveyor.scheduleWithFixedDelay(this::survey, START_DELAY_SECONDS, SURVEY_SECONDS, TimeUnit.SECONDS);
     }
@@ -90,13 +89,13 @@ public final class ReplicationService implements Replications, HealthCheck, Metr
     void close() throws InterruptedException {
         timer.shutdownNow();
         surveyor.shutdownNow();
-        registration.unregister();
         timer.awaitTermination(TICK_SECONDS, TimeUnit.SECONDS);
         scheduler.stop();
     }
 
     private void tick() {
         try {
+            NodeStart.await();
             scheduler.tick();
         } catch (IOException | TreeException | StorageException e) {
             LOG.log(System.Logger.Level.DEBUG, "replication: the next round tries again", e);
@@ -113,6 +112,11 @@ public final class ReplicationService implements Replications, HealthCheck, Metr
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    @Override
+    public void serve(PeerConnection connection) throws IOException, InterruptedException {
+        receiver.serve(connection);
     }
 
     @Override

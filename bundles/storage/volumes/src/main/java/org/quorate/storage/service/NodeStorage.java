@@ -21,6 +21,8 @@ import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 import org.quorate.node.NodeHome;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.OnDemand;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.pve.formats.VolumeId;
 import org.quorate.spi.storage.Allocation;
 import org.quorate.spi.storage.StorageDriver;
@@ -43,6 +45,7 @@ import org.quorate.tree.ClusterTree;
 /** Applies the rules of {@code storage.cfg} that are common to all types, and passes each operation to the driver. */
 @Component(configurationPid = NodeStorage.PID, configurationPolicy = ConfigurationPolicy.REQUIRE)
 @Designate(ocd = NodeStorage.Config.class)
+@OnDemand(Subsystem.STORAGE)
 public final class NodeStorage implements Volumes, Storages {
     static final String PID = "org.quorate.storage";
 

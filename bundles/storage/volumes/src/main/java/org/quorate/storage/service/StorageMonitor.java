@@ -20,6 +20,8 @@ import org.osgi.service.component.annotations.Reference;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.OnDemand;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.pve.formats.StorageConfig;
 import org.quorate.spi.health.HealthCheck;
 import org.quorate.status.ClusterStatus;
@@ -31,7 +33,8 @@ import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 
 /** Measures this node's storage periodically, publishes its usage, and reports storage that is inactive, nearly full or has unsupported keys. */
-@Component(immediate = true, property = HealthCheck.NAME + "=storage")
+@Component(property = HealthCheck.NAME + "=storage")
+@OnDemand(Subsystem.STORAGE)
 public final class StorageMonitor implements HealthCheck {
     private static final int INTERVAL_SECONDS = 10;
     private static final int START_DELAY_SECONDS = 5;

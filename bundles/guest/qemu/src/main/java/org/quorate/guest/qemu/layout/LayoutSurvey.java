@@ -17,6 +17,8 @@ import org.quorate.events.EventLog;
 import org.quorate.guest.qemu.Machines;
 import org.quorate.guest.qemu.config.Layout;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.OnDemand;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.pve.formats.GuestConfig;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.threads.Supervised;
@@ -28,9 +30,8 @@ import org.quorate.tree.TreeException;
  * Records the VMs that release 0.2.0 has run while the evidence is available: a node can fail, and its event log is bounded. An upgraded
  * node marks itself in {@code qemu-layout/surveyed}, after which its VMs cause no further queries.
  */
-@Component(
-        service = {},
-        immediate = true)
+@Component(service = LayoutSurvey.class)
+@OnDemand(Subsystem.GUESTS)
 public final class LayoutSurvey {
     private static final Logger LOG = System.getLogger(LayoutSurvey.class.getName());
     private static final String SURVEYED = Layouts.DIRECTORY + "/surveyed";

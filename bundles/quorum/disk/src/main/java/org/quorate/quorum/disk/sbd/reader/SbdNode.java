@@ -31,6 +31,7 @@ import org.quorate.config.KnownNodes;
 import org.quorate.events.EventLog;
 import org.quorate.health.Finding;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.NodeStart;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.disk.io.BlockDevice;
 import org.quorate.quorum.disk.sbd.ReaderRecord;
@@ -183,7 +184,9 @@ public final class SbdNode implements HealthCheck {
         try {
             Duration pause;
             do {
-                pause = reader.step();
+                // Without a provider, the reader would retract the record of a watchdog that is still running.
+                boolean early = NodeStart.isUnderWay() && !watchdogs.hasProvider(config.watchdog());
+                pause = early ? MailboxReader.INTERVAL : reader.step();
                 dueNanos = System.nanoTime() + pause.toNanos();
             } while (!stopping.await(pause.toMillis(), TimeUnit.MILLISECONDS));
             reader.stop();

@@ -45,6 +45,11 @@ final class Watchdogs {
         providers.removeIf(registration -> registration.provider() == provider);
     }
 
+    boolean hasProvider(String setting) {
+        var type = Name.of(setting).type();
+        return providers.stream().anyMatch(registration -> registration.type().equals(type));
+    }
+
     /** Returns a handle without starting the device. */
     Watchdog find(String setting, String settingOfHa, Duration defaultTimeout) throws IOException {
         if (setting.isBlank()) {
@@ -59,8 +64,9 @@ final class Watchdogs {
         return providers.stream()
                 .filter(registration -> registration.type().equals(name.type()))
                 .max(Comparator.comparingInt(Registration::ranking))
-                .orElseThrow(() -> new IOException("no bundle provides watchdogs of type '" + name.type()
-                        + "'; start it, or correct the setting 'watchdog' of org.quorate.sbd"))
+                .orElseThrow(() -> new IOException("no bundle provides watchdogs of type '" + name.type() + "'; "
+                        + (name.type().equals(KERNEL) ? "run 'feature:enable ha'" : "start it")
+                        + ", or correct the setting 'watchdog' of org.quorate.sbd"))
                 .provider()
                 .watchdog(name.device(), defaultTimeout);
     }

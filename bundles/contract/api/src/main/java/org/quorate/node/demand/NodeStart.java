@@ -1,0 +1,30 @@
+package org.quorate.node.demand;
+
+import org.quorate.status.ClusterStatus;
+
+/** The time in which a node may be a member, but has not started all its bundles. A missing service proves nothing then. */
+public final class NodeStart {
+    /** The status value that a node has until its configured features run. */
+    public static final String KEY = "quorate-starting";
+
+    private static final long POLL_MILLIS = 100;
+
+    private NodeStart() {}
+
+    /** Returns whether this node is starting. */
+    public static boolean isUnderWay() {
+        return Boolean.getBoolean("quorate.starting");
+    }
+
+    /** Returns whether a member is starting. The value of an offline node is outdated. */
+    public static boolean isUnderWay(ClusterStatus status, int nodeId) {
+        return status.value(nodeId, KEY).filter(value -> value.length > 0).isPresent();
+    }
+
+    /** Blocks while this node is starting. */
+    public static void await() throws InterruptedException {
+        while (isUnderWay()) {
+            Thread.sleep(POLL_MILLIS);
+        }
+    }
+}
