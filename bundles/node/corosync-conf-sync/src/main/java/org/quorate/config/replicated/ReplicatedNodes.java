@@ -90,7 +90,7 @@ public final class ReplicatedNodes implements ClusterNodes, SharedConfiguration,
         this.quorum = quorum;
         this.arrivals = arrivals;
         this.newcomers = new Newcomers(file, quorum, arrivals, this::takeBack, errors);
-        this.withdrawal = new Withdrawal(file, quorum, reload, ownWrites, this::tidy);
+        this.withdrawal = new Withdrawal(file, hosts, quorum, reload, ownWrites, this::tidy);
         this.patience = Duration.ofSeconds(config.join_patience_seconds());
         arrivals.tell(this::counted);
         newcomers.lookLater();

@@ -20,7 +20,8 @@ import org.quorate.ring.ClusterReload;
  */
 final class Withdrawal implements ClusterDeparture {
     private final SharedFile file;
-    private final Quorum quorum;
+    private final ServiceHosts hosts;
+private final Quorum quorum;
     private final ClusterReload reload;
     private final OwnWrites ownWrites;
     private final Cleanup cleanup;
@@ -30,8 +31,8 @@ final class Withdrawal implements ClusterDeparture {
         void after(String node) throws InterruptedException;
     }
 
-    Withdrawal(SharedFile file, Quorum quorum, ClusterReload reload, OwnWrites ownWrites, Cleanup cleanup) {
-        this.file = file;
+    Withdrawal(SharedFile file, ServiceHosts hosts, Quorum quorum, ClusterReload reload, OwnWrites ownWrites, Cleanup cleanup) {
+        this.file = file; this.hosts = hosts;
         this.quorum = quorum;
         this.reload = reload;
         this.ownWrites = ownWrites;
@@ -61,7 +62,7 @@ final class Withdrawal implements ClusterDeparture {
         if (present.nodes().isEmpty()) {
             return List.of("corosync.conf has no nodelist; stop this node, then run 'pvecm leave --force'");
         }
-        var obstacles = new ArrayList<>(remaining().obstacles());
+        var obstacles = new ArrayList<>(remaining().obstacles()); hosts.uncertainty().ifPresent(obstacles::add);
         if (QuorumDiskOptions.of(present).isPresent()) {
             return obstacles; // the checks below would only repeat that
         }
