@@ -47,7 +47,7 @@ class DoctorTest {
 
         cluster.shell(3, "status:put quorate-starting 1");
         await(1, "nodes on n3: the node is still starting");
-        cluster.shell(3, "status:put quorate-starting ''");
+        cluster.shell(3, "status:put quorate-starting 0");
     }
 
     @Test
@@ -112,7 +112,7 @@ class DoctorTest {
 
             Files.delete(cluster.file(1, "ha/fence.cfg"));
             cluster.shell(3, "bundle:stop org.quorate.health");
-            await(1, "nodes on n3: the node is a member, but does not report");
+            await(1, "INFO +nodes on n3: the node is a member, but does not report");
 
             cluster.end(2);
             cluster.end(3);

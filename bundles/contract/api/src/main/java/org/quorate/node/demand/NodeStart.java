@@ -4,7 +4,7 @@ import org.quorate.status.ClusterStatus;
 
 /** The time in which a node may be a member, but has not started all its bundles. A missing service proves nothing then. */
 public final class NodeStart {
-    /** The status value that a node has until its configured features run. */
+    /** The status value that is 1 until a node's configured features run, and then 0. A removal would not be repeated after a partition. */
     public static final String KEY = "quorate-starting";
 
     private static final long POLL_MILLIS = 100;
@@ -18,7 +18,9 @@ public final class NodeStart {
 
     /** Returns whether a member is starting. The value of an offline node is outdated. */
     public static boolean isUnderWay(ClusterStatus status, int nodeId) {
-        return status.value(nodeId, KEY).filter(value -> value.length > 0).isPresent();
+        return status.value(nodeId, KEY)
+                .filter(value -> value.length > 0 && value[0] == '1')
+                .isPresent();
     }
 
     /** Blocks while this node is starting. */

@@ -53,6 +53,15 @@ final class ClusterReport {
         }
     }
 
+    /** Notes a member that runs without health checks, which is no fault. */
+    void addWithoutHealth(String node) {
+        var note = Finding.ofNode(
+                Severity.INFO,
+                "the node is a member, but does not report its health, because the feature health is not running",
+                "to include it, run 'feature:enable health' there");
+        add(node, new NodeReport(List.of(new NodeReport.Entry(NODES, note, false))));
+    }
+
     /** Adds a warning that the report is incomplete. */
     void addGap(String node, String message, String remedy) {
         add(

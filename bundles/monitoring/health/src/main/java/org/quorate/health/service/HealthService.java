@@ -168,6 +168,12 @@ public final class HealthService implements Health {
                 .toList();
     }
 
+    /** Only releases that can disable the feature announce their start. */
+    private static boolean lacksHealth(ClusterStatus values, int nodeId) {
+        return values.value(nodeId, NodeStart.KEY).isPresent()
+                && values.value(nodeId, NodeReport.KEY).isEmpty();
+    }
+
     @Override
     public List<ClusterFinding> cluster() {
         var report = new ClusterReport();
@@ -206,6 +212,8 @@ public final class HealthService implements Health {
                         node.name(),
                         "the state is unknown, because the local node is not in a ring",
                         "run 'quorate doctor' there");
+            } else if (inGroup.contains(node.nodeId()) && lacksHealth(values, node.nodeId())) {
+                report.addWithoutHealth(node.name());
             } else {
                 report.addPeer(
                         node,

@@ -1,8 +1,7 @@
 package org.quorate.config.replicated;
 
-import java.util.Optional;
-
 import java.util.List;
+import java.util.Optional;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -44,13 +43,17 @@ public final class ServiceHosts {
     }
 
     /** Returns why this node cannot tell whether it runs HA services; empty if it can. */
-Optional<String> uncertainty() {
-boolean starting = NodeStart.isUnderWay();
-return tree.has(HA_OWNER) && (starting || !demands.has(HighAvailability.class))
-? Optional.of("HA is not running on this node, so its services are unknown; " + (starting ? "wait until the node has started" : "run 'feature:enable ha', or remove it with 'pvecm delnode' on another node")) : Optional.empty();
-}
+    Optional<String> uncertainty() {
+        boolean starting = NodeStart.isUnderWay();
+        return tree.has(HA_OWNER) && (starting || !demands.has(HighAvailability.class))
+                ? Optional.of("HA is not running on this node, so its services are unknown; "
+                        + (starting
+                                ? "wait until the node has started"
+                                : "run 'feature:enable ha', or remove it with 'pvecm delnode' on another node"))
+                : Optional.empty();
+    }
 
-private void checkIdle(String node) throws ConfigurationException {
+    private void checkIdle(String node) throws ConfigurationException {
         var service = tree.has("ha") && !NodeStart.isUnderWay()
                 ? demands.find(HighAvailability.class).orElse(null)
                 : null;

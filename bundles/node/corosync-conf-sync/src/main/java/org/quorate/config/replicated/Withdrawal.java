@@ -21,7 +21,7 @@ import org.quorate.ring.ClusterReload;
 final class Withdrawal implements ClusterDeparture {
     private final SharedFile file;
     private final ServiceHosts hosts;
-private final Quorum quorum;
+    private final Quorum quorum;
     private final ClusterReload reload;
     private final OwnWrites ownWrites;
     private final Cleanup cleanup;
@@ -31,8 +31,15 @@ private final Quorum quorum;
         void after(String node) throws InterruptedException;
     }
 
-    Withdrawal(SharedFile file, ServiceHosts hosts, Quorum quorum, ClusterReload reload, OwnWrites ownWrites, Cleanup cleanup) {
-        this.file = file; this.hosts = hosts;
+    Withdrawal(
+            SharedFile file,
+            ServiceHosts hosts,
+            Quorum quorum,
+            ClusterReload reload,
+            OwnWrites ownWrites,
+            Cleanup cleanup) {
+        this.file = file;
+        this.hosts = hosts;
         this.quorum = quorum;
         this.reload = reload;
         this.ownWrites = ownWrites;
@@ -62,7 +69,8 @@ private final Quorum quorum;
         if (present.nodes().isEmpty()) {
             return List.of("corosync.conf has no nodelist; stop this node, then run 'pvecm leave --force'");
         }
-        var obstacles = new ArrayList<>(remaining().obstacles()); hosts.uncertainty().ifPresent(obstacles::add);
+        var obstacles = new ArrayList<>(remaining().obstacles());
+        hosts.uncertainty().ifPresent(obstacles::add);
         if (QuorumDiskOptions.of(present).isPresent()) {
             return obstacles; // the checks below would only repeat that
         }

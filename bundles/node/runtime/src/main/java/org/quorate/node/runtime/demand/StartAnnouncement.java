@@ -33,7 +33,7 @@ public final class StartAnnouncement {
 
     private void publish() {
         if (status != null) {
-            status.put(NodeStart.KEY, starting ? new byte[] {'1'} : new byte[0]);
+            status.put(NodeStart.KEY, new byte[] {(byte) (starting ? '1' : '0')});
         }
     }
 }

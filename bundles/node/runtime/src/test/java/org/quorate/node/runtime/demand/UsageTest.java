@@ -1,27 +1,28 @@
 package org.quorate.node.runtime.demand;
 
-import org.quorate.node.demand.Subsystem;
-import org.quorate.node.NodeIdentity;
-import java.util.Optional;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.HashMap;
-import java.util.ArrayList;
+import java.util.Optional;
 import java.util.stream.Stream;
-import java.nio.file.Files;
-import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeException;
-import org.quorate.tree.TreeEntry;
-import org.quorate.status.ClusterStatus;
-import java.nio.file.Path;
-import java.lang.reflect.Proxy;
-import java.lang.reflect.InvocationHandler;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.Subsystem;
+import org.quorate.status.ClusterStatus;
+import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TreeEntry;
+import org.quorate.tree.TreeException;
 
 class UsageTest {
     private final Map<String, String> contents = new HashMap<>();
@@ -38,26 +39,47 @@ class UsageTest {
 
     private void write(String path, String content) {
         contents.put(path, content);
-        for (var each = path; !paths.contains(each); each = parent(each)) { paths.add(each); }
+        for (var each = path; !paths.contains(each); each = parent(each)) {
+            paths.add(each);
+        }
     }
 
-    private static String parent(String path) { return path.substring(0, Math.max(0, path.lastIndexOf('/'))); }
+    private static String parent(String path) {
+        return path.substring(0, Math.max(0, path.lastIndexOf('/')));
+    }
 
     private Stream<TreeEntry> children(long inode) {
-        return paths.stream().skip(1).filter(path -> paths.indexOf(parent(path)) == inode).map(path -> new TreeEntry(paths.indexOf(path), inode, path.substring(path.lastIndexOf('/') + 1), contents.containsKey(path) ? TreeEntry.Kind.FILE : TreeEntry.Kind.DIRECTORY, 0, 0, 0, 0));
+        return paths.stream()
+                .skip(1)
+                .filter(path -> paths.indexOf(parent(path)) == inode)
+                .map(path -> new TreeEntry(
+                        paths.indexOf(path),
+                        inode,
+                        path.substring(path.lastIndexOf('/') + 1),
+                        contents.containsKey(path) ? TreeEntry.Kind.FILE : TreeEntry.Kind.DIRECTORY,
+                        0,
+                        0,
+                        0,
+                        0));
     }
 
     private NodeFiles files() {
-        return new NodeFiles(fake(ClusterTree.class, (_, method, arguments) -> switch (method.getName()) {
-            case "has" -> paths.contains((String) arguments[0]);
-            case "list" -> children((long) arguments[0]).toList();
-            case "child" -> children((long) arguments[0]).filter(entry -> entry.name().equals(arguments[1])).findFirst();
-            default -> contents.getOrDefault((String) arguments[0], "").getBytes(UTF_8);
-        }), home);
+        return new NodeFiles(
+                fake(ClusterTree.class, (_, method, arguments) -> switch (method.getName()) {
+                    case "has" -> paths.contains((String) arguments[0]);
+                    case "list" -> children((long) arguments[0]).toList();
+                    case "child" ->
+                        children((long) arguments[0])
+                                .filter(entry -> entry.name().equals(arguments[1]))
+                                .findFirst();
+                    default -> contents.getOrDefault((String) arguments[0], "").getBytes(UTF_8);
+                }),
+                home);
     }
 
     private Optional<String> usage(Subsystem subsystem) throws TreeException {
-        return new Usage(files(), fake(ClusterStatus.class, (_, _, _) -> Optional.empty()), new NodeIdentity(1, "n1")).of(subsystem);
+        return new Usage(files(), fake(ClusterStatus.class, (_, _, _) -> Optional.empty()), new NodeIdentity(1, "n1"))
+                .of(subsystem);
     }
 
     @Test
@@ -84,7 +106,12 @@ class UsageTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"FIREWALL, state, firewall", "GUESTS, run/guest-volumes, 100", "GUESTS, state/migrations, 100", "REPLICATION, state/replication/unsettled, 100"})
+    @CsvSource({
+        "FIREWALL, state, firewall",
+        "GUESTS, run/guest-volumes, 100",
+        "GUESTS, state/migrations, 100",
+        "REPLICATION, state/replication/unsettled, 100"
+    })
     void localStateCountsWithoutConfiguration(Subsystem subsystem, String directory, String file) throws Exception {
         var parent = Files.createDirectories(home.resolve(directory));
         assertThat(usage(subsystem)).isEmpty();
