@@ -31,6 +31,7 @@
       <excludes>
         <exclude>aot.sh</exclude>
         <exclude>java25.sh</exclude>
+        <exclude>jit.options</exclude>
       </excludes>
       <fileMode>0755</fileMode>
     </fileSet>
@@ -40,6 +41,7 @@
       <includes>
         <include>aot.sh</include>
         <include>java25.sh</include>
+        <include>jit.options</include>
       </includes>
       <fileMode>0644</fileMode>
     </fileSet>

@@ -31,7 +31,7 @@ if [ ! -d "$distribution/runtime" ]; then
     "$java" -XX:TieredStopAtLevel=1 "$(dirname -- "$0")/UpgradeClassFiles.java" "$lib/picocli.jar" \
         || echo "picocli is not archived, pvecm will start slower" >&2
 fi
-key=$(cat "$lib"/*.jar "$lib/aot.sh" "$distribution"/system/*.jar "$distribution/bin/quorate" "$0" "${java%/bin/*}/release" \
+key=$(cat "$lib"/*.jar "$lib/aot.sh" "$lib/jit.options" "$distribution"/system/*.jar "$distribution/bin/quorate" "$0" "${java%/bin/*}/release" \
     | sha256sum | cut -c1-32)-$isolated
 if [ -d "$cache/$key" ]; then
     cp -p "$cache/$key"/* "$lib"

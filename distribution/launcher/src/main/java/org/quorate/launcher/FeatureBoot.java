@@ -41,6 +41,7 @@ final class FeatureBoot {
         var features = selection.enabled();
         FeatureBundles.setRunning(features);
         LOG.info("features: " + String.join(", ", features));
+        FeatureBundles.slowTransfers(features).ifPresent(LOG::warning);
         selection.warnings().forEach(LOG::warning);
         if (features.contains("ipc") && !options.hasOwnRing()) {
             LOG.info("ipc: only pve2 is served, because corosync's sockets need a node that runs its own ring");

@@ -32,4 +32,28 @@ class CollectorTest {
         assertThat(result.exitCode()).as("%s", result).isZero();
         assertThat(result.output()).contains("Using " + collector);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', --features=core, 1, true",
+        "'', --features core --ipc, 1, true",
+        "'', --features core --rest 0, 4, false",
+        "'', '--features core,guests', 4, false",
+        "-XX:TieredStopAtLevel=4, --features core, 4, true"
+    })
+    void aNodeThatMayEncryptTransfersKeepsC2(String options, String arguments, int level, boolean profiles)
+            throws Exception {
+        var result = new Program(Path.of("env"))
+                .run(
+                        "QUORATE_JAVA_OPTS=-XX:+UnlockDiagnosticVMOptions -XX:+PrintFlagsFinal " + options,
+                        "sh",
+                        "-c",
+                        "\"$0\" node " + arguments + " --help",
+                        Program.ofDistribution().path().toString());
+
+        assertThat(result.exitCode()).as("%s", result).isZero();
+        assertThat(result.output())
+                .containsPattern("TieredStopAtLevel += " + level)
+                .containsPattern("C1ProfileBranches += " + profiles);
+    }
 }

@@ -2,11 +2,16 @@ package org.quorate.simulator.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.simulator.FaultClass;
+import org.quorate.simulator.Plan;
+import org.quorate.simulator.world.Setting;
 import org.quorate.simulator.world.World;
 
 /** The laws that docs/design/scale.md names; all times are the simulated world's. */
@@ -37,6 +42,31 @@ class ScaleTest {
         System.out.println(scale);
 
         assertThat(scale.stallNanos()).isBetween(World.SECOND, 3 * World.SECOND / 2);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PACKET_SIZE", "LOW_BANDWIDTH"})
+    void membersThatProbeInTurnsFindASickNode(FaultClass fault) {
+        var ids = IntStream.rangeClosed(1, 16).boxed().toList();
+        var setting =
+                new Setting(ids, 12_100, HOP, World.MILLISECOND, World.MILLISECOND, Setting.Rules.MAJORITY, Set.of());
+        var world = new World(new Plan(1, 60, ids.size(), Set.of(), false), setting, false);
+        world.begin(false);
+        world.run(3 * World.SECOND);
+        var healthy = world.nodes().getLast();
+        assertThat(healthy.members()).hasSize(16);
+
+        if (fault == FaultClass.PACKET_SIZE) {
+            world.network().port(0).limitSize(300);
+        } else {
+            world.network().port(0).limitRate(800_000);
+        }
+        world.client().begin();
+        while (healthy.members().size() == 16 && world.now() < 20 * World.SECOND) {
+            world.run(world.now() + World.SECOND / 10);
+        }
+
+        assertThat(healthy.members()).hasSize(15).doesNotContain(1);
     }
 
     /** At the pace of a small ring, the joins or the roll call alone would be 20 frames per second to each of the 31 others. */

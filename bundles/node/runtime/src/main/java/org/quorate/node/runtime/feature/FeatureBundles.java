@@ -2,8 +2,10 @@ package org.quorate.node.runtime.feature;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
@@ -31,6 +33,14 @@ public record FeatureBundles(BundleContext context) {
     /** Records the running features. */
     public static void setRunning(Set<String> features) {
         System.setProperty(RUNNING, String.join(",", features));
+    }
+
+    /** Returns a warning if these features transfer guests, but the start script has chosen the JVM's options for the core alone. */
+    public static Optional<String> slowTransfers(Collection<String> features) {
+        return Boolean.getBoolean("quorate.jit.core") && features.contains("guests")
+                ? Optional.of(
+                        "encrypted migration and replication are slow on a node that was started with '--features core'; restart it with '--features core,guests'")
+                : Optional.empty();
     }
 
     static Set<String> running() {
