@@ -60,6 +60,11 @@ class DoctorTest {
                     () -> node.program()
                             .run("doctor", "--home", node.home().toString())
                             .output());
+            Await.until(
+                    "all bundles have started",
+                    () -> node.shell("${.context} getProperty quorate.starting")
+                            .output()
+                            .isBlank());
             try (var metrics =
                     URI.create("http://127.0.57.1:19664/metrics").toURL().openStream()) {
                 assertThat(new String(metrics.readAllBytes(), UTF_8))

@@ -1,5 +1,6 @@
 package org.quorate.node.demand;
 
+import org.quorate.node.mode.StartWait;
 import org.quorate.status.ClusterStatus;
 
 /** The time in which a node may be a member, but has not started all its bundles. A missing service proves nothing then. */
@@ -11,9 +12,14 @@ public final class NodeStart {
 
     private NodeStart() {}
 
-    /** Returns whether this node is starting. */
+    /** Returns whether plugins may still be missing. They start last, after the network servers. */
+    public static boolean awaitsPlugins() {
+        return Boolean.getBoolean(StartWait.STARTING);
+    }
+
+    /** Returns whether this node is starting its built-in services. */
     public static boolean isUnderWay() {
-        return Boolean.getBoolean("quorate.starting");
+        return Boolean.getBoolean(StartWait.STARTING_SERVICES);
     }
 
     /** Returns whether a member is starting. The value of an offline node is outdated. */

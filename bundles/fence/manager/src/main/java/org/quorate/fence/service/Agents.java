@@ -145,7 +145,7 @@ final class Agents {
     }
 
     static String notInstalled(String name) {
-        if (NodeStart.isUnderWay()) {
+        if (NodeStart.awaitsPlugins()) {
             return "agent " + name + " is not available, because this node is still starting; try again";
         }
         return "agent " + name

@@ -150,7 +150,7 @@ public final class FenceService implements Fencing {
         if (interval > 0) {
             timer.scheduleWithFixedDelay(
                     () -> {
-                        if (!NodeStart.isUnderWay()) {
+                        if (!NodeStart.awaitsPlugins()) {
                             paths.checkIfDue(interval);
                         }
                     },

@@ -6,6 +6,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import org.quorate.node.demand.NodeStart;
 
 /** Runs {@link Unfencing} in the background when it is due, and reports whether services may start. Thread safe; never blocks. */
 final class UnfencingGate {
@@ -20,7 +21,6 @@ final class UnfencingGate {
     private final Executor threads;
     private final LongSupplier nanos;
     private final BiConsumer<Level, String> listener;
-    private final long startedNanos;
 
     // Guarded by this.
 
@@ -29,6 +29,7 @@ final class UnfencingGate {
 
     private Unfencing.Result last = new Unfencing.Result(false, true, "");
     private long lastNanos;
+    private long startedNanos;
     private boolean running;
     private boolean closed;
 
@@ -81,6 +82,9 @@ final class UnfencingGate {
             synchronized (this) {
                 last = result;
                 lastNanos = nanos.getAsLong();
+                if (NodeStart.awaitsPlugins()) {
+                    startedNanos = lastNanos;
+                }
                 if (result.complete() || lastNanos - startedNanos >= STARTUP_NANOS) {
                     evaluated = inputs;
                 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import org.quorate.node.demand.NodeStart;
 
 /**
  * The plugins of one extension point, by type. Thread safe.
@@ -83,6 +84,9 @@ final class Providers<T> {
             return Duration.ZERO;
         }
         long now = System.nanoTime();
+        if (NodeStart.awaitsPlugins()) {
+            missingSinceNanos.put(type, now);
+        }
         return Duration.ofNanos(missingSinceNanos.computeIfAbsent(type, _ -> now) + MAX_ABSENT_NANOS - now);
     }
 

@@ -196,9 +196,7 @@ public final class HealthService implements Health {
                 .map(NodeValues::nodeId)
                 .collect(Collectors.toSet());
         for (var node : listed) {
-            if (node.local()
-                    ? NodeStart.isUnderWay()
-                    : inGroup.contains(node.nodeId()) && NodeStart.isUnderWay(values, node.nodeId())) {
+            if ((node.local() || inGroup.contains(node.nodeId())) && NodeStart.isUnderWay(values, node.nodeId())) {
                 report.addGap(
                         node.name(), "the node is still starting", "try again shortly; if this persists, see its log");
                 if (!node.local()) {

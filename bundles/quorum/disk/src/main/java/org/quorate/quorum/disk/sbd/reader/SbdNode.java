@@ -185,7 +185,7 @@ public final class SbdNode implements HealthCheck {
             Duration pause;
             do {
                 // Without a provider, the reader would retract the record of a watchdog that is still running.
-                boolean early = NodeStart.isUnderWay() && !watchdogs.hasProvider(config.watchdog());
+                boolean early = NodeStart.awaitsPlugins() && !watchdogs.hasProvider(config.watchdog());
                 pause = early ? MailboxReader.INTERVAL : reader.step();
                 dueNanos = System.nanoTime() + pause.toNanos();
             } while (!stopping.await(pause.toMillis(), TimeUnit.MILLISECONDS));
