@@ -6,14 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
-import org.osgi.framework.FrameworkUtil;
-import org.osgi.service.condition.Condition;
 import org.quorate.node.mode.StartWait;
 import org.quorate.node.runtime.feature.FeatureBundles;
 import org.quorate.node.runtime.feature.FeatureException;
@@ -24,13 +21,11 @@ import org.quorate.node.runtime.feature.FeatureSelection;
 final class FeatureBoot {
     private static final Logger LOG = Logger.getLogger(FeatureBoot.class.getName());
 
-    private final BundleContext context;
     private final NodeOptions options;
     private final FeatureBundles bundles;
     private final PluginBoot plugins;
 
     FeatureBoot(BundleContext context, NodeOptions options) {
-        this.context = context;
         this.options = options;
         this.bundles = new FeatureBundles(context);
         this.plugins = new PluginBoot(context);
@@ -67,10 +62,6 @@ final class FeatureBoot {
                 }
             }
         }
-        context.registerService(
-                Condition.class,
-                Condition.INSTANCE,
-                FrameworkUtil.asDictionary(Map.of(Condition.CONDITION_ID, "quorate.started")));
         System.clearProperty(StartWait.STARTING_SERVICES);
         LOG.info("all services have started");
 

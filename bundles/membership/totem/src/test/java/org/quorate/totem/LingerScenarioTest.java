@@ -187,7 +187,7 @@ class LingerScenarioTest {
                     .allSatisfy(program -> assertThat(program.longest)
                             .as("longest wait if it thinks for %s µs", thought)
                             .isPositive()
-                            .isLessThan(2 * ROTATION_MICROS));
+                            .isLessThan(3 * ROTATION_MICROS)); // the token may wait 1.5 rotations for a due message
         }
     }
 

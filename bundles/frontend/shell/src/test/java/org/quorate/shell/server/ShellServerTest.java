@@ -128,7 +128,10 @@ class ShellServerTest {
     void aFailureIsOneLineOnStandardErrorAndOne() throws IOException {
         assertThat(run("refuse")).isEqualTo(new Answer("", "not today; try tomorrow\n", 1));
         assertThat(run("nosuch"))
-                .isEqualTo(new Answer("", "command not found: nosuch; 'help' lists the commands\n", 1));
+                .isEqualTo(new Answer(
+                        "",
+                        "command not found: nosuch; 'help' lists the commands, and feature:list the features that add more\n",
+                        1));
         assertThat(run("greet").errors())
                 .startsWith("wrong arguments for greet")
                 .hasLineCount(1);
