@@ -11,7 +11,7 @@ import java.util.logging.Logger;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
-import org.quorate.node.mode.StartWait;
+import org.quorate.node.demand.NodeStart;
 import org.quorate.node.runtime.feature.FeatureBundles;
 import org.quorate.node.runtime.feature.FeatureException;
 import org.quorate.node.runtime.feature.FeatureIndex.Phase;
@@ -62,7 +62,7 @@ final class FeatureBoot {
                 }
             }
         }
-        System.clearProperty(StartWait.STARTING_SERVICES);
+        System.clearProperty(NodeStart.STARTING_SERVICES);
         LOG.info("all services have started");
 
         if (!servers.isEmpty() && !NodeProgram.isShuttingDown()) {

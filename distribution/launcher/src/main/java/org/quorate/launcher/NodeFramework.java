@@ -12,7 +12,7 @@ import org.osgi.framework.BundleException;
 import org.osgi.framework.Constants;
 import org.osgi.framework.FrameworkEvent;
 import org.osgi.framework.InvalidSyntaxException;
-import org.quorate.node.mode.StartWait;
+import org.quorate.node.demand.NodeStart;
 import org.quorate.node.runtime.feature.FeatureException;
 import org.quorate.node.runtime.feature.FeatureSelection;
 import org.quorate.threads.Supervised;
@@ -49,8 +49,8 @@ final class NodeFramework {
 
     /** Returns when all bundles are started, or as many as can be; what failed is in the log. */
     void start(LogConfiguration logging) throws StartException {
-        System.setProperty(StartWait.STARTING, "true");
-        System.setProperty(StartWait.STARTING_SERVICES, "true");
+        System.setProperty(NodeStart.STARTING, "true");
+        System.setProperty(NodeStart.STARTING_SERVICES, "true");
         System.setProperty(
                 DropIn.PASSIVE_PROPERTY, Boolean.toString(options.dropIn().passive()));
         try {
@@ -68,8 +68,8 @@ final class NodeFramework {
             throw StartException.environment("the OSGi framework failed to start (" + e.getMessage() + "); remove "
                     + options.home().cache() + " and try again");
         } finally {
-            System.clearProperty(StartWait.STARTING_SERVICES);
-            System.clearProperty(StartWait.STARTING);
+            System.clearProperty(NodeStart.STARTING_SERVICES);
+            System.clearProperty(NodeStart.STARTING);
         }
     }
 

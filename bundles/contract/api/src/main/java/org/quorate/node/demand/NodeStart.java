@@ -1,6 +1,6 @@
 package org.quorate.node.demand;
 
-import org.quorate.node.mode.StartWait;
+import java.time.Duration;
 import org.quorate.status.ClusterStatus;
 
 /** The time in which a node may be a member, but has not started all its bundles. A missing service proves nothing then. */
@@ -8,18 +8,24 @@ public final class NodeStart {
     /** The status value that is 1 until a node's configured features run, and then 0. A removal would not be repeated after a partition. */
     public static final String KEY = "quorate-starting";
 
-    private static final long POLL_MILLIS = 100;
+    /** System property that is true until all built-in bundles have started. The framework itself is already active then. */
+    public static final String STARTING = "quorate.starting";
+
+    /** System property that is true until all built-in bundles but the network servers have started. */
+    public static final String STARTING_SERVICES = "quorate.starting.services";
+
+    private static final long POLL_MILLIS = 50;
 
     private NodeStart() {}
 
     /** Returns whether plugins may still be missing. They start last, after the network servers. */
     public static boolean awaitsPlugins() {
-        return Boolean.getBoolean(StartWait.STARTING);
+        return Boolean.getBoolean(STARTING);
     }
 
     /** Returns whether this node is starting its built-in services. */
     public static boolean isUnderWay() {
-        return Boolean.getBoolean(StartWait.STARTING_SERVICES);
+        return Boolean.getBoolean(STARTING_SERVICES);
     }
 
     /** Returns whether a member is starting. The value of an offline node is outdated. */
@@ -27,6 +33,22 @@ public final class NodeStart {
         return status.value(nodeId, KEY)
                 .filter(value -> value.length > 0 && value[0] == '1')
                 .isPresent();
+    }
+
+    /** Blocks until the network servers have started too. */
+    public static void awaitServers() throws InterruptedException {
+        while (awaitsPlugins()) {
+            Thread.sleep(POLL_MILLIS);
+        }
+    }
+
+    /** Returns true when the services have started, or false after the timeout. */
+    public static boolean await(Duration timeout) throws InterruptedException {
+        long begun = System.nanoTime();
+        while (isUnderWay() && System.nanoTime() - begun < timeout.toNanos()) {
+            Thread.sleep(POLL_MILLIS);
+        }
+        return !isUnderWay();
     }
 
     /** Blocks while this node is starting. */

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.quorate.node.NodeHome;
-import org.quorate.node.mode.StartWait;
+import org.quorate.node.demand.NodeStart;
 import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.FrameType;
@@ -84,7 +84,7 @@ final class Conversation {
     /** A command must not take a service that has yet to start for a missing one. */
     private void awaitServices() throws IOException {
         try {
-            if (!StartWait.forServices(START_TIMEOUT)) {
+            if (!NodeStart.await(START_TIMEOUT)) {
                 var warning = "warning: the node is still starting, so some commands are missing; see bundle:list\n";
                 channel.write(new Frame(FrameType.STDERR, warning.getBytes(StandardCharsets.UTF_8)));
             }

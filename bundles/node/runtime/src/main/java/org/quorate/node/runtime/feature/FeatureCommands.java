@@ -13,7 +13,7 @@ import org.apache.felix.service.command.annotations.GogoCommand;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
-import org.quorate.node.mode.StartWait;
+import org.quorate.node.demand.NodeStart;
 import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.ProgramResult;
@@ -85,7 +85,7 @@ public final class FeatureCommands {
     private static ProgramResult change(String verb, Callable<Set<String>> change) throws CommandFailedException {
         var command = "feature:" + verb + ": ";
         var task = new FutureTask<>(() -> {
-            StartWait.forAllBundles();
+            NodeStart.awaitServers();
             return change.call();
         });
         // The change must outlive the session, and the threads of the new bundles must not inherit the session's
