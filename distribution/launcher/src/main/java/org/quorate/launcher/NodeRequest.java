@@ -53,7 +53,9 @@ public record NodeRequest(
         try {
             return FeatureSelection.read(distribution, home, features, options);
         } catch (FeatureException e) {
-            throw StartException.usage(String.valueOf(e.getMessage()));
+            throw new StartException(
+                    StartException.CONFIGURATION,
+                    String.valueOf(e.getMessage()).lines().toList());
         }
     }
 }

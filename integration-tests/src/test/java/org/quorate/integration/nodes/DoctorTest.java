@@ -117,7 +117,7 @@ class DoctorTest {
 
             Files.delete(cluster.file(1, "ha/fence.cfg"));
             cluster.shell(3, "bundle:stop org.quorate.health");
-            await(1, "INFO +nodes on n3: the node is a member, but does not report");
+            await(1, "WARNING +nodes on n3: the node is a member, but does not report");
 
             cluster.end(2);
             cluster.end(3);

@@ -28,7 +28,13 @@ class FeaturesTest {
             assertThat(core).contains("org.quorate.group").doesNotContain("org.quorate.ha", "org.quorate.plugins");
             assertThat(refused(cluster, "ha:status")).contains("feature:list");
 
+            assertThat(Program.ofDistribution()
+                            .run("pvesh", "--home", cluster.home(1).toString(), "get", "/nodes")
+                            .output())
+                    .contains("runs without the REST API");
+
             aChangeSurvivesARestart(cluster);
+            anOldHealthReportIsIgnored(cluster);
             var ring = cluster.status(1, "Ring ID");
             ok(cluster, "feature:enable " + ALL);
             aFeatureInUseStays(cluster);
@@ -51,6 +57,18 @@ class FeaturesTest {
                 () -> cluster.log(1));
         assertThat(ok(cluster, "feature:list")).containsPattern("\nha +enabled").containsPattern("\nguests +disabled");
         cluster.awaitVotes(1, 3);
+    }
+
+    private static void anOldHealthReportIsIgnored(TestCluster cluster) throws Exception {
+        ok(cluster, "feature:enable health");
+        Await.Text doctor = () -> Program.ofDistribution()
+                .run("doctor", "--home", cluster.home(1).toString())
+                .output();
+        cluster.shell(2, "feature:enable health");
+        Await.match("INFO +nodes on n3: .*feature health", doctor);
+        Files.delete(cluster.home(2).resolve("etc/quorate.features"));
+        cluster.shell(2, "node:restart");
+        Await.match("INFO +nodes on n2, n3: .*feature health", doctor);
     }
 
     private static void aFeatureInUseStays(TestCluster cluster) throws Exception {

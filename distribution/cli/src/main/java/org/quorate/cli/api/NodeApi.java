@@ -94,6 +94,11 @@ final class NodeApi implements Api {
         if (answer.errors().contains("--rest")) {
             throw StartException.environment(program + ": " + answer.errors().strip());
         }
+        if (answer.errors().startsWith("command not found") && answer.errors().contains("feature:list")) {
+            throw StartException.environment(
+                    program
+                            + ": this node runs without the REST API; use another node, or restart it with '--rest 8006' (Debian package: QUORATE_REST in /etc/default/quorate)");
+        }
         if (answer.exitCode() != 0 || lines.size() != 3) {
             throw new NotReadyException("the node is starting or runs Quorate 0.1.0: "
                     + answer.errors().strip());

@@ -19,7 +19,8 @@ public final class ProgramCalls {
     public @Nullable Object __call(CommandSession session, String command, String[] encoded) throws Exception {
         if (!(session.get(command) instanceof Function function)) {
             throw new CommandFailedException(command + " is not available on this node; "
-                    + PassiveMode.orElse("see the shell command feature:list, and 'quorate doctor'"));
+                    + PassiveMode.orElse(
+                            "in 'quorate shell', check its feature with feature:list, and see bundle:diag"));
         }
         var arguments = new ArrayList<Object>();
         for (var argument : encoded) {

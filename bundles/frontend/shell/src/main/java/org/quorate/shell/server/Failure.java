@@ -25,10 +25,9 @@ final class Failure {
         return switch (failure) {
             case CommandFailedException failed -> failed.toString();
             case CommandNotFoundException unknown ->
-                "command not found: " + unknown.getCommand() + "; 'help' lists the commands"
-                        + (PassiveMode.isOn()
-                                ? ", and --passive omits some"
-                                : ", and feature:list the features that add more");
+                "command not found: " + unknown.getCommand()
+                        + "; 'help' lists the commands, and feature:list the features that add more"
+                        + (PassiveMode.isOn() ? "; --passive omits some" : "");
             case InterruptedException _, InterruptedIOException _, CancellationException _ -> "interrupted";
             case RejectedExecutionException _ -> "the shell is stopping; try again in a moment";
             case SyntaxError _, EOFException _ -> "syntax error: " + message(failure);

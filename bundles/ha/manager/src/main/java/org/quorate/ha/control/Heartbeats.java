@@ -83,9 +83,14 @@ final class Heartbeats {
         if (last != null && last.stalled() != next.stalled()) {
             host.log(
                     next.stalled() ? Level.WARNING : Level.INFO,
-                    "HA on " + node.name() + (next.stalled() ? " is stalled; check its disk" : " responds again"));
+                    "HA on " + node.name() + (next.stalled() ? " is stalled; " + remedy(node) : " responds again"));
         }
         return next.stalled();
+    }
+
+    /** Returns what the operator should do about a stalled node. */
+    String remedy(Partition.Node node) {
+        return host.lacksHa(node.id()) ? "run 'feature:enable ha' there" : "check its disk";
     }
 
     private boolean hasWaited(Sample sample, Duration time) {

@@ -167,7 +167,7 @@ final class Master {
                     && fences.isPossible(name)
                     && heartbeats.expire(name, expelAfter)) {
                 var reason = "HA on " + name + " has been stalled for " + expelAfter.toSeconds()
-                        + " s, so the node is fenced to recover its services; check its disk";
+                        + " s, so the node is fenced to recover its services; " + heartbeats.remedy(node);
                 host.log(Level.ERROR, reason);
                 host.expel(node.id(), reason);
             }
@@ -293,7 +293,7 @@ final class Master {
 
     /** A member without a status may write one in a moment, or may not run HA at all. */
     private NodeView silent(Partition.Node node) {
-        if (!node.online()) {
+        if (!node.online() || host.lacksHa(node.id())) {
             silentSince.remove(node.name());
             return NodeView.silent(Presence.MISSING, "");
         }
@@ -322,18 +322,25 @@ final class Master {
 
     /** A restarting node that is overdue counts as missing. */
     private NodeView awaited(String name, NodeView node, Partition partition, long now) {
-        var problem = heartbeats.isStalled(name)
-                ? "HA on " + name + " is stalled, so the service's state is unknown; check the disk of " + name
-                        + (fences.hasDevice(name)
-                                ? ", or run 'fence:reboot -f " + name + "'"
-                                : ", or power it off and run 'fence:ack " + name + "'")
-                : heartbeats.isStarting(name)
-                        ? name + " has joined and is still starting"
-                        : fences.problem(name, partition);
         return node.presence() == Presence.RESTARTING && absences.isOver(name, Presence.RESTARTING, now)
                         || node.presence() == Presence.MISSING
-                ? new NodeView(Presence.MISSING, false, node.reports(), Map.of(), problem)
+                ? new NodeView(Presence.MISSING, false, node.reports(), Map.of(), problem(name, partition))
                 : node;
+    }
+
+    private String problem(String name, Partition partition) {
+        if (partition.nodes().stream().anyMatch(node -> node.name().equals(name) && host.lacksHa(node.id()))) {
+            return name + " does not run the feature ha; run 'feature:enable ha' there";
+        }
+        if (heartbeats.isStalled(name)) {
+            return "HA on " + name + " is stalled, so the service's state is unknown; check the disk of " + name
+                    + (fences.hasDevice(name)
+                            ? ", or run 'fence:reboot -f " + name + "'"
+                            : ", or power it off and run 'fence:ack " + name + "'");
+        }
+        return heartbeats.isStarting(name)
+                ? name + " has joined and is still starting"
+                : fences.problem(name, partition);
     }
 
     /** Releases the claims of fenced nodes, and of nodes that were removed with their directories. Returns whether there were any. */

@@ -66,6 +66,11 @@ public record Ports(Host host, HaStore store, Agents agents, Devices devices, Op
             return false;
         }
 
+        /** Returns whether a member has announced that it runs without the feature {@code ha}. */
+        default boolean lacksHa(int nodeId) {
+            return false;
+        }
+
         /** Asks the process of a member to exit, so that its node can be fenced; does not block. */
         default void expel(int nodeId, String reason) {}
 

@@ -17,6 +17,7 @@ import org.quorate.ha.control.Partition.Trait;
 import org.quorate.ha.control.Ports;
 import org.quorate.ha.manager.Loads;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.NodeFeatures;
 import org.quorate.node.demand.NodeStart;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumStatus;
@@ -102,6 +103,12 @@ record NodeHost(
     @Override
     public boolean isStarting(int nodeId) {
         return NodeStart.isUnderWay(status, nodeId);
+    }
+
+    @Override
+    public boolean lacksHa(int nodeId) {
+        return status.nodes().stream().anyMatch(node -> node.nodeId() == nodeId && node.online())
+                && NodeFeatures.lacks(status, nodeId, "ha");
     }
 
     @Override

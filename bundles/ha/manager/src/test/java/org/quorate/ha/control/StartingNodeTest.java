@@ -51,6 +51,20 @@ class StartingNodeTest {
     }
 
     @Test
+    void aNodeThatReturnsWithoutHaIsNamedAndKeepsItsService() {
+        first.leave();
+        first.lacksHa = true;
+        first.startProcess();
+        cluster.run(30);
+        assertThat(cluster.node(2).status("test:1").problem()).contains("n1 does not run the feature ha");
+
+        first.lacksHa = false;
+        cluster.run(20);
+        assertThat(cluster.proofs).isEmpty();
+        assertThat(cluster.hosts("test:1")).containsExactly("n1");
+    }
+
+    @Test
     void aNodeThatHangsInItsStartIsFenced() {
         first.leave();
         rejoin();

@@ -96,6 +96,7 @@ final class TestCluster {
         boolean member;
         boolean hung;
         boolean starting;
+        boolean lacksHa;
         boolean stopsFail;
         boolean armed;
 
@@ -127,7 +128,7 @@ final class TestCluster {
 
         private void tick() {
             try {
-                if (!hung && !starting) {
+                if (!hung && !starting && !lacksHa) {
                     controller.poll();
                 }
             } catch (TreeException | InterruptedException e) {
@@ -206,6 +207,11 @@ final class TestCluster {
         @Override
         public long heartbeat(int nodeId) {
             return node(nodeId).heartbeats;
+        }
+
+        @Override
+        public boolean lacksHa(int nodeId) {
+            return node(nodeId).lacksHa;
         }
 
         @Override

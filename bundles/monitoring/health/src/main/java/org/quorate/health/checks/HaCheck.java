@@ -3,6 +3,7 @@ package org.quorate.health.checks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -19,9 +20,12 @@ import org.quorate.ha.ServiceState;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
 import org.quorate.health.files.FilesCheck;
+import org.quorate.node.demand.NodeFeatures;
 import org.quorate.node.demand.OnDemand;
 import org.quorate.node.demand.Subsystem;
 import org.quorate.spi.health.HealthCheck;
+import org.quorate.status.ClusterStatus;
+import org.quorate.status.NodeValues;
 
 /** Checks the HA configuration and services, and that the nodes that run services can be fenced. */
 @Component(property = HealthCheck.NAME + "=ha")
@@ -47,6 +51,9 @@ public final class HaCheck implements HealthCheck {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     private volatile @Nullable FilesCheck files;
 
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    private volatile @Nullable ClusterStatus values;
+
     @Override
     public List<Finding> check() {
         var service = ha;
@@ -54,7 +61,18 @@ public final class HaCheck implements HealthCheck {
             return List.of(); // see FeatureCheck
         }
         var fileCheck = files;
-        return without(fileCheck == null ? List.of() : fileCheck.check(), findings(service.status()));
+        return without(
+                fileCheck == null ? List.of() : fileCheck.check(), findings(service.status(), membersWithoutHa()));
+    }
+
+    private Set<String> membersWithoutHa() {
+        var known = values;
+        return known == null
+                ? Set.of()
+                : known.nodes().stream()
+                        .filter(node -> node.online() && NodeFeatures.lacks(known, node.nodeId(), "ha"))
+                        .map(NodeValues::name)
+                        .collect(Collectors.toSet());
     }
 
     /** Omits the errors in the HA files that the check of the files has reported. */
@@ -70,6 +88,10 @@ public final class HaCheck implements HealthCheck {
     }
 
     static List<Finding> findings(HaStatus status) {
+        return findings(status, Set.of());
+    }
+
+    private static List<Finding> findings(HaStatus status, Set<String> withoutHa) {
         var findings = new ArrayList<Finding>();
         if (!status.problem().isEmpty()) {
             // One finding for each line of a file, because a long message is cut.
@@ -87,7 +109,21 @@ public final class HaCheck implements HealthCheck {
                                         "resolve the cause that the message names, then check ha:status"));
             }
         }
-        status.services().forEach(service -> ofService(service).ifPresent(findings::add));
+        for (var service : status.services()) {
+            if (withoutHa.contains(service.node())
+                    && (service.state() == ServiceState.FREEZE || service.state() == ServiceState.FENCE)) {
+                findings.add(Finding.ofCluster(
+                        Severity.CRITICAL,
+                        "service " + service.id() + " is not monitored, because " + service.node()
+                                + " does not run the feature ha",
+                        "run 'feature:enable ha' in the shell of " + service.node()));
+            } else if (service.problem().endsWith("is still starting")) {
+                findings.add(Finding.ofCluster(
+                        Severity.WARNING, "service " + service.id() + ": " + service.problem(), "try again shortly"));
+            } else {
+                ofService(service).ifPresent(findings::add);
+            }
+        }
         var busy = status.services().stream()
                 .filter(service -> service.state() == ServiceState.STARTED)
                 .map(HaService::node)

@@ -29,6 +29,7 @@ import org.quorate.inventory.ClusterNode;
 import org.quorate.inventory.NodeDirectory;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.demand.Demands;
+import org.quorate.node.demand.NodeFeatures;
 import org.quorate.node.demand.NodeStart;
 import org.quorate.node.demand.OnDemand;
 import org.quorate.spi.health.HealthCheck;
@@ -168,12 +169,6 @@ public final class HealthService implements Health {
                 .toList();
     }
 
-    /** Only releases that can disable the feature announce their start. */
-    private static boolean lacksHealth(ClusterStatus values, int nodeId) {
-        return values.value(nodeId, NodeStart.KEY).isPresent()
-                && values.value(nodeId, NodeReport.KEY).isEmpty();
-    }
-
     @Override
     public List<ClusterFinding> cluster() {
         var report = new ClusterReport();
@@ -210,7 +205,7 @@ public final class HealthService implements Health {
                         node.name(),
                         "the state is unknown, because the local node is not in a ring",
                         "run 'quorate doctor' there");
-            } else if (inGroup.contains(node.nodeId()) && lacksHealth(values, node.nodeId())) {
+            } else if (inGroup.contains(node.nodeId()) && NodeFeatures.lacks(values, node.nodeId(), "health")) {
                 report.addWithoutHealth(node.name());
             } else {
                 report.addPeer(

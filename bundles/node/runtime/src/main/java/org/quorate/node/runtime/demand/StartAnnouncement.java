@@ -1,14 +1,17 @@
 package org.quorate.node.runtime.demand;
 
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
+import org.quorate.node.demand.NodeFeatures;
 import org.quorate.node.demand.NodeStart;
+import org.quorate.node.runtime.feature.FeatureBundles;
 import org.quorate.status.ClusterStatus;
 
-/** Publishes {@link NodeStart#KEY} from the moment at which the status service exists. */
+/** Publishes {@link NodeStart#KEY} and {@link NodeFeatures#KEY} from the moment at which the status service exists. */
 @Component(service = StartAnnouncement.class, immediate = true)
 public final class StartAnnouncement {
     private boolean starting = NodeStart.isUnderWay();
@@ -31,8 +34,13 @@ public final class StartAnnouncement {
         }
     }
 
-    private void publish() {
+    /** Publishes the current values. */
+    public synchronized void publish() {
         if (status != null) {
+            var features = String.join(",", FeatureBundles.running());
+            if (!features.isEmpty()) {
+                status.put(NodeFeatures.KEY, features.getBytes(StandardCharsets.UTF_8));
+            }
             status.put(NodeStart.KEY, new byte[] {(byte) (starting ? '1' : '0')});
         }
     }

@@ -22,6 +22,8 @@ import org.quorate.node.NodeHome;
 import org.quorate.node.demand.NodeStart;
 import org.quorate.node.demand.OnDemand;
 import org.quorate.node.demand.Subsystem;
+import org.quorate.node.mode.PassiveMode;
+import org.quorate.node.runtime.feature.FeatureBundles;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeWatch;
@@ -45,6 +47,9 @@ public final class Starter {
 
     /** Whether a scan is scheduled to repeat a failed activation. Used by the worker only. */
     private boolean retrying;
+
+    /** The disabled subsystems whose use has been checked. Used by the worker only. */
+    private final Set<Subsystem> examined = new HashSet<>();
 
     /** Subscribes to the changes, then scans. */
     @Activate
@@ -115,10 +120,29 @@ public final class Starter {
             if (demands.configured().contains(subsystem) || isTriggered(subsystem)) {
                 demands.configured().add(subsystem);
                 services(subsystem, "").forEach(this::activate);
+                warnIfDisabled(subsystem);
             }
         }
         if (!starting) {
             announcement.end();
+        }
+    }
+
+    /** A node that has only the core runs no health check that would report this. */
+    private void warnIfDisabled(Subsystem subsystem) {
+        var running = FeatureBundles.running();
+        var name = subsystem.feature();
+        if (!running.isEmpty()
+                && !running.contains(name)
+                && !PassiveMode.isOn()
+                && !NodeStart.isUnderWay()
+                && examined.add(subsystem)) {
+            demands.usage(subsystem)
+                    .ifPresent(reason -> LOG.log(
+                            System.Logger.Level.WARNING,
+                            "{0}, but the feature {1} is disabled on this node; to use it, run ''feature:enable {1}''",
+                            reason.split("; ", 2)[0],
+                            name));
         }
     }
 

@@ -71,7 +71,10 @@ record Usage(NodeFiles files, ClusterStatus status, NodeIdentity self) {
     }
 
     private Optional<String> resources() throws TreeException {
-        return count(files.lines(RESOURCES, SECTION), "HA manages %s; remove %s with 'ha-manager remove'", "resource");
+        return count(
+                files.lines(RESOURCES, SECTION),
+                "HA manages %s; to end HA on all nodes, remove %s with 'ha-manager remove'. To omit the feature only here, move this node's services away, disable it in etc/quorate.features, and restart the node",
+                "resource");
     }
 
     private long guests(String directory) {

@@ -43,7 +43,8 @@ public record FeatureBundles(BundleContext context) {
                 : Optional.empty();
     }
 
-    static Set<String> running() {
+    /** Returns the running features; none in a framework without the launcher. */
+    public static Set<String> running() {
         return new TreeSet<>(FeatureIndex.names(System.getProperty(RUNNING, "")));
     }
 

@@ -20,8 +20,10 @@ import org.quorate.node.runtime.feature.FeatureIndex.Jar;
 final class FeatureChanges {
     private final BundleContext context;
     private final FeatureBundles bundles;
+    private final Runnable onChange;
 
-    FeatureChanges(BundleContext context) {
+    FeatureChanges(BundleContext context, Runnable onChange) {
+        this.onChange = onChange;
         this.context = context;
         this.bundles = new FeatureBundles(context);
     }
@@ -119,8 +121,9 @@ final class FeatureChanges {
         return bundle.getLocation().startsWith("plugin:");
     }
 
-    private static void record(Set<String> features) {
+    private void record(Set<String> features) {
         FeatureBundles.setRunning(features);
+        onChange.run();
         System.getLogger(FeatureChanges.class.getName()).log(Level.INFO, "features: {0}", String.join(", ", features));
     }
 

@@ -13,7 +13,9 @@ import org.apache.felix.service.command.annotations.GogoCommand;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 import org.quorate.node.demand.NodeStart;
+import org.quorate.node.runtime.demand.StartAnnouncement;
 import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.ProgramResult;
@@ -32,8 +34,8 @@ public final class FeatureCommands {
 
     /** Creates the commands. */
     @Activate
-    public FeatureCommands(BundleContext context) {
-        this.changes = new FeatureChanges(context);
+    public FeatureCommands(BundleContext context, @Reference StartAnnouncement announcement) {
+        this.changes = new FeatureChanges(context, announcement::publish);
     }
 
     /** Returns a table, and a list of {@link FeatureState} for {@code json}. */
@@ -76,8 +78,8 @@ public final class FeatureCommands {
     }
 
     private static List<String> names(String verb, String[] arguments) throws CommandFailedException {
-        if (arguments.length == 0) {
-            throw new CommandFailedException("feature:" + verb + ": name at least one feature; see feature:list");
+        if (arguments.length == 0 || arguments[0].startsWith("-")) {
+            throw new CommandFailedException("usage: feature:" + verb + " NAME...; feature:list shows the names");
         }
         return Arrays.asList(String.join(",", arguments).split(",", -1));
     }

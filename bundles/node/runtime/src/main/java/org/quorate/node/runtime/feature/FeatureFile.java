@@ -19,6 +19,7 @@ record FeatureFile(Path path) {
     /** Returns whether each listed feature is enabled. */
     Map<String, Boolean> read(FeatureIndex index) throws FeatureException {
         var overrides = new TreeMap<String, Boolean>();
+        var errors = new ArrayList<String>();
         var lines = lines();
         for (int i = 0; i < lines.size(); i++) {
             var words = words(lines.get(i));
@@ -34,9 +35,11 @@ record FeatureFile(Path path) {
                     throw new FeatureException(name + " is listed twice");
                 }
             } catch (FeatureException e) {
-                throw new FeatureException(
-                        path + ":" + (i + 1) + ": " + e.getMessage() + "; correct or delete the line");
+                errors.add(path + ":" + (i + 1) + ": " + e.getMessage() + "; correct or delete the line");
             }
+        }
+        if (!errors.isEmpty()) {
+            throw new FeatureException(String.join("\n", errors));
         }
         return overrides;
     }

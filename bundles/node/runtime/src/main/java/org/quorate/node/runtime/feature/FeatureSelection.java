@@ -24,6 +24,7 @@ public record FeatureSelection(
     /** In {@code --features}: every feature that needs no option. */
     public static final String DEFAULT = "default";
 
+    private static final String PACKAGE = " (Debian package: see /etc/default/quorate)";
     private static final String REQUESTED = "quorate.features.requested";
     private static final String OPTIONS = "quorate.features.options";
 
@@ -117,7 +118,7 @@ public record FeatureSelection(
                         "--passive leaves " + name + " to other daemons; start the node without that option");
             }
             if (traits.contains("address") && !options.contains(needed)) {
-                return Optional.of(name + " needs a port; start the node with --" + needed + " [ADDR:]PORT");
+                return Optional.of(name + " needs a port; start the node with --" + needed + " [ADDR:]PORT" + PACKAGE);
             }
         }
         return Optional.empty();
@@ -154,8 +155,8 @@ public record FeatureSelection(
                     continue;
                 }
                 if (options.contains(other)) {
-                    throw new FeatureException(
-                            "the option --" + other + " needs " + name + "; start the node without that option");
+                    throw new FeatureException("the option --" + other + " needs " + name
+                            + "; start the node without that option" + PACKAGE);
                 }
                 if (result.contains(other)) {
                     dependents.add(other);

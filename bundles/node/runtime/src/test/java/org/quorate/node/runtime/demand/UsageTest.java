@@ -85,7 +85,8 @@ class UsageTest {
     @Test
     void haIsNeededUntilTheLastClaimIsReleased() throws Exception {
         write("ha/resources.cfg", "# vm: 100\nocf: a\n\tagent test:File\n\nocf: b\n");
-        assertThat(usage(Subsystem.HA)).contains("HA manages 2 resources; remove them with 'ha-manager remove'");
+        assertThat(usage(Subsystem.HA).orElseThrow())
+                .startsWith("HA manages 2 resources; to end HA on all nodes, remove them with 'ha-manager remove'");
         assertThat(usage(Subsystem.FENCING)).isPresent();
         assertThat(usage(Subsystem.GUESTS)).isEmpty();
         write("ha/resources.cfg", "");

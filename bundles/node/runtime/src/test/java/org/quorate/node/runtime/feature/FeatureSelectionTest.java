@@ -63,7 +63,7 @@ class FeatureSelectionTest {
             hay     | ''      | ''                    | --features: unknown feature 'hay'; the features are access, console
             console | ''      | ''                    | start the node with --rest
             ha      | passive | ''                    | --passive leaves ha to other daemons
-            core    | ''      | ;ha                   | quorate.features:2: expected 'enable NAME'
+            core    | ''      | x;ha                  | quorate.features:2: expected 'enable NAME'
             core    | ''      | enable hay            | quorate.features:1: unknown feature 'hay'
             core    | ''      | enable ha;disable ha  | quorate.features:2: ha is listed twice
             """)

@@ -1,0 +1,21 @@
+package org.quorate.node.demand;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.quorate.status.ClusterStatus;
+
+/** The features that each node has enabled. */
+public final class NodeFeatures {
+    /** The status value with their names, separated by commas. Releases before 0.3.0 have none. */
+    public static final String KEY = "quorate-features";
+
+    private NodeFeatures() {}
+
+    /** Returns whether a node has announced that it runs without a feature. The value of an offline node is outdated. */
+    public static boolean lacks(ClusterStatus status, int nodeId, String feature) {
+        return status.value(nodeId, KEY)
+                .map(value -> List.of(new String(value, StandardCharsets.UTF_8).split(",", -1)))
+                .filter(names -> !names.contains(feature))
+                .isPresent();
+    }
+}
