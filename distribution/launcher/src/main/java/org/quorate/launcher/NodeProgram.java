@@ -112,8 +112,8 @@ public final class NodeProgram {
             ConfigurationCheck.neverHadOne(options.home());
         }
         var settings = BundleSettings.read(distribution, options.home(), options.safeMode());
-        var features = request.selectFeatures(distribution);
         options.home().create();
+        var features = request.selectFeatures(distribution);
         try (HomeLock lock = HomeLock.take(options.home())) {
             if (options.hasOwnRing()) {
                 ConfigurationCheck.bindable(members.orElseThrow());

@@ -313,8 +313,8 @@ class DropInTest {
     @Test
     void aPassiveNodeRunsNoManager() throws Exception {
         assertThat(ours.shell("bundle:list").output())
-                .containsPattern("RESOLVED.*org.quorate.ha\\b")
-                .containsPattern("RESOLVED.*org.quorate.firewall");
+                .contains("org.quorate.ipc.pve2")
+                .doesNotContain("org.quorate.ha", "org.quorate.firewall");
         assertThat(ours.shell("ha:status").toString()).contains("--passive");
         assertThat(ours.ask("doctor").output()).isNotEmpty().doesNotContain("is not running");
         assertThat(ours.log()).doesNotContain("SEVERE", "ERROR");

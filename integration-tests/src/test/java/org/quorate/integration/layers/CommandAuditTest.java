@@ -24,7 +24,7 @@ class CommandAuditTest {
     private static final Set<String> EXEMPT = Set.of("""
             bench:await bench:latency bench:listen bench:pauses bench:throughput
             drbd:status
-            events:timeline
+            events:timeline feature:list
             ha-manager:config ha-manager:groupconfig ha-manager:status health:doctor
             pvesm:list pvesm:path pvesm:status pvesr:list pvesr:log pvesr:status
             pct:config pct:list pct:pending pct:status qm:config qm:list qm:pending qm:status quorate:__call
