@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.integration.nodes.Await;
 
-/** Prints the figures of "A sick node" in {@code docs/performance.md}. It asserts no times. */
+/** Prints the figures for a sick node; see {@code docs/benchmark.md}. It asserts no times. */
 @Tag("system")
 @Tag("extended")
 class SickNodeBenchmarkTest {
