@@ -2,6 +2,7 @@ package org.quorate.group;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Collection;
 import org.osgi.annotation.versioning.ProviderType;
 
 /** Represents the membership of this process in one group. Thread safe. */
@@ -35,6 +36,16 @@ public interface ProcessGroup extends AutoCloseable {
      */
     @Deprecated(since = "0.2.0")
     default void send(Urgency urgency, Duration deadline, ByteBuffer... parts)
+            throws GroupException, InterruptedException {
+        send(deadline, parts);
+    }
+
+    /**
+     * Sends a short reply that only some members need, with weaker guarantees than {@link #send(Duration, ByteBuffer...)}. The message may
+     * be lost, repeated, or delivered out of order, and other members may receive it too. Sender and receiver are in the same ring: the
+     * receiver has delivered the earlier rings' messages, and none of a later ring. A provider may send an ordinary message instead.
+     */
+    default void sendUnordered(Collection<GroupMember> receivers, Duration deadline, ByteBuffer... parts)
             throws GroupException, InterruptedException {
         send(deadline, parts);
     }

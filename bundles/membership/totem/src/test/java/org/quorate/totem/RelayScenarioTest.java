@@ -35,6 +35,22 @@ class RelayScenarioTest {
     }
 
     @Test
+    void aRestartedNodeIsConfirmedAtOnce() {
+        var cluster = atRest(8);
+        cluster.node(8).crash();
+        cluster.node(8).start();
+        var reporters = new TreeSet<Integer>();
+        cluster.lossRule = (from, to, packet) -> {
+            if (to == 8 && packet[TYPE_AT] == REPORT) {
+                reporters.add(from);
+            }
+            return false;
+        };
+        cluster.advanceMillis(5);
+        assertThat(reporters).hasSize(7);
+    }
+
+    @Test
     void ifOneHearsTheOtherButIsNotHeardTheRingGoesOn() {
         var cluster = atRest(3);
         int rings = cluster.node(2).rings;

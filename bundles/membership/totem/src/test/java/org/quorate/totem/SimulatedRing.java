@@ -350,6 +350,11 @@ final class SimulatedRing {
             }
         }
 
+        void sendUnordered(String text, Integer... receivers) {
+            var message = Cpg.encode(id, GROUP, 100 + id, StandardCharsets.UTF_8.encode(text));
+            executive.sendUnordered(List.of(receivers), message.getFirst(), now);
+        }
+
         void transportChanging() {
             executive.transportChanging(now);
         }

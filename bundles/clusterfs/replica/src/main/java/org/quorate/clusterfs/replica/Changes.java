@@ -80,7 +80,7 @@ final class Changes {
                 state.tree = applied.after();
                 locks.follow(applied, effects.now().nanos());
                 effects.add(new ReplicaEffect.Made(own, frame.count(), applied));
-                durability.applied(change, own, effects);
+                durability.applied(change, sender, effects);
                 if (own) {
                     merger.made(change, applied, effects);
                 }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.merge.Lineage;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.wire.Frame;
+import org.quorate.clusterfs.wire.Frame.Stored.Kind;
 
 /**
  * Tracks what each member has on disk, and derives the version up to which changes may be acknowledged.
@@ -30,6 +31,7 @@ final class Durability {
 
     private final ReplicaState state;
     private final Divergence divergence;
+    private final StoreReports sent;
 
     /** The members that took part in the last round and report what they store, with their last report. */
     private final Map<Member, Report> reports = new HashMap<>();
@@ -61,6 +63,7 @@ final class Durability {
     Durability(ReplicaState state, Divergence divergence) {
         this.state = state;
         this.divergence = divergence;
+        this.sent = new StoreReports(state);
     }
 
     /** Starts again with the members of a round, or with none. */
@@ -76,6 +79,7 @@ final class Durability {
     void membersLeft() {
         reports.keySet().retainAll(state.members);
         older.retainAll(state.members);
+        sent.restart(older.isEmpty());
         confirmedVersion = 0;
         durableVersion = 0;
         requestedLineage = null;
@@ -104,12 +108,14 @@ final class Durability {
     }
 
     /** Requests the flush of a change. The host hurries the flush for its own requests. */
-    void applied(Change change, boolean own, Effects effects) {
+    void applied(Change change, Member sender, Effects effects) {
         long version = state.tree.version();
-        boolean urgent = !own && older.isEmpty() && isAwaited(change);
+        boolean urgent = !sender.equals(state.self) && older.isEmpty() && isAwaited(change);
         if (version != (urgent ? urgentVersion : requested.version())) {
             flush(urgent, effects);
         }
+        sent.applied(sender, effects);
+        sent.watch(durableVersion, effects);
     }
 
     /** A sender does not wait for an empty file, or for a temporary one that it renames next. */
@@ -141,16 +147,31 @@ final class Durability {
             return;
         }
         reports.put(state.self, new Report(checkpoint.version(), checkpoint.merging()));
-        if (older.isEmpty() && state.members.size() > 1) {
-            effects.add(new ReplicaEffect.Send(new Frame.Stored(
-                    effects.now().seconds(), state.epoch, checkpoint.version(), checkpoint.merging())));
+        sent.flushed(checkpoint, effects);
+    }
+
+    void reported(Member sender, Frame.Stored report, Effects effects) {
+        var known = reports.get(sender);
+        if (known == null || sender.equals(state.self) || !report.epoch().equals(state.epoch)) {
+            return;
+        }
+        if (report.kind() == Kind.REPLY) {
+            // A reply can overtake changes. If the ring then breaks, this node may give their versions to other
+            // changes.
+            long version = Math.min(report.version(), state.tree.version());
+            if (state.isSynced() && version > known.version()) {
+                reports.put(sender, new Report(version, report.merging()));
+            }
+        } else if (report.version() >= known.version()) {
+            reports.put(sender, new Report(report.version(), report.merging()));
+        }
+        if (report.kind() == Kind.REQUEST) {
+            sent.requested(report.version(), effects);
         }
     }
 
-    void reported(Member sender, Frame.Stored report) {
-        if (!sender.equals(state.self) && report.epoch().equals(state.epoch)) {
-            reports.replace(sender, new Report(report.version(), report.merging()));
-        }
+    void repliesOverdue(Effects effects) {
+        sent.timedOut(durableVersion, effects);
     }
 
     /** Derives the durable version. Call it after each event that is more than a change. */
@@ -167,10 +188,12 @@ final class Durability {
             requestedLineage = divergence.lineage();
             firstValidSerial = requested.serial() + 1;
             reports.put(state.self, Report.NONE);
+            sent.announceNext();
             flush(true, effects);
         }
         long own = reports.getOrDefault(state.self, Report.NONE).version();
         durableVersion = older.isEmpty() ? Math.min(own, storedSafely()) : own;
+        sent.watch(durableVersion, effects);
     }
 
     private long storedSafely() {

@@ -201,6 +201,7 @@ public final class Replica {
             switch (timer) {
                 case SYNC -> synchronization.timedOut(effects);
                 case VERIFY -> verification.due(effects);
+                case REPLIES -> durability.repliesOverdue(effects);
                 case STORE -> durability.pollStore(effects);
             }
         }
@@ -239,7 +240,7 @@ public final class Replica {
         var sync = synchronization;
         switch (frame) {
             case Frame.Normal normal -> changes.delivered(sender, normal, effects);
-            case Frame.Stored stored -> durability.reported(sender, stored);
+            case Frame.Stored stored -> durability.reported(sender, stored, effects);
             case Frame.Foreign(int protocol) -> otherProtocol(sender, protocol, effects);
             case Frame.Confirm confirm -> sync.confirmed(sender, confirm, effects);
             case Frame.SyncStart start -> sync.roundStarted(sender, start, effects);

@@ -15,6 +15,9 @@ public sealed interface ReplicaEffect {
     /** Send to the group, after all earlier frames. */
     record Send(Frame frame) implements ReplicaEffect {}
 
+    /** Send to these members, in their current ring. The frame may be lost or reordered, and others may receive it too. */
+    record Reply(List<Member> receivers, Frame frame) implements ReplicaEffect {}
+
     /** Send as a change of this node, with the next count. */
     record Submit(Operation operation) implements ReplicaEffect {}
 

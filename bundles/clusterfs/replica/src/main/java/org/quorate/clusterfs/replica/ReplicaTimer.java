@@ -7,5 +7,8 @@ public enum ReplicaTimer {
     /** Starts the next verification. */
     VERIFY,
     /** Checks whether the local store makes progress. */
-    STORE
+    STORE,
+
+    /** Limits the wait for replies that confirm a change of this node. */
+    REPLIES
 }

@@ -38,6 +38,7 @@ import org.quorate.clusterfs.wire.Frame;
 import org.quorate.clusterfs.wire.FrameCodec;
 import org.quorate.clusterfs.wire.Operation;
 import org.quorate.group.GroupException;
+import org.quorate.group.GroupMember;
 import org.quorate.node.FatalErrors;
 import org.quorate.spi.history.TreeRecorder;
 import org.quorate.spi.store.StoreException;
@@ -516,7 +517,8 @@ final class ReplicaHost {
 
     private void perform(Session of, ReplicaEffect effect) {
         switch (effect) {
-            case ReplicaEffect.Send(var frame) -> background.execute(() -> send(of, frame));
+            case ReplicaEffect.Send(var frame) -> background.execute(() -> send(of, null, frame));
+            case ReplicaEffect.Reply(var receivers, var frame) -> background.execute(() -> send(of, receivers, frame));
             case ReplicaEffect.Submit(var operation) -> {
                 if (operation instanceof Operation.Make(Change.Unlock _)) {
                     metrics.brokeLock();
@@ -608,14 +610,22 @@ final class ReplicaHost {
                 () -> on(of, new ReplicaEvent.TimerExpired(which, token)), delayNanos, TimeUnit.NANOSECONDS);
     }
 
-    private void send(Session of, Frame frame) {
+    /** Sends to the whole group, in order, unless receivers are given. */
+    private void send(Session of, @Nullable List<Member> receivers, Frame frame) {
         try (var _ = guard.enter()) {
             if (of != membership.session()) {
                 return; // of an earlier session
             }
         }
         try {
-            of.group().send(SYNC_TIMEOUT, FrameCodec.encode(frame));
+            if (receivers == null) {
+                of.group().send(SYNC_TIMEOUT, FrameCodec.encode(frame));
+            } else {
+                var targets = receivers.stream()
+                        .map(member -> new GroupMember(member.nodeId(), member.pid()))
+                        .toList();
+                of.group().sendUnordered(targets, SYNC_TIMEOUT, FrameCodec.encode(frame));
+            }
         } catch (GroupException e) {
             on(of, new ReplicaEvent.Expelled("a message could not be sent: " + e.getMessage()));
         } catch (InterruptedException e) {

@@ -56,7 +56,17 @@ public sealed interface Frame {
      * @param epoch the round after which the sender had this version
      * @param merging whether the sender has yet to replay changes of a copy that it had before
      */
-    record Stored(int timeSeconds, Epoch epoch, long version, boolean merging) implements Sync {}
+    record Stored(int timeSeconds, Epoch epoch, long version, boolean merging, Kind kind) implements Sync {
+        /** How the report is sent. */
+        public enum Kind {
+            /** To all members, in order. */
+            ANNOUNCEMENT,
+            /** Only to members that wait for it. It may be lost, or overtake other messages. */
+            REPLY,
+            /** An announcement that asks all members to announce this version too. */
+            REQUEST
+        }
+    }
 
     /** What a member has: an encoded index. */
     record State(int timeSeconds, Epoch epoch, byte[] index) implements Sync {}

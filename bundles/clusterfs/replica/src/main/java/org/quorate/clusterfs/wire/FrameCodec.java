@@ -7,6 +7,7 @@ import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.MalformedException;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreeSummary;
+import org.quorate.clusterfs.wire.Frame.Stored.Kind;
 
 /**
  * Frames on the wire.
@@ -27,7 +28,7 @@ import org.quorate.clusterfs.tree.TreeSummary;
  * 6: the ancestry of release 0.2.0; ignored
  * 7 to 12: {@link Frame.Transfer}: epoch, fields as {@link SnapshotCodec} packs them
  * 13: {@link Frame.Origin}: epoch of the round, ancestry as {@link AncestryCodec} packs it
- * 14: {@link Frame.Stored}: epoch of the round, version u64, flags u64 (1: merging)
+ * 14: {@link Frame.Stored}: epoch of the round, version u64, flags u64 (1: merging, 2: reply, 4: request)
  * </pre>
  */
 public final class FrameCodec {
@@ -66,8 +67,12 @@ public final class FrameCodec {
                 parts(syncHeader(STATE, time, SUMMARY), epoch(epoch), summary(tree));
             case Frame.Origin(int time, var epoch, var ancestry) ->
                 parts(syncHeader(STATE, time, ORIGIN), epoch(epoch), AncestryCodec.encode(ancestry));
-            case Frame.Stored(int time, var epoch, long version, boolean merging) ->
-                parts(syncHeader(STATE, time, STORED), epoch(epoch), number(version), number(merging ? 1 : 0));
+            case Frame.Stored(int time, var epoch, long version, boolean merging, var kind) ->
+                parts(
+                        syncHeader(STATE, time, STORED),
+                        epoch(epoch),
+                        number(version),
+                        number((merging ? 1 : 0) | (kind == Kind.REPLY ? 2 : 0) | (kind == Kind.REQUEST ? 4 : 0)));
             case Frame.Inodes(int time, var epoch, var inodes) ->
                 parts(syncHeader(STATE, time, INODES), epoch(epoch), InodesCodec.encode(inodes));
             case Frame.Bundle(int time, var epoch, var entries) ->
@@ -211,6 +216,15 @@ public final class FrameCodec {
         };
     }
 
+    private static Frame readStored(int time, ByteBuffer in) throws MalformedException {
+        need(in, EPOCH_BYTES + 2 * Long.BYTES, "stored version");
+        var epoch = readEpoch(in);
+        long version = in.getLong();
+        long flags = in.getLong();
+        var kind = (flags & 2) != 0 ? Kind.REPLY : (flags & 4) != 0 ? Kind.REQUEST : Kind.ANNOUNCEMENT;
+        return new Frame.Stored(time, epoch, version, (flags & 1) != 0, kind);
+    }
+
     private static Epoch readEpoch(ByteBuffer in) throws MalformedException {
         need(in, EPOCH_BYTES, "epoch");
         return epochAt(in);
@@ -232,8 +246,7 @@ public final class FrameCodec {
             return new Frame.Origin(time, readEpoch(in), AncestryCodec.decode(in));
         }
         if (kind.equals(STORED)) {
-            need(in, EPOCH_BYTES + 2 * Long.BYTES, "stored version");
-            return new Frame.Stored(time, readEpoch(in), in.getLong(), (in.getLong() & 1) != 0);
+            return readStored(time, in);
         }
         if (kind.equals(INODES)) {
             return new Frame.Inodes(time, readEpoch(in), InodesCodec.decode(in));

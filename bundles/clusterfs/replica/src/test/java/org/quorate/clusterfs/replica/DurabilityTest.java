@@ -15,6 +15,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.clusterfs.tree.Change.Delete;
 import org.quorate.clusterfs.tree.Change.Mkdir;
+import org.quorate.clusterfs.tree.Errno;
+import org.quorate.clusterfs.wire.Frame;
+import org.quorate.clusterfs.wire.FrameCodec;
 
 /** A change is acknowledged only when a quorum has stored it, and then survives stalled stores and power failures. */
 class DurabilityTest {
@@ -61,6 +64,58 @@ class DurabilityTest {
         assertThat(own.done).isFalse();
         assertThat(group.node(1).replica.members()).hasSize(3);
         assertThat(group.node(1).replica.acknowledgementRule()).isEqualTo("stored by a majority");
+    }
+
+    @Test
+    void aLargeGroupRepliesOnlyToTheWriter() {
+        var group = cluster(1, 2, 3, 4, 5);
+        group.nodes.values().forEach(node -> node.sent.clear());
+        var change = group.node(2).ask(new Mkdir("lock"));
+        var refused = group.settle().node(3).ask(new Mkdir("lock"));
+        group.settle();
+        assertThat(change.acknowledged()).isTrue();
+        assertThat(refused.done).isTrue();
+        assertThat(refused.error).isEqualTo(Errno.EEXIST);
+        assertThat(group.pass(3).nodes.values()).flatMap(node -> node.sent).isEmpty();
+    }
+
+    @Test
+    void aWriterRequestsAnnouncementsIfRepliesAreLost() {
+        var group = cluster(1, 2, 3, 4, 5);
+        group.replyLoss = 1;
+        for (int writer : List.of(2, 3)) {
+            var change = group.node(writer).ask(new Mkdir("lock" + writer));
+            group.settle();
+            assertThat(change.done).isFalse();
+            group.pass(1);
+            assertThat(change.acknowledged()).isTrue();
+        }
+    }
+
+    @Test
+    void aRequestIsAnsweredWhenTheSlowStoreHasFinished() {
+        var group = cluster(1, 2, 3, 4, 5);
+        group.replyLoss = 1;
+        List.of(3, 4, 5).forEach(id -> group.node(id).stalled = true);
+        var change = group.node(1).ask(new Mkdir("waits"));
+        group.pass(3).node(3).stalled = false;
+        assertThat(change.done).isFalse();
+        group.settle();
+        assertThat(change.acknowledged()).isTrue();
+    }
+
+    @Test
+    void aReplyDoesNotCountForChangesThatTheReceiverAppliesLater() {
+        var group = cluster(1, 2, 3, 4, 5);
+        var last = (Frame.Stored) group.node(2).sent.getLast();
+        var ahead = new Frame.Stored(0, last.epoch(), last.version() + 100, false, Frame.Stored.Kind.REPLY);
+        for (int id : List.of(2, 3, 4, 5)) {
+            group.inject(group.node(id), FrameCodec.encode(ahead));
+            group.settle().node(id).stalled = true;
+        }
+        var change = group.node(1).ask(new Mkdir("waits"));
+        group.settle();
+        assertThat(change.done).isFalse();
     }
 
     @Test

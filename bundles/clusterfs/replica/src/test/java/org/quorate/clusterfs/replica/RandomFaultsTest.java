@@ -35,6 +35,8 @@ class RandomFaultsTest {
     private static SimulatedGroup run(long seed) throws Exception {
         var group = new SimulatedGroup(seed, 1, 2, 3, 4, 5).configured();
         group.node(2).original = seed % 3 == 0;
+        group.replyLoss = 0.2;
+        group.overtaking = seed % 2 == 0;
         group.start();
         var random = group.random;
         var changes = new RandomChanges(random);

@@ -30,6 +30,8 @@ final class SimulatedGroup {
     final List<String> log = new ArrayList<>();
     final Random random;
     SnapshotPolicy policy = SnapshotPolicy.DEFAULT;
+    double replyLoss;
+    boolean overtaking;
     private long nanos = 1_000_000_000_000L;
     private long ring;
     private boolean twoNode;
@@ -132,6 +134,20 @@ final class SimulatedGroup {
             if (node.alive && node.inGroup && node.part == sender.part) {
                 node.inbox.add(new ReplicaEvent.Delivered(sender.member, message.asReadOnlyBuffer()));
             }
+        }
+    }
+
+    /** Delivers a reply unless it is lost. It never overtakes a membership change. */
+    void reply(SimulatedNode sender, Member receiver, ByteBuffer message) {
+        var node = node(receiver.nodeId());
+        if (!sender.inGroup || !node.inGroup || node.part != sender.part || random.nextDouble() < replyLoss) {
+            return;
+        }
+        var event = new ReplicaEvent.Delivered(sender.member, message);
+        if (node.inbox.stream().allMatch(ReplicaEvent.Delivered.class::isInstance) && overtaking) {
+            node.inbox.addFirst(event);
+        } else {
+            node.inbox.add(event);
         }
     }
 

@@ -327,6 +327,8 @@ final class SimulatedNode {
             case ReplicaEffect.Send(Frame.Bundle(int time, var epoch, var entries))
             when original -> entries.forEach(entry -> send(new Frame.Update(time, epoch, entry)));
             case ReplicaEffect.Send(var frame) -> send(frame);
+            case ReplicaEffect.Reply(var receivers, var frame) ->
+                receivers.forEach(receiver -> group.reply(this, receiver, Bytes.join(FrameCodec.encode(frame))));
             case ReplicaEffect.Submit(var operation) ->
                 outbox.add(
                         Bytes.join(OperationCodec.encode(operation, group.now().seconds(), ++count)));

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -42,6 +43,9 @@ final class LocalProcess implements ProcessGroup, CpgListener, PendingWakeups.Ta
 
     /** Next to the ring thread, and before the compilers: while a service exchanges its state, the whole cluster waits for this thread. */
     private static final int PRIORITY = Thread.MAX_PRIORITY - 1;
+
+    /** With its headers, such a message fits in one packet on any network. */
+    private static final int MAX_UNICAST_BYTES = 128;
 
     private static final MembershipChange.Reason[] REASONS = reasons();
 
@@ -156,10 +160,7 @@ final class LocalProcess implements ProcessGroup, CpgListener, PendingWakeups.Ta
     @Override
     public void send(Urgency urgency, Duration deadline, ByteBuffer... parts)
             throws GroupException, InterruptedException {
-        long length = 0;
-        for (var part : parts) {
-            length += part.remaining();
-        }
+        long length = length(parts);
         if (length > maxMessageBytes()) {
             throw new GroupException(
                     GroupException.Cause.TOO_LARGE,
@@ -175,6 +176,27 @@ final class LocalProcess implements ProcessGroup, CpgListener, PendingWakeups.Ta
                     "group " + name.strip() + ": send queue still full after " + deadline.toMillis()
                             + " ms; the ring is " + host.phase());
         }
+    }
+
+    /** Unicasts have no flow control, so a plugin's messages always go through the ring. */
+    @Override
+    public void sendUnordered(Collection<GroupMember> receivers, Duration deadline, ByteBuffer... parts)
+            throws GroupException, InterruptedException {
+        if (guard.isPlugin() || out.get() || length(parts) > MAX_UNICAST_BYTES) {
+            send(deadline, parts);
+        } else {
+            host.sendUnordered(
+                    receivers.stream().map(GroupMember::nodeId).toList(),
+                    Cpg.encode(self.nodeId(), wireName, self.pid(), parts).getFirst());
+        }
+    }
+
+    private static long length(ByteBuffer... parts) {
+        long length = 0;
+        for (var part : parts) {
+            length += part.remaining();
+        }
+        return length;
     }
 
     private static Sequel sequel(Urgency urgency) {

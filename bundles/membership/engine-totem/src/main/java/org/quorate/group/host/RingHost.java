@@ -131,6 +131,7 @@ final class RingHost implements Executive.Host {
         this.fatal = fatal;
         this.executive = new Executive(settings.ring(), this);
         executive.ring().useHeartbeats(settings.heartbeats());
+        relayLog.useTokenTimeout(settings.ring().tokenNanos());
         this.engines = new Engines(this, executive);
         this.cpg = new Cpg(self, executive::send);
         this.clients = new RingClients(this, cpg);
@@ -452,6 +453,10 @@ final class RingHost implements Executive.Host {
         wire.flush();
     }
 
+    void sendUnordered(List<Integer> nodes, ByteBuffer message) {
+        execute(() -> executive.sendUnordered(nodes, message, System.nanoTime()));
+    }
+
     // ---- on the ring thread
 
     boolean isSynchronised() {
@@ -575,6 +580,7 @@ final class RingHost implements Executive.Host {
 
     void reconfigureRing(NodeSettings next) {
         executive.ring().useHeartbeats(next.heartbeats());
+        relayLog.useTokenTimeout(next.ring().tokenNanos());
         event(new RingEvent.Reconfigured(next.ring()));
     }
 
@@ -650,7 +656,7 @@ final class RingHost implements Executive.Host {
         counters.count(
                 switch (frame) {
                     case Token _ -> Counter.TOKENS;
-                    case Multicast _ -> Counter.MULTICASTS;
+                    case Multicast packet -> packet.isUnicast() ? Counter.REPORTS : Counter.MULTICASTS;
                     case Join _ -> Counter.JOINS;
                     case CommitToken _ -> Counter.COMMIT_TOKENS;
                     case MergeDetect _ -> Counter.MERGE_DETECTS;

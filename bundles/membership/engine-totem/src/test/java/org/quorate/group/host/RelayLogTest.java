@@ -46,4 +46,14 @@ class RelayLogTest {
         aMomentPasses();
         assertThat(log).isEmpty();
     }
+
+    @Test
+    void theTimerOfOneRouteDoesNotLogALaterOne() {
+        relayLog.changed(TO_3_BY_2);
+        relayLog.changed(new TreeMap<>(Map.of(4, 2)));
+        later.removeFirst().run();
+        assertThat(log).isEmpty();
+        aMomentPasses();
+        assertThat(log).singleElement().asString().startsWith("WARNING node 4");
+    }
 }

@@ -453,6 +453,19 @@ class RingHostTest {
     }
 
     @Test
+    void anUnorderedMessageReachesOnlyItsReceiver() throws Exception {
+        startCluster(3);
+        var sender = processes.getFirst();
+        sender.send(DEADLINE, text("before"));
+        recorders.get(1).awaitMessage("before");
+        sender.sendUnordered(List.of(processes.get(1).self()), DEADLINE, text("reply"));
+        recorders.get(1).awaitMessage("reply");
+        sender.send(DEADLINE, text("after"));
+        recorders.get(2).awaitMessage("after");
+        assertThat(recorders.get(2).messages()).hasSize(2);
+    }
+
+    @Test
     void aMessageTooLargeIsRefused() throws Exception {
         startCluster(1);
         var process = processes.get(0);

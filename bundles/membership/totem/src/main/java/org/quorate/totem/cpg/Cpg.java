@@ -184,6 +184,13 @@ public final class Cpg implements Service {
         }
     }
 
+    @Override
+    public void receivedUnordered(int function, int sender, ByteBuffer message) {
+        if (function == CpgCodec.MESSAGE) {
+            delivered(function, sender, message);
+        }
+    }
+
     private void assemble(int sender, CpgCodec.Part part) {
         var process = new CpgProcess(sender, part.pid());
         boolean first = part.type() == CpgCodec.FIRST_PART;

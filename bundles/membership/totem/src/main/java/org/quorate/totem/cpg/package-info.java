@@ -5,7 +5,7 @@
  * strings of ISO 8859-1, one character a byte. No I/O, threads or clocks; used by one thread.
  */
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 @NullMarked
 package org.quorate.totem.cpg;
 

@@ -22,9 +22,10 @@ import java.util.List;
  * report       | 13 h | 17 b | 21 h nodes heard | b nodes by whom it is heard |
  * relayed      | 13 origin | 17 target | 21 the frame |
  * quarantine   | 13 code | 17 number u64 | 25 node | 29 seconds | 33 padding |
+ * unicast      | 13 as in a multicast | 45 one message |
  * </pre>
  *
- * All fields are u32 unless said otherwise. {@link Multicast} draws its own. The last three are not corosync's, and only
+ * All fields are u32 unless said otherwise. {@link Multicast} draws its own. The last four are not corosync's, and only
  * go to nodes that are known to be Quorate's: by byte 4 of their joins, where corosync has 0 and receives whatever is there.
  */
 public final class FrameCodec {
@@ -37,6 +38,7 @@ public final class FrameCodec {
     static final int REPORT = 0x51;
     static final int RELAYED = 0x52;
     static final int QUARANTINE = 0x53;
+    static final int UNICAST = 0x54;
 
     /** In byte 4 of a join. */
     private static final int MARK = 0x51;
@@ -88,7 +90,7 @@ public final class FrameCodec {
         }
         return switch (type) {
             case TOKEN -> token(in, sender);
-            case MULTICAST -> multicast(in);
+            case MULTICAST, UNICAST -> multicast(in);
             case MERGE_DETECT -> {
                 need(in, 29);
                 yield new MergeDetect(sender, in.getInt(13), ring(in, 17));
@@ -263,7 +265,7 @@ public final class FrameCodec {
     private static Relayed relayed(ByteBuffer in, int sender) throws MalformedFrameException {
         need(in, RELAYED_BYTES + HEADER_BYTES);
         int type = in.get(RELAYED_BYTES + 3);
-        if ((type < TOKEN || type > HOLD_CANCEL) && type != REPORT && type != QUARANTINE) {
+        if ((type < TOKEN || type > HOLD_CANCEL) && type != REPORT && type != QUARANTINE && type != UNICAST) {
             throw new MalformedFrameException("type " + type + " in a relayed frame", RELAYED_BYTES + 3);
         }
         var frame = decode(in.slice(RELAYED_BYTES, in.limit() - RELAYED_BYTES));

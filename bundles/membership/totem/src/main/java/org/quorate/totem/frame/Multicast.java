@@ -16,6 +16,9 @@ import java.nio.ByteOrder;
  *
  * <p>The guarantee is 0 in what corosync sends, nobody who receives it looks at it, and it stays with a packet that is sent
  * again: there a Quorate node leaves its mark. The features count only with that mark; release 0.1.0 sends 0.
+ *
+ * <p>A {@linkplain #unicast unicast} has the same header with another type. It shares this class because programs may switch over the cases
+ * of {@link Frame}.
  */
 public final class Multicast implements Frame {
     /** Bytes before the payload. */
@@ -31,6 +34,9 @@ public final class Multicast implements Frame {
 
     /** The feature bit of a node that understands a {@link QuarantineFrame}. */
     private static final int QUARANTINE = 2;
+
+    /** The feature bit of a node that understands a {@link #unicast}. */
+    private static final int UNICASTS = 4;
 
     private static final int RECOVERED = 1;
     private static final int ORDINARY = 2;
@@ -49,6 +55,15 @@ public final class Multicast implements Frame {
      */
     public static Multicast ordinary(byte[] packet, int node, int seq, int count, RingId ring) {
         return complete(packet, ORDINARY, node, seq, count, ring);
+    }
+
+    /** Creates a packet that carries one message to one member of a ring, without a sequence number. */
+    public static Multicast unicast(byte[] message, int node, RingId ring) {
+        var packet = new byte[HEADER_BYTES + message.length];
+        System.arraycopy(message, 0, packet, HEADER_BYTES, message.length);
+        var unicast = ordinary(packet, node, 0, 0, ring);
+        packet[3] = FrameCodec.UNICAST;
+        return unicast;
     }
 
     /** A packet of an old ring, wrapped for its survivors in the new one. */
@@ -75,7 +90,7 @@ public final class Multicast implements Frame {
         INT.set(packet, 21, count);
         INT.set(packet, 25, ring.representative());
         LONG.set(packet, 29, ring.sequence());
-        INT.set(packet, 37, HEARTBEATS | QUARANTINE);
+        INT.set(packet, 37, HEARTBEATS | QUARANTINE | UNICASTS);
         INT.set(packet, 41, MARK);
         return new Multicast(packet);
     }
@@ -120,6 +135,16 @@ public final class Multicast implements Frame {
         return isMarked() && ((int) INT.get(packet, 37) & QUARANTINE) != 0;
     }
 
+    /** Returns whether its originator understands unicasts. */
+    public boolean supportsUnicasts() {
+        return isMarked() && ((int) INT.get(packet, 37) & UNICASTS) != 0;
+    }
+
+    /** Returns whether this packet is a {@link #unicast}, which the ring must not receive. */
+    public boolean isUnicast() {
+        return packet[3] == FrameCodec.UNICAST;
+    }
+
     /** Whether the payload is a packet of an old ring. */
     public boolean isRecovered() {
         return packet[4] == RECOVERED;
@@ -129,7 +154,7 @@ public final class Multicast implements Frame {
     public Multicast unwrap() throws MalformedFrameException {
         var inner = FrameCodec.decode(ByteBuffer.wrap(packet, HEADER_BYTES, packet.length - HEADER_BYTES)
                 .slice());
-        if (inner instanceof Multicast multicast && !multicast.isRecovered()) {
+        if (inner instanceof Multicast multicast && !multicast.isRecovered() && !multicast.isUnicast()) {
             return multicast;
         }
         throw new MalformedFrameException("recovered packet of another type", HEADER_BYTES);

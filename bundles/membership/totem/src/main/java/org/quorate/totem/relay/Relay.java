@@ -140,10 +140,11 @@ public final class Relay {
             return;
         }
         boolean wasHeard = neighbour.isHeard(now);
+        boolean hasForgotten = neighbour.hears(self, now) && !report.hears().contains(self); // as after a restart
         if (neighbour.hear(report, now + pauseNanos * HEARD_HALVES / 2)) {
             findWays(now);
         }
-        if (!wasHeard) {
+        if (!wasHeard || hasForgotten) {
             // Until the sender learns that it is received, it would also relay each frame for this node.
             effects.accept(new Send(report.sender(), report(now)));
         }

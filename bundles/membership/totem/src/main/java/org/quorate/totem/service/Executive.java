@@ -5,9 +5,11 @@ import java.nio.ByteOrder;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.quorate.totem.Ring;
@@ -88,6 +90,7 @@ public final class Executive {
 
     private final Map<Integer, Assembler> normal = new HashMap<>();
     private final Map<Integer, Assembler> synchronising = new HashMap<>();
+    private final Set<Integer> acceptingUnicasts = new HashSet<>();
     private Map<Integer, Assembler> current = normal;
     private List<Integer> members = List.of();
     private List<Integer> transitional = List.of();
@@ -177,6 +180,23 @@ public final class Executive {
                 nowNanos);
     }
 
+    /**
+     * Sends a service's message that fits in one packet directly to some members. It may be lost or repeated, and is accepted only in the
+     * current ring. While the ring changes, or if a receiver lacks support, this acts like {@link #send}.
+     */
+    public void sendUnordered(Collection<Integer> nodes, ByteBuffer message, long nowNanos) {
+        if (isOperational() && acceptingUnicasts.containsAll(nodes)) {
+            var packet = Multicast.unicast(message.array(), self, ring.ring());
+            nodes.forEach(node -> apply(new RingEffect.Send(node, packet)));
+        } else {
+            on(new RingEvent.Submitted(message.array(), Sequel.ANY), nowNanos);
+        }
+    }
+
+    private boolean isOperational() {
+        return isSynchronised() && ring.phase() == Ring.Phase.OPERATIONAL;
+    }
+
     /** Whether ordinary messages flow: a ring is there, and its services have synchronised. */
     public boolean isSynchronised() {
         return installed && synchronisation.isIdle();
@@ -196,7 +216,9 @@ public final class Executive {
         switch (event) {
             case RingEvent.FrameReceived(var frame) -> {
                 var own = relay.received(frame, nowNanos);
-                if (own != null && quarantine.admits(own, nowNanos)) {
+                if (own instanceof Multicast packet && packet.isUnicast()) {
+                    unicast(packet);
+                } else if (own != null && quarantine.admits(own, nowNanos)) {
                     host.received(own);
                     long tokens = ring.tokens();
                     tellRing(own == frame ? event : new RingEvent.FrameReceived(own));
@@ -222,6 +244,21 @@ public final class Executive {
                 // The old ring's synchronisation ended with the event that brought a new ring.
             }
             default -> tellRing(event);
+        }
+    }
+
+    private void unicast(Multicast packet) {
+        if (!isOperational() || !packet.isOf(ring.ring()) || !members.contains(packet.originator())) {
+            return;
+        }
+        int length = packet.bytes().length - Multicast.HEADER_BYTES;
+        if (Message.isFor(Message.SERVICES, packet.bytes(), Multicast.HEADER_BYTES, length)) {
+            serviceMessage(
+                    packet.originator(),
+                    content(Message.SERVICES, packet.bytes(), Multicast.HEADER_BYTES, length),
+                    false);
+        } else {
+            malformed++;
         }
     }
 
@@ -270,6 +307,7 @@ public final class Executive {
         members = install.members();
         movedNanos = nowNanos;
         synchronising.clear();
+        acceptingUnicasts.clear();
         current = synchronising;
         quarantine.installed(members, nowNanos);
         host.installed(install.ring(), install.members());
@@ -297,6 +335,9 @@ public final class Executive {
         host.delivered(multicast);
         if (!synchronisation.isIdle()) {
             quarantine.delivered(multicast);
+            if (multicast.supportsUnicasts()) {
+                acceptingUnicasts.add(multicast.originator());
+            }
         }
         if (!deliveredAhead) {
             unpack(multicast);
@@ -318,7 +359,7 @@ public final class Executive {
 
     private void message(int sender, byte[] data, int offset, int length) {
         if (Message.isFor(Message.SERVICES, data, offset, length)) {
-            serviceMessage(sender, content(Message.SERVICES, data, offset, length));
+            serviceMessage(sender, content(Message.SERVICES, data, offset, length), true);
         } else if (Message.isFor(Message.SYNC, data, offset, length)) {
             movedNanos = nowNanos;
             var progress = synchronisation.delivered(sender, content(Message.SYNC, data, offset, length));
@@ -333,15 +374,17 @@ public final class Executive {
         }
     }
 
-    private void serviceMessage(int sender, ByteBuffer message) {
+    private void serviceMessage(int sender, ByteBuffer message, boolean ordered) {
         if (message.remaining() < Message.HEADER_BYTES || message.getInt(8) > message.remaining()) {
             malformed++;
             return;
         }
         int id = message.getInt(0);
         var service = services.get(id >>> 16);
-        if (service != null) {
+        if (service != null && ordered) {
             service.delivered(id & 0xFFFF, sender, message);
+        } else if (service != null) {
+            service.receivedUnordered(id & 0xFFFF, sender, message);
         }
     }
 

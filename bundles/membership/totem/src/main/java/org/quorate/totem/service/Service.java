@@ -36,4 +36,7 @@ public interface Service {
      * @param message little endian, from the header on; it may be kept, but not changed
      */
     void delivered(int function, int sender, ByteBuffer message);
+
+    /** Receives a message of {@link Executive#sendUnordered}, which must not change replicated state. Dropped by default. */
+    default void receivedUnordered(int function, int sender, ByteBuffer message) {}
 }

@@ -405,6 +405,10 @@ public final class SimulatedNode implements Executive.Host {
         return outgoing.add(pieces, sequel);
     }
 
+    void sendUnordered(List<Integer> nodes, ByteBuffer message) {
+        executive.sendUnordered(nodes, message, now());
+    }
+
     /** Where the message is that is being delivered. */
     long place() {
         return receipts.place();

@@ -33,7 +33,10 @@ final class Slot {
     /** The replica checks the progress of its store. */
     static final int REPLICA_STORE = 20;
 
-    static final int COUNT = 21;
+    /** The replica waits for replies to its change. */
+    static final int REPLICA_REPLIES = 21;
+
+    static final int COUNT = 22;
 
     static {
         assert RingTimer.values().length <= PERSIST : "the timer slots do not match RingTimer";

@@ -240,6 +240,7 @@ public final class TreeProcess implements CpgListener {
             case Slot.COMPANY -> memberTimeout();
             case Slot.REPLICA_SYNC -> timer(ReplicaTimer.SYNC);
             case Slot.REPLICA_VERIFY -> timer(ReplicaTimer.VERIFY);
+            case Slot.REPLICA_REPLIES -> timer(ReplicaTimer.REPLIES);
             case Slot.REPLICA_STORE -> timer(ReplicaTimer.STORE);
             default -> throw new AssertionError("no such timer: " + slot);
         }
@@ -303,6 +304,11 @@ public final class TreeProcess implements CpgListener {
     private void perform(ReplicaEffect effect) {
         switch (effect) {
             case ReplicaEffect.Send(var frame) -> send(FrameCodec.encode(frame));
+            case ReplicaEffect.Reply(var receivers, var frame) ->
+                node.sendUnordered(
+                        receivers.stream().map(Member::nodeId).toList(),
+                        Cpg.encode(node.id(), GROUP, node.pid(), FrameCodec.encode(frame))
+                                .getFirst());
             case ReplicaEffect.Submit(var operation) -> {
                 if (open) {
                     send(OperationCodec.encode(operation, node.seconds(), ++count));
@@ -332,6 +338,7 @@ public final class TreeProcess implements CpgListener {
                         switch (which) {
                             case SYNC -> Slot.REPLICA_SYNC;
                             case VERIFY -> Slot.REPLICA_VERIFY;
+                            case REPLIES -> Slot.REPLICA_REPLIES;
                             case STORE -> Slot.REPLICA_STORE;
                         },
                         delayNanos);
@@ -497,6 +504,7 @@ public final class TreeProcess implements CpgListener {
         node.disarm(Slot.REPLICA_SYNC);
         node.disarm(Slot.REPLICA_VERIFY);
         node.disarm(Slot.REPLICA_STORE);
+        node.disarm(Slot.REPLICA_REPLIES);
         failUnacknowledged();
         pending.values().forEach(request -> request.answer(Errno.EBUSY, node.now()));
         pending.clear();

@@ -311,6 +311,7 @@ public final class Network {
                                         + token.retransmits().stream()
                                                 .map(Token.Retransmit::seq)
                                                 .toList());
+            case Multicast packet when packet.isUnicast() -> "unicast in ring " + packet.ring();
             case Multicast packet ->
                 "packet " + packet.seq() + " of ring " + packet.ring()
                         + (packet.isRecovered() ? ", recovered" : ", " + packet.bytes().length + " bytes");

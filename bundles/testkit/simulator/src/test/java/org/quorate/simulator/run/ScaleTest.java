@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -67,6 +68,28 @@ class ScaleTest {
         }
 
         assertThat(healthy.members()).hasSize(15).doesNotContain(1);
+    }
+
+    /** If each member announced its flush to all others, that alone would take n (n - 1) frames. */
+    @Test
+    void aWriteTakesFewFramesPerNode() {
+        var ids = IntStream.rangeClosed(1, 32).boxed().toList();
+        var setting =
+                new Setting(ids, 22_500, HOP, World.MILLISECOND, World.MILLISECOND, Setting.Rules.MAJORITY, Set.of());
+        var world = new World(new Plan(1, 60, ids.size(), Set.of(), false), setting, false);
+        world.begin(false);
+        world.run(4 * World.SECOND);
+        long before = world.network().sent();
+        int writes = 20;
+        for (int i = 0; i < writes; i++) {
+            var acknowledged = world.client().writeOn(world.nodes().get(i));
+            while (!acknowledged.getAsBoolean()) {
+                assertThat(world.now()).isLessThan(30 * World.SECOND);
+                world.run(world.now() + World.MILLISECOND);
+            }
+        }
+
+        assertThat((world.network().sent() - before) / writes / ids.size()).isBetween(2L, 10L);
     }
 
     /** At the pace of a small ring, the joins or the roll call alone would be 20 frames per second to each of the 31 others. */

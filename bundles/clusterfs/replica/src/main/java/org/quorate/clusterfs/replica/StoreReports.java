@@ -1,0 +1,130 @@
+package org.quorate.clusterfs.replica;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.wire.Frame;
+import org.quorate.clusterfs.wire.Frame.Stored.Kind;
+
+/**
+ * Reports to other members what this node has stored.
+ *
+ * <p>If all n members announce a change to all others, that takes n (n - 1) packets. In a large group, they therefore reply only to the
+ * sender of the change. Replies can be lost, so a sender that waits too long requests announcements.
+ */
+final class StoreReports {
+    /** A smaller group announces every flush. That costs little there, and a single lost reply could delay a write. */
+    private static final int MIN_REPLYING_MEMBERS = 5;
+
+    private static final long REPLY_TIMEOUT_NANOS = 500_000_000L;
+    private static final long NONE = -1;
+
+    private final ReplicaState state;
+
+    /** The version that each other member waits for. */
+    private final Map<Member, Long> waiting = new TreeMap<>();
+
+    private boolean enabled;
+
+    /** The last flush; null until the current lineage is stored. */
+    private @Nullable Checkpoint stored;
+
+    /** Flushes are announced until the announced version has reached the required one. */
+    private long announcedVersion = NONE;
+
+    private long requiredVersion;
+
+    /** The versions of this node's last change, of the change that the timer watches, and of its last request. */
+    private long ownVersion;
+
+    private long watchedVersion;
+    private long requestedVersion;
+
+    StoreReports(ReplicaState state) {
+        this.state = state;
+    }
+
+    /** Starts again after a membership change, after which all members announce what they store. */
+    void restart(boolean allUnderstand) {
+        enabled = allUnderstand;
+        stored = null;
+        waiting.clear();
+        ownVersion = 0;
+        requestedVersion = 0;
+        state.disarm(ReplicaTimer.REPLIES);
+    }
+
+    /** Notes a new lineage or a confirmed ring. All members need to know when it is stored. */
+    void announceNext() {
+        stored = null;
+        announcedVersion = NONE;
+        requiredVersion = state.tree.version();
+    }
+
+    /** Notes that a sender waits for the current version, even if its change was refused. */
+    void applied(Member sender, Effects effects) {
+        if (!usesReplies()) {
+            return;
+        }
+        long version = state.tree.version();
+        if (sender.equals(state.self)) {
+            ownVersion = version;
+        } else if (stored != null && stored.version() >= version) {
+            effects.add(new ReplicaEffect.Reply(List.of(sender), report(stored, Kind.REPLY, effects)));
+        } else {
+            waiting.put(sender, version);
+        }
+    }
+
+    void flushed(Checkpoint checkpoint, Effects effects) {
+        if (!enabled || state.members.size() < 2) {
+            return;
+        }
+        stored = checkpoint;
+        if (!usesReplies() || announcedVersion < requiredVersion) {
+            announce(checkpoint, Kind.ANNOUNCEMENT, effects);
+        } else if (!waiting.isEmpty()) {
+            effects.add(
+                    new ReplicaEffect.Reply(List.copyOf(waiting.keySet()), report(checkpoint, Kind.REPLY, effects)));
+        }
+        waiting.values().removeIf(version -> version <= checkpoint.version());
+    }
+
+    /** Announces a version that a member has requested, now or when it is stored. */
+    void requested(long version, Effects effects) {
+        requiredVersion = Math.max(requiredVersion, version);
+        if (state.isSynced() && stored != null && announcedVersion < Math.min(version, stored.version())) {
+            announce(stored, Kind.ANNOUNCEMENT, effects);
+        }
+    }
+
+    /** Starts the timer if a change of this node waits only for other members. */
+    void watch(long durableVersion, Effects effects) {
+        long version = stored == null ? 0 : Math.min(ownVersion, stored.version());
+        if (version > Math.max(durableVersion, requestedVersion) && !state.isArmed(ReplicaTimer.REPLIES)) {
+            watchedVersion = version;
+            state.arm(ReplicaTimer.REPLIES, REPLY_TIMEOUT_NANOS, effects);
+        }
+    }
+
+    void timedOut(long durableVersion, Effects effects) {
+        if (state.isSynced() && stored != null && durableVersion < watchedVersion) {
+            requestedVersion = stored.version();
+            announce(stored, Kind.REQUEST, effects);
+        }
+    }
+
+    private boolean usesReplies() {
+        return enabled && state.members.size() >= MIN_REPLYING_MEMBERS;
+    }
+
+    private void announce(Checkpoint checkpoint, Kind kind, Effects effects) {
+        announcedVersion = checkpoint.version();
+        effects.add(new ReplicaEffect.Send(report(checkpoint, kind, effects)));
+    }
+
+    private Frame report(Checkpoint checkpoint, Kind kind, Effects effects) {
+        return new Frame.Stored(effects.now().seconds(), state.epoch, checkpoint.version(), checkpoint.merging(), kind);
+    }
+}
