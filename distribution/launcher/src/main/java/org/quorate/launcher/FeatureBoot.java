@@ -14,6 +14,7 @@ import org.osgi.framework.BundleException;
 import org.quorate.node.demand.NodeStart;
 import org.quorate.node.runtime.feature.FeatureBundles;
 import org.quorate.node.runtime.feature.FeatureException;
+import org.quorate.node.runtime.feature.FeatureIndex.Jar;
 import org.quorate.node.runtime.feature.FeatureIndex.Phase;
 import org.quorate.node.runtime.feature.FeatureSelection;
 
@@ -72,7 +73,20 @@ final class FeatureBoot {
             plugins.installed();
             installed.forEach(this::start);
         }
+        installStopped(selection.passiveJars().stream()
+                .filter(jar -> !jars.contains(jar) && !servers.contains(jar))
+                .toList());
         plugins.started();
+    }
+
+    /** Only {@code bundle:start} starts these. The property keeps the plugin manager from starting a replacement. */
+    private void installStopped(List<Jar> jars) throws BundleException {
+        if (!jars.isEmpty() && !NodeProgram.isShuttingDown()) {
+            var names = String.join(",", jars.stream().map(Jar::symbolicName).toList());
+            System.setProperty("quorate.bundles.passive", names);
+            bundles.install(jars);
+            LOG.info("not started, because the node runs with --passive: " + names);
+        }
     }
 
     private static void warnAboutPlugins(Path directory) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.integration.nodes.Await;
+import org.quorate.integration.nodes.NewerBundle;
 import org.quorate.integration.nodes.Program;
 import org.quorate.integration.nodes.Requires;
 
@@ -289,20 +290,26 @@ class DropInTest {
                 "-p",
                 "/run/rrdcached.pid"));
         try {
-            var measurement = System.currentTimeMillis() / 1000 + ":1000:250";
-            root.body(4, Pve2Client.name("rrd/pve2-storage/n2/local") + measurement + "\0");
-            Await.until(
-                    "the archive has the measurement",
-                    () -> ours.inMounts(
-                                    "rrdtool",
-                                    "lastupdate",
-                                    "--daemon",
-                                    "unix:/run/rrdcached.sock",
-                                    "/var/lib/rrdcached/db/pve-storage-9.0/n2/local")
-                            .output()
-                            .contains(": 1000 250"));
+            // rrdcached drops an update while a reader locks the file, so each poll publishes a new one.
+            Await.match(": 1000 250", () -> {
+                var measurement = System.currentTimeMillis() / 1000 + ":1000:250";
+                root.body(4, Pve2Client.name("rrd/pve2-storage/n2/local") + measurement + "\0");
+                return ours.inMounts(
+                                        "rrdtool",
+                                        "lastupdate",
+                                        "--daemon",
+                                        "unix:/run/rrdcached.sock",
+                                        "/var/lib/rrdcached/db/pve-storage-9.0/n2/local")
+                                .output()
+                        + "\nrrdcached: " + Files.readString(folder.resolve("rrdcached.out"))
+                        + "\nnode: "
+                        + ours.log()
+                                .lines()
+                                .filter(line -> line.contains("rrdcached"))
+                                .toList();
+            });
             assertThat(web.body(10, ""))
-                    .contains("/n2/local:" + measurement)
+                    .containsPattern("/n2/local:\\d+:1000:250")
                     .as("a passive node does not measure")
                     .doesNotContain("pve-node");
         } finally {
@@ -312,9 +319,25 @@ class DropInTest {
 
     @Test
     void aPassiveNodeRunsNoManager() throws Exception {
+        Await.match(
+                "RESOLVED +\\S+ +org.quorate.ha\\s",
+                () -> ours.shell("bundle:list").output());
+        assertThat(ours.shell("bundle:start org.quorate.ha; bundle:list").output())
+                .containsPattern("ACTIVE.*org.quorate.ha\\s");
+        // The feature history shares a library with fencing.
+        for (var command : List.of("bundle:stop org.quorate.ha", "feature:disable history", "feature:enable history")) {
+            var answer = ours.shell(command);
+            assertThat(answer.exitCode()).as("%s: %s", command, answer).isZero();
+        }
+        var deploy = ours.folder().resolve("home/deploy");
+        for (var name : List.of("org.quorate.firewall", "org.quorate.netcheck")) { // deployed in this order
+            Files.move(NewerBundle.of(name, folder.resolve("new.jar")), deploy.resolve(name + ".jar"));
+        }
+        Await.match("org.quorate.netcheck[^\\n]*replaces version", ours::log);
         assertThat(ours.shell("bundle:list").output())
-                .contains("org.quorate.ipc.pve2")
-                .doesNotContain("org.quorate.ha", "org.quorate.firewall");
+                .containsPattern("RESOLVED.*org.quorate.ha\\b")
+                .containsPattern("RESOLVED.*org.quorate.firewall")
+                .doesNotContainPattern("ACTIVE.*org.quorate.(ha|fence|guest|timeseries)\\b");
         assertThat(ours.shell("ha:status").toString()).contains("--passive");
         assertThat(ours.ask("doctor").output()).isNotEmpty().doesNotContain("is not running");
         assertThat(ours.log()).doesNotContain("SEVERE", "ERROR");

@@ -80,7 +80,15 @@ final class BuiltIns {
 
     /** Returns whether the distribution has a bundle of this name that the node does not use. */
     boolean isUnused(String name) {
-        return shipped.contains(name) && bundles.current(name).isEmpty() && !replaced.containsKey(name);
+        // The launcher installs the bundles that --passive omits, but does not start them.
+        boolean passive = List.of(
+                        System.getProperty("quorate.bundles.passive", "").split(",", -1))
+                .contains(name);
+        return shipped.contains(name)
+                && bundles.current(name)
+                        .filter(bundle -> !passive || Bundles.isStarted(bundle))
+                        .isEmpty()
+                && !replaced.containsKey(name);
     }
 
     /** Forgets the bundles that run again, so that they are not installed after their feature has been disabled. */

@@ -61,6 +61,7 @@ final class FeatureChanges {
         var before = FeatureBundles.running();
         var after = selection.removing(before, names);
         var jars = onlyIn(selection.index(), before, after);
+        jars.removeAll(selection.passiveJars());
         var leaving = bundles.installed(jars);
         for (var jar : jars) {
             for (var bundle : bundles.installed(List.of(jar))) {

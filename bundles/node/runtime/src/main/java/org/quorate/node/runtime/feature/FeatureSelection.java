@@ -92,6 +92,15 @@ public record FeatureSelection(
         return enabled;
     }
 
+    /** Returns the bundles of the features that only {@code --passive} omits, including libraries that other features share. */
+    public List<FeatureIndex.Jar> passiveJars() throws FeatureException {
+        var others =
+                options.stream().filter(option -> !option.equals("passive")).toList();
+        var omitted = new TreeSet<>(new FeatureSelection(index, requested, others, overrides).enabled());
+        omitted.removeAll(enabled());
+        return index.jarsOf(omitted);
+    }
+
     /** Returns a message for each override that has no effect. */
     public List<String> warnings() throws FeatureException {
         var enabled = enabled();

@@ -38,6 +38,14 @@ class FeatureSelectionTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"default,passive,'',1", "default,'','',0", "core,passive,'',0", "default,passive,disable ha,0"})
+    void passiveJarsAreThoseThatWouldOtherwiseRun(String list, String options, String file, int jars) throws Exception {
+        Files.createFile(root.resolve("system/ha.jar"));
+        Files.writeString(file(), file);
+        assertThat(select(list, options).passiveJars()).hasSize(jars);
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             core    | ''      | ''              | core                        | 0
             default | ''      | ''              | access,core,fencing,ha      | 0
