@@ -173,22 +173,31 @@ class LingerScenarioTest {
     @Test
     void whoSpeaksInTurnWithOthersWaitsForOneRotationOnly() {
         for (int thought : new int[] {0, 20, 100, 300, 700, 1500, 3000}) {
-            var cluster = idle();
-            var programs = IntStream.rangeClosed(1, NODES)
-                    .mapToObj(id -> new Program(cluster.node(id)))
+            var waits = IntStream.rangeClosed(1, 9)
+                    .mapToLong(seed -> longestWait(seed, thought))
+                    .sorted()
+                    .boxed()
                     .toList();
-            for (int micros = 0; micros < 200_000; micros++) {
-                for (var program : programs) {
-                    program.goOn(micros, thought);
-                }
-                cluster.advanceMicros(1);
-            }
-            assertThat(programs)
-                    .allSatisfy(program -> assertThat(program.longest)
-                            .as("longest wait if it thinks for %s µs", thought)
-                            .isPositive()
-                            .isLessThan(3 * ROTATION_MICROS)); // the token may wait 1.5 rotations for a due message
+            var description = "longest waits " + waits + " with pauses of " + thought + " µs";
+            assertThat(waits.get(waits.size() / 2)).as(description).isLessThan(2 * ROTATION_MICROS);
+            // The token may wait 1.5 rotations for a message that is due.
+            assertThat(waits.getLast()).as(description).isLessThan(3 * ROTATION_MICROS);
         }
+    }
+
+    private static long longestWait(long seed, int thought) {
+        var cluster = idle(seed);
+        var programs = IntStream.rangeClosed(1, NODES)
+                .mapToObj(id -> new Program(cluster.node(id)))
+                .toList();
+        for (int micros = 0; micros < 200_000; micros++) {
+            for (var program : programs) {
+                program.goOn(micros, thought);
+            }
+            cluster.advanceMicros(1);
+        }
+        assertThat(programs).allMatch(program -> program.longest > 0);
+        return programs.stream().mapToLong(program -> program.longest).max().orElseThrow();
     }
 
     /** What would be two rotations in vain for each is a short wait at one of them, and then all have something to send. */
@@ -313,7 +322,11 @@ class LingerScenarioTest {
     }
 
     private static SimulatedRing idle() {
-        var cluster = new SimulatedRing(3, NODES).startAll();
+        return idle(3);
+    }
+
+    private static SimulatedRing idle(long seed) {
+        var cluster = new SimulatedRing(seed, NODES).startAll();
         cluster.advanceMillis(3000);
         return cluster;
     }
