@@ -73,6 +73,7 @@ public final class FirewallService implements Firewall {
     private final Path stateFile;
     private final Enforcer enforcer;
     private final Review review;
+    private final Duration checkInterval;
     private volatile boolean enforce;
 
     private final AtomicBoolean scheduled = new AtomicBoolean();
@@ -98,10 +99,12 @@ public final class FirewallService implements Firewall {
                 home,
                 new Sources(tree, nodes, context.getProperty("quorate.rest"), context.getProperty("quorate.ssh")),
                 nodes,
-                new Nft(home.run().resolve("firewall"), List.of()));
+                new Nft(home.run().resolve("firewall"), List.of()),
+                CHECK_INTERVAL);
     }
 
-    FirewallService(NodeHome home, Sources sources, KnownNodes nodes, Kernel kernel) {
+    FirewallService(NodeHome home, Sources sources, KnownNodes nodes, Kernel kernel, Duration checkInterval) {
+        this.checkInterval = checkInterval;
         this.sources = sources;
         attachments = new Attachments(home.run().resolve("firewall/guests"));
         stateFile = home.state().resolve("firewall");
@@ -135,7 +138,7 @@ public final class FirewallService implements Firewall {
                             pollSoon();
                         },
                         0,
-                        CHECK_INTERVAL.toSeconds(),
+                        checkInterval.toSeconds(),
                         TimeUnit.SECONDS);
             }
             pollSoon();

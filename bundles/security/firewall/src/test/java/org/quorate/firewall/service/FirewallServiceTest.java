@@ -1,0 +1,114 @@
+package org.quorate.firewall.service;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.firewall.rules.Sites.ENABLED;
+
+import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.config.ClusterMembers;
+import org.quorate.config.KnownNodes;
+import org.quorate.node.NodeHome;
+import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TreeWatch;
+
+@Timeout(60)
+class FirewallServiceTest {
+    private final Map<String, String> files = new ConcurrentHashMap<>();
+    private final Map<String, Runnable> watches = new ConcurrentHashMap<>();
+    private final BlockingQueue<String> scripts = new LinkedBlockingQueue<>();
+
+    @Test
+    void changedFilesAreLoadedWithoutThePeriodicCheck(@TempDir Path root) throws Exception {
+        var home = new NodeHome(root, root.resolve("corosync.conf"), Optional.empty(), Optional.empty());
+        Files.createDirectories(home.state());
+        var nodes = new OneNode();
+        var service = new FirewallService(
+                home, new Sources(tree(), nodes, null, null), nodes, new RecordingKernel(), Duration.ofDays(1));
+        try {
+            service.setEnforce(true);
+            awaitScript("delete table");
+            assertThat(watches).containsOnlyKeys("firewall", "nodes/n1/host.fw", "datacenter.cfg");
+
+            write("firewall/cluster.fw", ENABLED + "policy_in: ACCEPT\n[RULES]\nIN DROP -p tcp -dport 4711\n");
+            awaitScript("4711");
+            write("nodes/n1/host.fw", "[RULES]\nIN DROP -p tcp -dport 4712\n");
+            awaitScript("4712");
+        } finally {
+            service.close();
+        }
+        assertThat(watches).isEmpty();
+    }
+
+    private void write(String path, String text) {
+        files.put(path, text);
+        watches.forEach((watched, onChange) -> {
+            if (path.startsWith(watched)) {
+                onChange.run();
+            }
+        });
+    }
+
+    private void awaitScript(String part) throws InterruptedException {
+        while (!scripts.take().contains(part)) {
+            // an earlier script
+        }
+    }
+
+    private ClusterTree tree() {
+        return (ClusterTree) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {ClusterTree.class}, (_, method, arguments) -> {
+                    var path = (String) arguments[0];
+                    if (method.getName().equals("watch")) {
+                        watches.put(path, (Runnable) arguments[1]);
+                        return (TreeWatch) () -> watches.remove(path);
+                    }
+                    return files.getOrDefault(path, "").getBytes(UTF_8);
+                });
+    }
+
+    private record OneNode() implements KnownNodes {
+        @Override
+        public Optional<String> clusterName() {
+            return Optional.empty();
+        }
+
+        @Override
+        public ClusterMembers members() {
+            var links = new TreeMap<>(Map.of(0, new InetSocketAddress(InetAddress.getLoopbackAddress(), 5405)));
+            return new ClusterMembers(0, List.of(new ClusterMembers.ResolvedNode(0, "n1", 1, links)));
+        }
+    }
+
+    private final class RecordingKernel implements Kernel {
+        @Override
+        public void load(String script) {
+            scripts.add(script);
+        }
+
+        @Override
+        public Set<String> tables() {
+            return Set.of();
+        }
+
+        @Override
+        public boolean filtersBridges() {
+            return true;
+        }
+    }
+}
