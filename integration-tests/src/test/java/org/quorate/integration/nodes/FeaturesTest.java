@@ -33,6 +33,7 @@ class FeaturesTest {
                             .output())
                     .contains("runs without the REST API");
 
+            aNodeWithoutHaCannotLeaveWhileHaHasServices(cluster);
             aChangeSurvivesARestart(cluster);
             anOldHealthReportIsIgnored(cluster);
             var ring = cluster.status(1, "Ring ID");
@@ -45,7 +46,25 @@ class FeaturesTest {
             assertThat(cluster.log(1)).doesNotContain(" ERROR ");
             Files.writeString(cluster.file(1, "file"), "again");
             cluster.awaitContent(2, "file", "again");
+
+            ok(cluster, "feature:enable ha");
+            Files.writeString(cluster.file(1, "ha/resources.cfg"), "vm: 100\n\tstate ignored\n");
+            Await.match(
+                    "lrm n3 \\(online, runs without HA\\)",
+                    () -> cluster.shell(1, "ha-manager:status").output());
         }
+    }
+
+    private static void aNodeWithoutHaCannotLeaveWhileHaHasServices(TestCluster cluster) throws Exception {
+        Await.Text leave = () -> Program.ofDistribution()
+                .run("pvecm", "--home", cluster.home(1).toString(), "leave", "--dry-run")
+                .output();
+        var owner =
+                Files.createFile(Files.createDirectories(cluster.file(1, "ha")).resolve("owner"));
+        Await.match("its services are unknown; run 'feature:enable ha'", leave);
+        assertThat(refused(cluster, "pvecm:withdraw")).contains("its services are unknown");
+        Files.delete(owner);
+        assertThat(ok(cluster, "pvecm:leavecheck")).contains("standing=MEMBER").doesNotContain("obstacle=");
     }
 
     private static void aChangeSurvivesARestart(TestCluster cluster) throws Exception {

@@ -2,7 +2,10 @@ package org.quorate.node.demand;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.quorate.status.ClusterStatus;
+import org.quorate.status.NodeValues;
 
 /** The features that each node has enabled. */
 public final class NodeFeatures {
@@ -10,6 +13,14 @@ public final class NodeFeatures {
     public static final String KEY = "quorate-features";
 
     private NodeFeatures() {}
+
+    /** Returns the names of the online nodes that run without a feature. */
+    public static Set<String> membersWithout(ClusterStatus status, String feature) {
+        return status.nodes().stream()
+                .filter(node -> node.online() && lacks(status, node.nodeId(), feature))
+                .map(NodeValues::name)
+                .collect(Collectors.toSet());
+    }
 
     /** Returns whether a node has announced that it runs without a feature. The value of an offline node is outdated. */
     public static boolean lacks(ClusterStatus status, int nodeId, String feature) {

@@ -3,6 +3,7 @@ package org.quorate.ha.command;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.annotations.GogoCommand;
 import org.jspecify.annotations.Nullable;
@@ -15,11 +16,13 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.ha.HaRefusedException;
 import org.quorate.ha.HighAvailability;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.NodeFeatures;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.ProgramResult;
 import org.quorate.spi.command.Required;
+import org.quorate.status.ClusterStatus;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
@@ -51,6 +54,9 @@ public final class HaManagerCommands {
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable HighAvailability availability;
 
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    private volatile @Nullable ClusterStatus values;
+
     interface Command {
         ProgramResult run(HaManagerProgram program)
                 throws CommandFailedException, HaRefusedException, InterruptedException;
@@ -72,13 +78,22 @@ public final class HaManagerCommands {
             program.line().finish();
             var status = program.ha().status();
             var text = HaManagerText.status(
-                    status, program.ha().activity(), self, ZonedDateTime.now(ZoneId.systemDefault()));
+                    status,
+                    program.ha().activity(),
+                    membersWithoutHa(),
+                    self,
+                    ZonedDateTime.now(ZoneId.systemDefault()));
             return new ProgramResult(
                     0,
                     verbose ? text + "\n" + HaText.status(status) : text,
                     HaManagerText.problems(status),
                     Optional.of(status));
         });
+    }
+
+    private Set<String> membersWithoutHa() {
+        var known = values;
+        return known == null ? Set.of() : NodeFeatures.membersWithout(known, "ha");
     }
 
     /** Prints the HA resources. */

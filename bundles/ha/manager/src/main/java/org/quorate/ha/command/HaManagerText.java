@@ -5,6 +5,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -25,7 +26,7 @@ final class HaManagerText {
     private HaManagerText() {}
 
     /** Nodes write no periodic timestamps, so those that take part get the current time. A service's problem follows the parentheses. */
-    static String status(HaStatus status, HaActivity activity, String self, ZonedDateTime now) {
+    static String status(HaStatus status, HaActivity activity, Set<String> withoutHa, String self, ZonedDateTime now) {
         var text = new StringBuilder(
                 activity.stale() && !status.problem().startsWith(HaStatus.STALLED)
                         ? "quorum No quorum on node '" + self + "'!\n"
@@ -36,7 +37,10 @@ final class HaManagerText {
             text.append("fencing ").append(activity.describeArming()).append('\n');
         }
         for (var node : status.nodes()) {
-            line(text, "lrm " + node.name(), activity.stale() ? "stale" : node(node, status, activity, time), "");
+            var details = node.state() == HaNode.State.UNKNOWN && withoutHa.contains(node.name())
+                    ? "online, runs without HA"
+                    : node(node, status, activity, time);
+            line(text, "lrm " + node.name(), activity.stale() ? "stale" : details, "");
         }
         for (var service : status.services()) {
             var move = activity.moves().get(service.id());

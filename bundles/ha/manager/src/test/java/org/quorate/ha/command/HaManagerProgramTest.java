@@ -88,6 +88,7 @@ class HaManagerProgramTest {
         return HaManagerText.status(
                 new HaStatus("n1", List.of(), List.of(service), ""),
                 new HaActivity(stale, HaActivity.Arming.ARMED, Optional.empty(), Set.of("vm:100"), moves),
+                Set.of(),
                 "n3",
                 ZonedDateTime.parse("2026-05-04T10:00:00Z"));
     }
@@ -106,8 +107,21 @@ class HaManagerProgramTest {
                 new HaNode("n1", HaNode.State.ONLINE, HaNode.Fencing.NONE),
                 new HaNode("nn1", HaNode.State.ONLINE, HaNode.Fencing.NONE));
         var status = new HaStatus("n1", nodes, List.of(), "nn1 takes no services, because its watchdog is unusable: x");
-        assertThat(HaManagerText.status(status, HaActivity.IDLE, "n1", ZonedDateTime.parse("2026-05-04T10:00:00Z")))
+        assertThat(HaManagerText.status(
+                        status, HaActivity.IDLE, Set.of(), "n1", ZonedDateTime.parse("2026-05-04T10:00:00Z")))
                 .contains("lrm n1 (idle, watchdog standby,", "lrm nn1 (idle, watchdog unusable,");
+    }
+
+    @Test
+    void aMemberWithoutHaIsNotDeadUnlessItIsBeingFenced() {
+        var nodes = List.of(
+                new HaNode("n2", HaNode.State.UNKNOWN, HaNode.Fencing.NONE),
+                new HaNode("n3", HaNode.State.UNKNOWN, HaNode.Fencing.NONE),
+                new HaNode("n4", HaNode.State.FENCE, HaNode.Fencing.DEVICE));
+        var status = new HaStatus("n1", nodes, List.of(), "");
+        var now = ZonedDateTime.parse("2026-05-04T10:00:00Z");
+        assertThat(HaManagerText.status(status, HaActivity.IDLE, Set.of("n2", "n4"), "n1", now))
+                .contains("n2 (online, runs without HA)", "n3 (old timestamp - dead?)", "n4 (old timestamp - dead?)");
     }
 
     @Test

@@ -25,7 +25,6 @@ import org.quorate.node.demand.OnDemand;
 import org.quorate.node.demand.Subsystem;
 import org.quorate.spi.health.HealthCheck;
 import org.quorate.status.ClusterStatus;
-import org.quorate.status.NodeValues;
 
 /** Checks the HA configuration and services, and that the nodes that run services can be fenced. */
 @Component(property = HealthCheck.NAME + "=ha")
@@ -67,12 +66,7 @@ public final class HaCheck implements HealthCheck {
 
     private Set<String> membersWithoutHa() {
         var known = values;
-        return known == null
-                ? Set.of()
-                : known.nodes().stream()
-                        .filter(node -> node.online() && NodeFeatures.lacks(known, node.nodeId(), "ha"))
-                        .map(NodeValues::name)
-                        .collect(Collectors.toSet());
+        return known == null ? Set.of() : NodeFeatures.membersWithout(known, "ha");
     }
 
     /** Omits the errors in the HA files that the check of the files has reported. */
