@@ -42,8 +42,8 @@ public interface ProcessGroup extends AutoCloseable {
 
     /**
      * Sends a short reply that only some members need, with weaker guarantees than {@link #send(Duration, ByteBuffer...)}. The message may
-     * be lost, repeated, or delivered out of order, and other members may receive it too. Sender and receiver are in the same ring: the
-     * receiver has delivered the earlier rings' messages, and none of a later ring. A provider may send an ordinary message instead.
+     * be lost, repeated, or delivered out of order, and other members may receive it too. It is delivered either in the ring in which it
+     * was sent, or as an ordinary message.
      */
     default void sendUnordered(Collection<GroupMember> receivers, Duration deadline, ByteBuffer... parts)
             throws GroupException, InterruptedException {

@@ -159,6 +159,7 @@ final class Durability {
             // A reply can overtake changes. If the ring then breaks, this node may give their versions to other
             // changes.
             long version = Math.min(report.version(), state.tree.version());
+            sent.replied(report.version());
             if (state.isSynced() && version > known.version()) {
                 reports.put(sender, new Report(version, report.merging()));
             }

@@ -41,6 +41,11 @@ final class StoreReports {
     private long watchedVersion;
     private long requestedVersion;
 
+    /** The highest version in a reply that was ahead of this node, and the last change of this node that such a reply has overtaken. */
+    private long repliedVersion;
+
+    private long overtakenVersion;
+
     StoreReports(ReplicaState state) {
         this.state = state;
     }
@@ -52,6 +57,8 @@ final class StoreReports {
         waiting.clear();
         ownVersion = 0;
         requestedVersion = 0;
+        repliedVersion = 0;
+        overtakenVersion = 0;
         state.disarm(ReplicaTimer.REPLIES);
     }
 
@@ -70,6 +77,7 @@ final class StoreReports {
         long version = state.tree.version();
         if (sender.equals(state.self)) {
             ownVersion = version;
+            overtakenVersion = version <= repliedVersion ? version : overtakenVersion;
         } else if (stored != null && stored.version() >= version) {
             effects.add(new ReplicaEffect.Reply(List.of(sender), report(stored, Kind.REPLY, effects)));
         } else {
@@ -91,6 +99,12 @@ final class StoreReports {
         waiting.values().removeIf(version -> version <= checkpoint.version());
     }
 
+    void replied(long version) {
+        if (version > state.tree.version()) {
+            repliedVersion = Math.max(repliedVersion, version);
+        }
+    }
+
     /** Announces a version that a member has requested, now or when it is stored. */
     void requested(long version, Effects effects) {
         requiredVersion = Math.max(requiredVersion, version);
@@ -102,14 +116,23 @@ final class StoreReports {
     /** Starts the timer if a change of this node waits only for other members. */
     void watch(long durableVersion, Effects effects) {
         long version = stored == null ? 0 : Math.min(ownVersion, stored.version());
-        if (version > Math.max(durableVersion, requestedVersion) && !state.isArmed(ReplicaTimer.REPLIES)) {
+        long settled = Math.max(durableVersion, requestedVersion);
+        if (settled < overtakenVersion && overtakenVersion <= version) {
+            request(effects); // the early replies did not count, and are not repeated
+        } else if (settled < version && !state.isArmed(ReplicaTimer.REPLIES)) {
             watchedVersion = version;
             state.arm(ReplicaTimer.REPLIES, REPLY_TIMEOUT_NANOS, effects);
         }
     }
 
     void timedOut(long durableVersion, Effects effects) {
-        if (state.isSynced() && stored != null && durableVersion < watchedVersion) {
+        if (durableVersion < watchedVersion) {
+            request(effects);
+        }
+    }
+
+    private void request(Effects effects) {
+        if (state.isSynced() && stored != null) {
             requestedVersion = stored.version();
             announce(stored, Kind.REQUEST, effects);
         }

@@ -93,6 +93,17 @@ class DurabilityTest {
     }
 
     @Test
+    void aWriterNeedsNoTimeoutIfTheRepliesOvertakeItsChange() {
+        var group = cluster(1, 2, 3, 4, 5);
+        group.overtaking = true;
+        group.node(1).deaf = true;
+        var change = group.node(1).ask(new Mkdir("late"));
+        group.settle().node(1).deaf = false;
+        group.settle();
+        assertThat(change.acknowledged()).isTrue();
+    }
+
+    @Test
     void aRequestIsAnsweredWhenTheSlowStoreHasFinished() {
         var group = cluster(1, 2, 3, 4, 5);
         group.replyLoss = 1;

@@ -296,7 +296,8 @@ class LiveSettingsTest {
 
     @Test
     void aTransportIsTakenAlsoByWhoIsToldWhileTheRingForms() throws Exception {
-        // A node that is still alone may switch first. The others then need several token timeouts to continue without it.
+        // A node that is still alone may switch first. The others then need several token timeouts to continue without
+        // it.
         int tokenMillis = 2000;
         begin(new Plan(1, Set.of(0), OLD, tokenMillis, "memory"));
         use(new Plan(2, Set.of(0), OLD, tokenMillis, "other"));

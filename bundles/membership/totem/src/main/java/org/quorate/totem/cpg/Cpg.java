@@ -187,7 +187,9 @@ public final class Cpg implements Service {
     @Override
     public void receivedUnordered(int function, int sender, ByteBuffer message) {
         if (function == CpgCodec.MESSAGE) {
-            delivered(function, sender, message);
+            CpgCodec.message(message)
+                    .filter(whole -> has(whole.group(), new CpgProcess(sender, whole.pid())))
+                    .ifPresent(whole -> deliver(whole.group(), new CpgProcess(sender, whole.pid()), whole.content()));
         }
     }
 

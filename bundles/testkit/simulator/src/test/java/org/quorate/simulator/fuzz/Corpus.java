@@ -66,7 +66,7 @@ final class Corpus {
             }
             rings.add(ring);
         }
-        if (frame instanceof Multicast packet && !packet.isRecovered()) {
+        if (frame instanceof Multicast packet && !packet.isRecovered() && !packet.isUnicast()) {
             assemblers
                     .computeIfAbsent(packet.originator(), _ -> new Assembler())
                     .receive(packet, (_, data, offset, length) -> {

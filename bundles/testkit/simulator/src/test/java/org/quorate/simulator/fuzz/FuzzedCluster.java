@@ -105,7 +105,10 @@ final class FuzzedCluster {
         }
         if (frame instanceof Token next) {
             token = next;
-        } else if (frame instanceof Multicast packet && packet.isOf(ring) && packet.seq() - highSeq > 0) {
+        } else if (frame instanceof Multicast packet
+                && !packet.isUnicast()
+                && packet.isOf(ring)
+                && packet.seq() - highSeq > 0) {
             highSeq = packet.seq();
         }
     }
