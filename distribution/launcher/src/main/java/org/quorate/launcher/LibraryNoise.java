@@ -34,7 +34,7 @@ record LibraryNoise(BooleanSupplier stopping) implements Filter {
     @Override
     public boolean isLoggable(LogRecord record) {
         var name = String.valueOf(record.getLoggerName());
-        return !(isNoise(name, record.getLevel()) || reportsStoppedApi(record))
+        return !(isNoise(name, record.getLevel()) || reportsStoppedApi(record) || isLateActivation(record))
                 || namesRestPort(record)
                 || Logger.getLogger(name).isLoggable(Level.FINE);
     }
@@ -48,6 +48,12 @@ record LibraryNoise(BooleanSupplier stopping) implements Filter {
     /** The HTTP service warns about {@code rest:stop}. */
     private static boolean reportsStoppedApi(LogRecord record) {
         return String.valueOf(record.getMessage()).startsWith("Jetty not started (HTTP and HTTPS disabled)");
+    }
+
+    /** The component runtime logs this under the component's name if the whiteboard requests it while its bundle stops. */
+    private boolean isLateActivation(LogRecord record) {
+        return stopping.getAsBoolean()
+                && String.valueOf(record.getMessage()).contains("Unable to get service for reference");
     }
 
     private boolean isNoise(String name, Level level) {

@@ -182,4 +182,12 @@ class LogDestinationsTest {
         record.setLoggerName("org.eclipse.jetty.server.Server");
         assertThat(new LibraryNoise(() -> true).isLoggable(record)).isTrue();
     }
+
+    @Test
+    void aMissingReferenceIsNoiseOnlyWhileTheNodeStops() {
+        var record = new LogRecord(Level.SEVERE, "Guards(295): Unable to get service for reference document");
+        record.setLoggerName("org.quorate.rest.request.Guards");
+        assertThat(new LibraryNoise(() -> false).isLoggable(record)).isTrue();
+        assertThat(new LibraryNoise(() -> true).isLoggable(record)).isFalse();
+    }
 }
