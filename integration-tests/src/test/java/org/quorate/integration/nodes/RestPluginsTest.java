@@ -6,6 +6,7 @@ import com.example.rest.FakeVersion;
 import com.example.rest.FaultyResource;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -81,6 +82,49 @@ class RestPluginsTest {
         Await.until(
                 "the route is gone",
                 () -> api.call("GET", "cluster/faulty/record", "").statusCode() == 404);
+    }
+
+    @Test
+    void noRouteIsServedWithoutAuthenticationWhileABundleIsStopped() throws Exception {
+        var jar = home().resolve("deploy/open.jar");
+        TestPlugin.of("com.example.open", "1.0.0", FaultyResource.class).write(jar);
+        try (var anonymous = new ApiClient(
+                "127.0.0.1:" + shell("rest:port").output().strip(),
+                shell("tree:cat pve-root-ca.pem").output())) {
+            awaitRefusal(anonymous, "no ticket");
+            for (var bundle : List.of("org.quorate.access", "org.quorate.rest")) {
+                shell("bundle:stop " + bundle);
+                try {
+                    awaitRefusal(anonymous, "requests cannot be authenticated");
+                } finally {
+                    long starts = serverStarts();
+                    shell("bundle:start " + bundle);
+                    Await.until("the server has restarted", () -> serverStarts() > starts);
+                }
+                awaitRefusal(anonymous, "no ticket");
+            }
+        } finally {
+            Files.delete(jar);
+        }
+        Await.until(
+                "the route is gone",
+                () -> api.call("GET", "cluster/faulty/null", "").statusCode() == 404);
+        Await.match("repoid", () -> get("version"));
+    }
+
+    private static long serverStarts() throws Exception {
+        return log().lines()
+                .filter(line -> line.contains("org.apache.felix.http Started"))
+                .count();
+    }
+
+    private static void awaitRefusal(ApiClient anonymous, String message) {
+        Await.match(message, () -> {
+            assertThat(anonymous.call("GET", "version", "").statusCode()).isGreaterThan(400);
+            var reply = anonymous.call("GET", "cluster/faulty/null", "");
+            assertThat(reply.statusCode()).isGreaterThan(400);
+            return reply.body();
+        });
     }
 
     @Test

@@ -80,6 +80,7 @@ public final class Guards implements DynamicFeature, Feature {
     @Override
     public boolean configure(FeatureContext context) {
         document.begin();
+        context.register(new GuardRequirement.Marker());
         return invocations.configure(context);
     }
 

@@ -35,6 +35,7 @@ import org.quorate.access.NodeCertificates;
 import org.quorate.config.KnownNodes;
 import org.quorate.node.NodeHome;
 import org.quorate.rest.plugin.RouteProtection;
+import org.quorate.rest.request.GuardRequirement;
 import org.quorate.rest.request.RequestLimits;
 import org.quorate.threads.DelayedTask;
 import org.quorate.threads.Supervised;
@@ -132,6 +133,7 @@ public final class HttpsSettings {
         TOO_LOUD.forEach(logger -> logger.setLevel(Level.SEVERE));
         this.watch = Optional.ofNullable(listen).map(_ -> tree.watch("nodes", nextUpdate::request));
         if (listen != null) {
+            GuardRequirement.install();
             System.setProperty(AS_WRITTEN, "true");
             timer.execute(this::update);
             nextUpdate.request(); // in case the first attempt throws
