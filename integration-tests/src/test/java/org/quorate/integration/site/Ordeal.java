@@ -168,8 +168,7 @@ final class Ordeal {
                     .isNotEmpty()
                     .isEqualTo(vm.abandoned);
         });
-        var findings = n2.attempt("quorate doctor").output();
-        subjects.forEach(vm -> assertThat(findings).contains("vm-%d-diverged-1-disk-0".formatted(vm.id)));
+        subjects.forEach(vm -> n2.await("quorate doctor", "vm-%d-diverged-1-disk-0".formatted(vm.id)));
     }
 
     /** Kills the node's process, and waits until systemd has replaced it. */

@@ -128,7 +128,7 @@ final class StorageHost implements AutoCloseable {
                 systemctl disable --now drbd.service drbd@r0.service
                 rm -f /etc/systemd/system/drbd{,@}.service /run/systemd/system/quorate.service.d/protection.conf /etc/pve/ha/resources.cfg
                 sed '/^dir: late/,$d' /etc/pve/storage.cfg >/root/storage.cfg; cp /root/storage.cfg /etc/pve/storage.cfg""");
-        node.await("ha-manager status | grep -c '^service' || true", "^0\n");
+        node.await("ha-manager status 2>&1 | grep -c '^service' || true", "^0\n");
         for (var each : site.nodes()) {
             each.attempt("""
                     set +e

@@ -44,7 +44,7 @@ record ReplicaSurvey(Site site) {
         var ledger = new Ledger(store.state(), guest);
         try {
             if (owner.isEmpty()) {
-                describe(new Divergence(store, ledger, Optional.empty()), owner, findings);
+                describe(new Divergence(store, ledger, Optional.empty()), owner, false, findings);
                 forget(guest);
                 return;
             }
@@ -54,7 +54,7 @@ record ReplicaSurvey(Site site) {
                             && departed(ledger).isEmpty()
                             && store.complete(ledger).equals(reported(divergence)));
             if (settled) {
-                describe(divergence, owner, findings);
+                describe(divergence, owner, false, findings);
                 return;
             }
             // The difference can be the work of a run or a migration, so look again when that has ended.
@@ -63,15 +63,17 @@ record ReplicaSurvey(Site site) {
                 if (current.copies.keySet().removeAll(departed(current))) {
                     current.save();
                 }
-                describe(Divergence.of(store, current), Optional.of(handle.node()), findings);
+                describe(Divergence.of(store, current), Optional.of(handle.node()), false, findings);
                 if (site.tree().status().quorate()
                         && !handle.node().equals(site.self())
                         && !current.any(Role.SET_ASIDE)) {
                     store.report(current, handle.node());
                 }
+            } catch (GuestException _) {
+                describe(divergence, owner, true, findings);
             }
-        } catch (GuestException | TreeException _) {
-            // The guest is busy, or the node has no quorum. The next survey tries again.
+        } catch (TreeException _) {
+            // The node has no quorum. The next survey tries again.
         }
     }
 
@@ -88,7 +90,8 @@ record ReplicaSurvey(Site site) {
         return departed;
     }
 
-    private void describe(Divergence divergence, Optional<String> owner, Consumer<Finding> findings)
+    /** Reports the affected volumes. Those of a busy or local guest may be in use, so they count only if recorded as diverged. */
+    private void describe(Divergence divergence, Optional<String> owner, boolean busy, Consumer<Finding> findings)
             throws IOException, StorageException, InterruptedException {
         var ledger = divergence.ledger();
         for (var volume : divergence.volumes()) {
@@ -102,7 +105,7 @@ record ReplicaSurvey(Site site) {
                     ? " is left from an earlier VM " + ledger.guest
                     : " has diverged from the disks of VM " + ledger.guest
                             + ": it may have writes that no other copy has";
-            if (kept || !owner.equals(Optional.of(site.self()))) {
+            if (kept || (!busy && !owner.equals(Optional.of(site.self())))) {
                 findings.accept(Finding.ofNode(
                         Severity.WARNING,
                         "volume " + volume.id() + problem,

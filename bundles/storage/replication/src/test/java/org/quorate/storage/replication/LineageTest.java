@@ -108,6 +108,24 @@ class LineageTest {
     }
 
     @Test
+    void aKeptDiskIsStillReportedWhileItsGuestMigratesBack() throws Exception {
+        copy(1, a, b);
+        recoverOn(b);
+        copy(2, b, a);
+        a.guestLocked = true;
+        assertThat(a.site.store().setAside(VM, disk)).isTrue();
+        assertThat(a.findings()).singleElement().asString().contains(KEPT);
+    }
+
+    @Test
+    void theDiskOfAGuestThatIsMigratingAwayIsNotReported() throws Exception {
+        copy(1, a, b);
+        a.guestLocked = true;
+        migrate(a, b);
+        assertThat(a.findings()).isEmpty();
+    }
+
+    @Test
     void aFailbackKeepsTheWritesThatWereNotCopied() throws Exception {
         copy(1, a, b);
         a.fill(disk, 2, 0, 512);

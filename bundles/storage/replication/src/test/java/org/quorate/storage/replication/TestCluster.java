@@ -34,6 +34,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.guest.GuestActivity;
 import org.quorate.guest.GuestControl;
+import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestHandle;
 import org.quorate.guest.GuestSpec;
 import org.quorate.guest.qemu.Accelerator;
@@ -149,6 +150,7 @@ final class TestCluster {
         volatile DiskImages images;
         volatile Site site;
         volatile boolean busy;
+        volatile boolean guestLocked;
         Scheduler scheduler;
 
         Node(String name, Path root) {
@@ -184,7 +186,10 @@ final class TestCluster {
             scheduler = new Scheduler(site, () -> now, _ -> online, event -> events.add(event.type()));
         }
 
-        private GuestHandle acquire() {
+        private GuestHandle acquire() throws GuestException {
+            if (guestLocked) {
+                throw new GuestException(GuestException.Kind.CONFLICT, "VM 100 is migrating");
+            }
             reservation.lock();
             return fake(GuestHandle.class, (method, _) -> switch (method) {
                 case "node" -> owner;
