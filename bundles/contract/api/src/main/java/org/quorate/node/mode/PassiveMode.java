@@ -9,6 +9,11 @@ public final class PassiveMode {
         return Boolean.getBoolean("quorate.passive");
     }
 
+    /** Returns whether the node runs with {@code --proxmox}, which implies this mode: the other daemons are those of Proxmox VE. */
+    public static boolean isBelowProxmox() {
+        return Boolean.getBoolean("quorate.proxmox");
+    }
+
     /** Returns the end of a message about a missing feature: the option if it is on, and otherwise the usual remedy. */
     public static String orElse(String remedy) {
         return isOn()
