@@ -1,7 +1,7 @@
 #!/bin/sh
 # Usage: build.sh [--fast] [--no-archives] VERSION TARGET
 #
-# Packages the distribution TARGET/quorate with a Java runtime. Writes the tar archive and the two Debian packages into TARGET.
+# Packages the distribution TARGET/quorate with a Java runtime. Writes the tar archive and the Debian packages into TARGET.
 #   --fast         compress as fast as possible, for tests
 #   --no-archives  do not start a node to record the AOT caches
 set -eu
@@ -31,7 +31,7 @@ stage=$work/stage
 program=$stage/quorate-$version
 
 rm -rf "$stage"
-rm -f "$target"/quorate-*.tar.gz "$target"/quorate_*.deb "$target"/quorate-compat_*.deb
+rm -f "$target"/quorate-*.tar.gz "$target"/quorate_*.deb "$target"/quorate-*_*.deb
 mkdir -p "$stage"
 cp -a "$target/quorate" "$program"
 cp "$here/../../LICENSE" "$program"

@@ -1,8 +1,8 @@
 #!/bin/sh
 # Usage: debian.sh VERSION PROGRAM OUTPUT gzip|zstd
 #
-# Builds the packages quorate and quorate-compat. Consumes PROGRAM, a distribution with its runtime.
-# The directories quorate/ and quorate-compat/ hold the files that each package adds, at their installed paths.
+# Builds the packages quorate, quorate-compat and quorate-pve. Consumes PROGRAM, a distribution with its runtime.
+# The directories of these names hold the files that each package adds, at their installed paths.
 set -eu
 here=$(dirname -- "$(readlink -f -- "$0")")
 version=$(echo "$1" | tr - '~') # sorts a snapshot before its release
@@ -12,6 +12,7 @@ compression='-Zgzip -z6'
 if [ "$4" = zstd ] && dpkg-deb --help | grep -q zstd; then compression='-Zzstd -z1'; fi
 main=${program%/*}/quorate
 compat=${program%/*}/quorate-compat
+pve=${program%/*}/quorate-pve
 maintainer='Quorate developers <quorate@quorate.invalid>'
 
 # Prints the libraries that the runtime needs. They differ between JDK vendors.
@@ -39,9 +40,9 @@ build() {
     cp "$here/copyright" "$documents"
     printf '%s (%s) unstable; urgency=medium\n\n  * See /usr/share/doc/quorate/NEWS.gz.\n\n -- %s  %s\n' \
         "$name" "$version" "$maintainer" "$(date -R -u -r "$here/../../CHANGELOG.md")" | gzip -9n >"$documents/changelog.gz"
-    find "$1/usr/share/man" -type f -exec gzip -9n {} +
+    find "$1" -path "$1/usr/share/man/*" -type f -exec gzip -9n {} +
     # Completions are sourced, so they need no interpreter line.
-    find "$1/usr/share/bash-completion" -type f -exec sed -i '1{/^#!/d}' {} +
+    find "$1" -path "$1/usr/share/bash-completion/*" -type f -exec sed -i '1{/^#!/d}' {} +
     if [ "$compression" = '-Zzstd -z1' ]; then
         mkdir -p "$1/usr/share/lintian/overrides"
         printf '%s\n' '# Only a build for tests (--fast) uses zstd, which dpkg accepts but the Debian archive does not.' \
@@ -49,7 +50,7 @@ build() {
     fi
     chmod -R u+w,go=u-w "$1"
     (cd "$1" && find usr -type f -print0 | sort -z | xargs -0 md5sum >DEBIAN/md5sums)
-    sed -i -e "s/@VERSION@/$version/" -e "s/@ARCHITECTURE@/$2/" -e "s/@MAINTAINER@/$maintainer/" \
+    sed -i -e "s/@VERSION@/$version/g" -e "s/@ARCHITECTURE@/$2/" -e "s/@MAINTAINER@/$maintainer/" \
         -e "s/@SIZE@/$(du -sk --apparent-size "$1" | cut -f1)/" -e "s/@RUNTIME@/$runtime/" "$1/DEBIAN/control"
     # SOURCE_DATE_EPOCH would change the times of the jars, which the AOT caches record.
     env -u SOURCE_DATE_EPOCH dpkg-deb --root-owner-group $compression --build "$1" "$output/${name}_${version}_$2.deb"
@@ -57,6 +58,7 @@ build() {
 
 cp -R "$here/quorate" "$main"
 cp -R "$here/quorate-compat" "$compat"
+cp -R "$here/quorate-pve" "$pve"
 
 move "$compat" usr/share/man/man1 "$program"/share/man/man1/pve*
 move "$compat" usr/share/bash-completion/completions "$program"/share/bash-completion/completions/pve* \
@@ -102,3 +104,4 @@ ln -s java "$main/usr/lib/quorate/runtime/bin/pmxcfs"
 runtime=$(runtime_dependencies)
 build "$main" "$(dpkg --print-architecture)"
 build "$compat" all
+build "$pve" all

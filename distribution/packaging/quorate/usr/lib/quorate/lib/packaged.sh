@@ -69,11 +69,16 @@ if [ "${1:-}" = node ] && [ "${QUORATE_HOME%/}" = "${QUORATE_SYSTEM_HOME%/}" ] &
     [ -z "$defaults_error" ] || refuse "$defaults_error"
     options_file=$defaults
     QUORATE_JAVA_OPTS=${given_java_options:-${QUORATE_JAVA_OPTS:-}}
+    rest=8006
+    if [ -e /etc/systemd/system/pve-cluster.service.d/20-quorate-pve.conf ]; then # quorate-pve is active
+        has_option --proxmox "$@" || set -- "$@" --proxmox
+        rest=
+    fi
     if ! has_option --local "$@"; then
         set -f
         set -- "$@" ${QUORATE_OPTIONS:-}
         set +f
-        rest=${QUORATE_REST-8006}
+        rest=${QUORATE_REST-$rest}
         has_option --rest "$@" || [ -z "$rest" ] || set -- "$@" --rest "$rest"
     fi
     ipc=no

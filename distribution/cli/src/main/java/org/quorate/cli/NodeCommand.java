@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.options.Commands;
 import org.quorate.cli.options.HomeOption;
@@ -90,6 +91,12 @@ final class NodeCommand implements Callable<Integer> {
     private boolean passive;
 
     @Option(
+            names = "--proxmox",
+            description = "Run below Proxmox VE's daemons: --ipc, --passive, and the start-up rules of pmxcfs."
+                    + " The package quorate-pve sets this option.")
+    private boolean proxmox;
+
+    @Option(
             names = "--features",
             paramLabel = "LIST",
             description =
@@ -140,8 +147,19 @@ final class NodeCommand implements Callable<Integer> {
                 listenAddress("--metrics", metrics),
                 engine(),
                 safeMode,
-                new DropIn(ipc, passive),
+                dropIn(),
                 List.of(features.strip().split("\\s*,\\s*", -1)));
+    }
+
+    private DropIn dropIn() throws StartException {
+        if (proxmox && (config != null || !engine().orElse(NodeRequest.LOCAL).equals(NodeRequest.LOCAL))) {
+            throw StartException.usage("quorate node: with --proxmox, the database selects the configuration and the"
+                    + " engine; omit --config and --engine");
+        }
+        if (proxmox && Stream.of(rest, ssh, metrics).anyMatch(port -> port != null && port.matches("(.*:)?8006"))) {
+            throw StartException.usage("quorate node: port 8006 belongs to pveproxy; choose another one, such as 8007");
+        }
+        return new DropIn(ipc || proxmox, passive || proxmox, proxmox);
     }
 
     private Optional<String> engine() throws StartException {

@@ -76,6 +76,17 @@ public final class ConfigurationCheck {
         }
     }
 
+    /** Checks that the text is valid and lists this node. Its addresses may still be missing or in use. */
+    static void resolvable(String text, String source, Optional<String> name, HomeDirectories home)
+            throws StartException {
+        try {
+            var config = ClusterConfig.parse(text, source, transports(home));
+            var _ = ClusterMembers.resolve(config, name, NameResolver.system(), LocalAddresses.system(), _ -> true);
+        } catch (ConfigurationException e) {
+            throw configuration(e);
+        }
+    }
+
     /** Returns the declarations of the bundles that a node with this home would install. */
     static DeclaredTransports transports(HomeDirectories home) {
         var deployed = DeclaredTransports.NONE.withDirectory(home.deploy());

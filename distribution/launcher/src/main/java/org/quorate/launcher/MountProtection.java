@@ -36,15 +36,21 @@ final class MountProtection implements AutoCloseable {
 
     /** Returns false if another attempt is needed. */
     private synchronized boolean attempt(Path directory) {
-        if (!closed) {
+        if (started && !closed && guard == null) {
             guard = MountGuard.protect(directory).orElse(null);
         }
-        return closed || guard != null;
+        return !started || closed || guard != null;
     }
 
     @Override
     public synchronized void close() {
         closed = true;
+        suspend();
+    }
+
+    /** Ends the protection until the next {@link #start}. */
+    synchronized void suspend() {
+        started = false;
         if (guard != null) {
             guard.close();
             guard = null;

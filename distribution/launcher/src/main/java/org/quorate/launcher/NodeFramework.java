@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.apache.felix.framework.Felix;
@@ -11,6 +12,7 @@ import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleException;
 import org.osgi.framework.Constants;
 import org.osgi.framework.FrameworkEvent;
+import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.InvalidSyntaxException;
 import org.quorate.node.demand.NodeStart;
 import org.quorate.node.runtime.feature.FeatureException;
@@ -48,7 +50,7 @@ final class NodeFramework {
     }
 
     /** Returns when all bundles are started, or as many as can be; what failed is in the log. */
-    void start(LogConfiguration logging) throws StartException {
+    void start(LogConfiguration logging, ProxmoxMode host) throws StartException {
         System.setProperty(NodeStart.STARTING, "true");
         System.setProperty(NodeStart.STARTING_SERVICES, "true");
         System.setProperty(
@@ -57,6 +59,14 @@ final class NodeFramework {
             felix.init();
             NodeLog.stoppingWhen(() -> (felix.getState() & (Bundle.STARTING | Bundle.ACTIVE)) == 0);
             felix.getBundleContext().addServiceListener(logging, LogConfiguration.FILTER);
+            if (options.dropIn().proxmox()) {
+                System.setProperty(DropIn.PROXMOX_PROPERTY, "true");
+                felix.getBundleContext()
+                        .registerService(
+                                Predicate.class,
+                                host.steps(options),
+                                FrameworkUtil.asDictionary(Map.of("quorate.launcher", "proxmox")));
+            }
             felix.start();
             new FeatureBoot(felix.getBundleContext(), options).start(features);
         } catch (FeatureException e) {

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.quorate.node.mode.PassiveMode;
 
 /**
  * The effective options of one start of a node.
@@ -48,6 +49,18 @@ record NodeOptions(
                 request.dropIn());
     }
 
+    /** Returns these options for a cluster member. */
+    NodeOptions withEngine(String next) {
+        return new NodeOptions(home, config, name, mount, rest, ssh, metrics, next, false, pinned, safeMode, dropIn);
+    }
+
+    /** Returns these options for a standalone node, whose bundles must not find a leftover {@code corosync.conf}. */
+    NodeOptions standalone() {
+        var absent = Files.exists(config) ? home.run().resolve("corosync.conf") : config;
+        return new NodeOptions(
+                home, absent, name, mount, rest, ssh, metrics, NodeRequest.LOCAL, true, pinned, safeMode, dropIn);
+    }
+
     /** Where its servers listen, if that is one address. */
     Optional<String> address() {
         return rest.or(() -> ssh)
@@ -61,8 +74,8 @@ record NodeOptions(
         return engine.equals(NodeRequest.TOTEM);
     }
 
-    /** Whether it is in a cluster, and so has a configuration. */
+    /** Whether it takes part in a cluster, and so needs a valid configuration. */
     boolean isInCluster() {
-        return !engine.equals(NodeRequest.LOCAL);
+        return !engine.equals(NodeRequest.LOCAL) && !engine.equals(PassiveMode.NO_ENGINE);
     }
 }

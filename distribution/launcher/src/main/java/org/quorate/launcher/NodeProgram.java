@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.Security;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -55,12 +56,13 @@ public final class NodeProgram {
         disableNameCache();
         var initial = new JvmState();
         var service = SystemdNotifier.start();
-        try (var mount = new MountProtection()) {
-            var code = runOrRollBack(distribution, request, mount, service);
+        try (var mount = new MountProtection();
+                var host = new ProxmoxMode(request, mount)) {
+            var code = runOrRollBack(distribution, request, mount, host, service);
             while (code.isEmpty()) {
                 service.restarting();
                 initial.restore();
-                code = runOrRollBack(distribution, request, mount, service);
+                code = runOrRollBack(distribution, request, mount, host, service);
             }
             service.stopping(Duration.ZERO);
             return code.getAsInt();
@@ -71,11 +73,14 @@ public final class NodeProgram {
 
     /** Returns the exit code, or empty if the node must restart. */
     private static OptionalInt runOrRollBack(
-            Path distribution, NodeRequest request, MountProtection mount, ServiceState service) throws StartException {
+            Path distribution, NodeRequest request, MountProtection mount, ProxmoxMode host, ServiceState service)
+            throws StartException {
         var home = request.home();
         try {
-            int code = runOnce(distribution, request, mount, service);
-            boolean again = Boolean.getBoolean(RESTART) || code != 0 && rollBackJoin(home, List.of());
+            int code = runOnce(distribution, request, mount, host, service);
+            boolean again = Boolean.getBoolean(RESTART)
+                    || host.continuesWithoutRing(code)
+                    || code != 0 && rollBackJoin(home, List.of());
             return again ? OptionalInt.empty() : OptionalInt.of(code);
         } catch (StartException e) {
             if (!rollBackJoin(home, e.lines())) {
@@ -99,16 +104,21 @@ public final class NodeProgram {
         return Logger.getLogger(NodeProgram.class.getName());
     }
 
-    private static int runOnce(Path distribution, NodeRequest request, MountProtection mount, ServiceState service)
+    private static int runOnce(
+            Path distribution, NodeRequest request, MountProtection mount, ProxmoxMode host, ServiceState service)
             throws StartException {
         ProvisioningBridge.recover(request.home());
-        NodeOptions options = NodeOptions.of(request); // recovery may have completed a join
-        var fetched = options.hasOwnRing() ? ConfigurationFetch.run(options) : List.<String>of();
+        var notices = new ArrayList<String>();
+        NodeOptions options = host.prepare(notices::add); // recovery may have completed a join
+        boolean proxmox = request.dropIn().proxmox();
+        if (options.hasOwnRing() && !proxmox) {
+            notices.addAll(ConfigurationFetch.run(options));
+        }
         var members = options.isInCluster()
                 ? Optional.of(ConfigurationCheck.members(
                         options.config(), options.name(), options.hasOwnRing(), options.home()))
                 : Optional.<ClusterMembers>empty();
-        if (options.alone()) {
+        if (options.alone() && !proxmox) {
             ConfigurationCheck.neverHadOne(options.home());
         }
         var settings = BundleSettings.read(distribution, options.home(), options.safeMode());
@@ -121,7 +131,8 @@ public final class NodeProgram {
             var logging = NodeLog.open(options);
             Logger log = logger();
             log.log(Level.INFO, "node {0} starts, process {1,number,#}, home {2}", new Object[] {
-                members.map(NodeProgram::name).orElse("(standalone)"),
+                members.map(NodeProgram::name)
+                        .orElse(options.engine().equals(NodeRequest.LOCAL) ? "(standalone)" : "(without a ring)"),
                 ProcessHandle.current().pid(),
                 options.home().root()
             });
@@ -130,9 +141,9 @@ public final class NodeProgram {
                         Level.INFO,
                         "{0} does not exist, so this node is standalone; use ''pvecm create'' or ''pvecm add''"
                                 + " to create or join a cluster",
-                        options.config());
+                        proxmox ? "corosync.conf in the cluster file system" : options.config());
             }
-            fetched.forEach(log::warning);
+            notices.forEach(log::warning);
             members.map(LoopbackCheck::warnings).orElse(List.of()).forEach(log::warning);
             settings.warnings().forEach(log::warning);
             if (options.safeMode()) {
@@ -144,7 +155,7 @@ public final class NodeProgram {
             // The node may join the ring before all bundles have started.
             StopSignal signal = StopSignal.handle(framework, lock, mount, service);
             try (logging) {
-                framework.start(logging);
+                framework.start(logging, host);
                 service.started(framework.probe());
                 HeapLimit.guard();
                 framework.awaitStop();

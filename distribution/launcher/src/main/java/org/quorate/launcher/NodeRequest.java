@@ -38,6 +38,17 @@ public record NodeRequest(
     /** The names of all engines. */
     public static final List<String> ENGINES = List.of(TOTEM, "corosync", LOCAL);
 
+    /** Replaces {@code default} with the features that do not duplicate a part of Proxmox VE. */
+    private List<String> proxmoxFeatures() {
+        var names = new ArrayList<>(features);
+        if (names.removeIf(FeatureSelection.DEFAULT::equals)) {
+            names.addAll(List.of("events", "health", "history", "netcheck", "plugins", "tasks"));
+            rest.or(() -> ssh).ifPresent(_ -> names.add("ldap"));
+            rest.ifPresent(_ -> names.add("console"));
+        }
+        return names;
+    }
+
     /** Returns the features that the options and the home directory select. */
     FeatureSelection selectFeatures(Path distribution) throws StartException {
         var options = new ArrayList<String>();
@@ -51,7 +62,7 @@ public record NodeRequest(
             options.add("passive");
         }
         try {
-            return FeatureSelection.read(distribution, home, features, options);
+            return FeatureSelection.read(distribution, home, dropIn.proxmox() ? proxmoxFeatures() : features, options);
         } catch (FeatureException e) {
             throw new StartException(
                     StartException.CONFIGURATION,

@@ -3,6 +3,7 @@ package org.quorate.clusterfs.service;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -23,12 +24,16 @@ import org.quorate.status.json.StatusJson;
 final class StatusFiles {
     private static final int LOG_ENTRIES = 50;
 
+    /** Clients discard their caches when the start time changes, so two starts within a second must differ. */
+    private static final AtomicLong LAST_START = new AtomicLong();
+
     private final NodeIdentity identity;
     private final Services services;
     private final ObservedFiles observed;
     private final Supplier<Guests> guests;
     private final BooleanSupplier quorate;
-    private final long startSeconds = System.currentTimeMillis() / 1000;
+    private final long startSeconds =
+            LAST_START.updateAndGet(last -> Math.max(last + 1, System.currentTimeMillis() / 1000));
     private boolean wasQuorate = true;
     private int quorumChanges;
 

@@ -194,6 +194,11 @@ final class SqliteFile implements AutoCloseable {
     }
 
     static List<StoredEntry> load(Connection connection, Path path) throws StoreException {
+        return load(connection, path, "");
+    }
+
+    /** Returns the rows that an SQL clause selects. */
+    static List<StoredEntry> load(Connection connection, Path path, String where) throws StoreException {
         try (var statement = connection.createStatement()) {
             try (var misfit = statement.executeQuery(Schema.misfits())) {
                 if (misfit.next()) {
@@ -201,7 +206,7 @@ final class SqliteFile implements AutoCloseable {
                 }
             }
             var rows = new ArrayList<StoredEntry>();
-            try (var result = statement.executeQuery("SELECT " + ROW + " FROM tree")) {
+            try (var result = statement.executeQuery("SELECT " + ROW + " FROM tree " + where)) {
                 while (result.next()) {
                     rows.add(row(path, result));
                 }

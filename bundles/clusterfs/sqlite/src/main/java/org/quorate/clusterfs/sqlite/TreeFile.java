@@ -74,6 +74,22 @@ public final class TreeFile implements TreeStore, AutoCloseable {
         }
     }
 
+    /** Returns row 0 and the entries of the root directory, or nothing if the database is missing or empty. It must not be in use. */
+    public static List<StoredEntry> readTopLevel(Path path) throws StoreException {
+        if (path.toFile().length() == 0) {
+            return List.of();
+        }
+        var source = new SQLiteDataSource();
+        source.setUrl("jdbc:sqlite:" + path.toAbsolutePath());
+        try (var connection = source.getConnection()) {
+            return Schema.check(connection, path.toString())
+                    ? SqliteFile.load(connection, path, "WHERE parent = 0")
+                    : List.of();
+        } catch (SQLException e) {
+            throw SqliteFile.failure(path, "cannot be read", e);
+        }
+    }
+
     /** A file that is written by way of a log, and that nobody has open: SQLite would leave files beside it if it read it in place. */
     private static boolean isAtRest(Path path) throws StoreException {
         try (var in = Files.newInputStream(path)) {

@@ -1,7 +1,12 @@
 package org.quorate.node.mode;
 
+import java.nio.file.Path;
+
 /** The option {@code --passive}, with which other daemons manage HA, guests, the firewall and metrics. */
 public final class PassiveMode {
+    /** The engine of a cluster member below Proxmox VE whose ring cannot start. Its files are read-only. */
+    public static final String NO_ENGINE = "none";
+
     private PassiveMode() {}
 
     /** Returns whether the node runs with the option. */
@@ -12,6 +17,12 @@ public final class PassiveMode {
     /** Returns whether the node runs with {@code --proxmox}, which implies this mode: the other daemons are those of Proxmox VE. */
     public static boolean isBelowProxmox() {
         return Boolean.getBoolean("quorate.proxmox");
+    }
+
+    /** Returns the directory of the ring ID and the tracked votes: corosync's below Proxmox VE, and otherwise the given one. */
+    public static Path ringState(Path state) {
+        var shared = System.getProperty("quorate.ring.state");
+        return shared == null ? state : Path.of(shared);
     }
 
     /** Returns the end of a message about a missing feature: the option if it is on, and otherwise the usual remedy. */

@@ -15,6 +15,7 @@ import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ConfigurationException;
 import org.quorate.node.NodeHome;
 import org.quorate.node.NodeProcess;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.quorum.advice.QuorumAdvisor;
 import org.quorate.ring.ClusterRing;
 import org.quorate.spi.command.Audited;
@@ -27,7 +28,7 @@ import org.quorate.spi.command.Required;
         scope = "ring",
         function = {"start", "stop"})
 public final class RingLifecycleCommands {
-    private static final String ENGINE_BUNDLE = "org.quorate.group";
+    static final String ENGINE_BUNDLE = "org.quorate.group";
     private static final String STANDALONE = "this node is not in a cluster, so it has no ring";
 
     private final BundleCommands bundles;
@@ -83,7 +84,8 @@ public final class RingLifecycleCommands {
             return "the ring is already running";
         }
         try {
-            if (!Required.service(configuration, "configuration").reloadWithoutRestart()) {
+            if (engine.equals(PassiveMode.NO_ENGINE)
+                    || !Required.service(configuration, "configuration").reloadWithoutRestart()) {
                 process.startAgain();
                 return "the node restarts to apply corosync.conf";
             }

@@ -34,6 +34,7 @@ import org.quorate.group.client.ClientGroups;
 import org.quorate.group.guard.OpenGroups;
 import org.quorate.node.FatalErrors;
 import org.quorate.node.NodeHome;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.quorum.QuorumListener;
 import org.quorate.ring.AuthenticationFailures;
 import org.quorate.ring.ClusterReload;
@@ -95,10 +96,10 @@ public final class TotemGroups
         this.home = home;
         var members = configuration.members();
         try {
-            journal = new RingIdJournal(home.state(), members.localNodeId());
+            journal = new RingIdJournal(PassiveMode.ringState(home.state()), members.localNodeId());
         } catch (IOException e) {
-            var message = "ring: " + home.state() + " cannot store the ring sequence number (" + e.getMessage()
-                    + "); make the directory writable";
+            var message = "ring: " + PassiveMode.ringState(home.state()) + " cannot store the ring sequence number ("
+                    + e.getMessage() + "); make the directory writable";
             errors.stopNode(message, 1);
             throw new IllegalStateException(message, e);
         }

@@ -22,6 +22,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ClusterMembers;
 import org.quorate.node.NodeHome;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumListener;
 import org.quorate.quorum.QuorumRefusedException;
@@ -87,7 +88,7 @@ public final class VotequorumEngine implements ServiceEngine, Quorum, DeviceVote
             throws UnusableRulesException {
         rules = ConfiguredRules.of(configuration);
         members = configuration.members();
-        file = new ExpectedVotesFile(home.state());
+        file = new ExpectedVotesFile(PassiveMode.ringState(home.state()));
         storedVotes = rules.tracking() ? file.read() : 0;
         listeners = new QuorumListeners(CountedStatus.of(new VoteQuorum(rules, storedVotes).count(), ring, members));
     }

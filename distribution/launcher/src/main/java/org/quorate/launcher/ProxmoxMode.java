@@ -1,0 +1,162 @@
+package org.quorate.launcher;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.fuse.kernel.LockFile;
+import org.quorate.node.mode.PassiveMode;
+
+/**
+ * The launcher's part of {@code --proxmox}, which outlives restarts of the framework: it holds the lock of pmxcfs, selects the engine, and
+ * keeps the files readable if the ring cannot run. See {@code docs/design/proxmox.md}. Thread safe.
+ */
+final class ProxmoxMode implements AutoCloseable {
+    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration LOCK_PAUSE = Duration.ofMillis(100);
+
+    private final NodeRequest request;
+    private final HomeDirectories home;
+    private final MountProtection mount;
+    private final Path ringUnit;
+    private @Nullable LockFile lock;
+
+    /** Whether the current start runs the ring. */
+    private boolean hasRing;
+
+    /** Whether the next start must omit the ring. */
+    private boolean ringRefused;
+
+    ProxmoxMode(NodeRequest request, MountProtection mount) {
+        this(request, mount, Path.of("/etc/systemd/system/corosync.service"));
+    }
+
+    ProxmoxMode(NodeRequest request, MountProtection mount, Path ringUnit) {
+        this.ringUnit = ringUnit;
+        this.request = request;
+        this.home = new HomeDirectories(request.home());
+        this.mount = mount;
+    }
+
+    /** Locks the database, and returns the options that it calls for. The consumer receives messages for the log. */
+    synchronized NodeOptions prepare(Consumer<String> report) throws StartException {
+        var options = NodeOptions.of(request);
+        if (!request.dropIn().proxmox()) {
+            return options;
+        }
+        home.create();
+        lock();
+        hasRing = false;
+        if (options.pinned()) {
+            return options;
+        }
+        if (!new PmxcfsRules(home, request.name(), report).apply()) {
+            return options.standalone();
+        }
+        var reason = "see the preceding error";
+        try {
+            if (!ringRefused) {
+                var member = options.withEngine(NodeRequest.TOTEM);
+                ConfigurationFetch.run(member).forEach(report);
+                checkRing();
+                hasRing = true;
+                return member;
+            }
+        } catch (StartException e) {
+            reason = String.join("; ", e.lines());
+        }
+        ringRefused = false;
+        report.accept("the ring is not started, so the cluster file system is read-only: " + reason
+                + "; after correcting that, run 'systemctl restart corosync'");
+        return options.withEngine(PassiveMode.NO_ENGINE);
+    }
+
+    /** Returns whether a node that has stopped with this exit code must start again without its ring. */
+    synchronized boolean continuesWithoutRing(int exitCode) {
+        ringRefused = hasRing && exitCode == StartException.CONFIGURATION;
+        return ringRefused;
+    }
+
+    /**
+     * Returns the service that the shell's {@code ProxmoxUnitCommands} calls. It runs the named step, and returns whether the framework must
+     * restart. It has JDK types, because the launcher shares no classes with bundles, and fails with {@link IllegalStateException}.
+     */
+    Predicate<String> steps(NodeOptions running) {
+        return step -> {
+            try {
+                return run(step, running);
+            } catch (StartException e) {
+                throw new IllegalStateException(e.getMessage(), e);
+            }
+        };
+    }
+
+    private synchronized boolean run(String step, NodeOptions running) throws StartException {
+        switch (step) {
+            case "release" -> {
+                mount.suspend();
+                close();
+                return false;
+            }
+            case "acquire" -> {
+                lock();
+                running.mount().ifPresent(mount::start);
+                var rules = new PmxcfsRules(
+                        home, request.name(), Logger.getLogger(getClass().getName())::warning);
+                return !running.pinned() && rules.apply() == running.alone();
+            }
+            case "check-ring" -> {
+                boolean omitted = running.engine().equals(PassiveMode.NO_ENGINE);
+                if (omitted) {
+                    checkRing();
+                }
+                return omitted;
+            }
+            default -> throw new IllegalArgumentException(step);
+        }
+    }
+
+    private void checkRing() throws StartException {
+        if (Files.exists(ringUnit) && !Files.isRegularFile(ringUnit)) {
+            throw StartException.environment("corosync.service is masked; run 'systemctl unmask corosync'");
+        }
+        ConfigurationCheck.bindable(ConfigurationCheck.members(home.defaultConfig(), request.name(), true, home));
+    }
+
+    private void lock() throws StartException {
+        var file = home.root().resolve("db/.pmxcfs.lockfile");
+        long deadline = System.nanoTime() + LOCK_TIMEOUT.toNanos();
+        try {
+            var directory = FileTrees.parent(file).toRealPath();
+            System.setProperty(
+                    DropIn.RING_STATE_PROPERTY,
+                    directory.resolveSibling("corosync").toString());
+            while (lock == null) {
+                lock = LockFile.tryLock(file).orElse(null);
+                if (lock == null && System.nanoTime() - deadline >= 0) {
+                    throw StartException.environment(
+                            "the database in " + directory
+                                    + " is locked by pmxcfs or another node; stop that process, for example with 'killall pmxcfs'");
+                } else if (lock == null) {
+                    LockSupport.parkNanos(LOCK_PAUSE.toNanos());
+                }
+            }
+        } catch (IOException e) {
+            throw StartException.environment(file + ": " + IoErrors.describe(e) + "; check space and permissions");
+        }
+    }
+
+    /** Unlocks the database. */
+    @Override
+    public synchronized void close() {
+        if (lock != null) {
+            lock.close();
+            lock = null;
+        }
+    }
+}
