@@ -21,8 +21,6 @@ import org.quorate.support.DurableFiles;
 
 /** Plans the return of a node to corosync and pmxcfs, with its current data. Quorate's home stays as it is. */
 final class HandBack {
-    private static final Duration PROGRAM_TIMEOUT = Duration.ofSeconds(30);
-
     private final Machine machine;
     private final Systemd systemd;
     private final Path home;
@@ -31,6 +29,9 @@ final class HandBack {
     private final UnitSteps units;
     private final String suffix = ".before-" + HomeReplacement.stamp();
     private @Nullable Tree migrated;
+
+    /** The links that give Quorate the names of the originals. With them, Proxmox VE's daemons run on a passive node. */
+    private final List<Path> aliases = new ArrayList<>();
 
     /** Whether Quorate had quorum before, so that corosync must get it too. */
     private boolean wasReady;
@@ -49,7 +50,11 @@ final class HandBack {
         var originals = new ArrayList<Unit>();
         for (var name : record.masked().reversed()) {
             var unit = systemd.unit(name);
-            if (systemd.isInstalled(unit)) {
+            var alias = systemd.manualAlias(name);
+            if (alias.isPresent()) {
+                aliases.add(alias.get());
+                originals.add(new Unit(name, name, "loaded", false, false, List.of()));
+            } else if (systemd.isInstalled(unit)) {
                 originals.add(unit);
             } else if (name.equals(Unit.COROSYNC) || name.equals(Unit.PMXCFS)) {
                 plan.error(
@@ -59,7 +64,12 @@ final class HandBack {
         }
         // A unit that was masked before the takeover is not on record, but its database must not stay outdated.
         boolean withDatabase = record.masked().contains(Unit.PMXCFS) || Files.exists(machine.pmxcfsDatabase());
-        plan.step("stop and disable " + Unit.QUORATE, () -> retire(quorate));
+        if (!aliases.isEmpty()) {
+            machine.checkAbsence("remove", plan);
+        }
+        plan.step(
+                "stop and disable " + Unit.QUORATE + (aliases.isEmpty() ? "" : ", and delete its aliases " + aliases),
+                () -> retire(quorate));
         if (record.copied()) {
             check(quorate, originals, withDatabase);
             plan.step(
@@ -119,7 +129,7 @@ final class HandBack {
             }
         }
         try {
-            if (TakeoverChecks.hasHaServices(Databases.read(machine.quorateDatabase()))) {
+            if (TakeoverChecks.hasHaServices(Databases.read(machine.quorateDatabase())) && aliases.isEmpty()) {
                 plan.risk(
                         "ha/resources.cfg has services, which Quorate's HA manager would stop or recover elsewhere; remove them");
             }
@@ -133,22 +143,35 @@ final class HandBack {
         var corosync = machine.root().resolve("usr/sbin/corosync");
         if (isClustered() && Files.isExecutable(corosync)) {
             var file = home.resolve("etc/corosync.conf").toString();
-            var test = BoundedCommands.program(List.of(corosync.toString(), "-t", "-c", file), PROGRAM_TIMEOUT);
+            var test = BoundedCommands.program(List.of(corosync.toString(), "-t", "-c", file), Machine.PROGRAM_TIMEOUT);
             if (test.exitCode() != 0) {
                 plan.error("corosync rejects " + file + " ("
-                        + (test.output() + test.errors()).strip().replace('\n', ' ')
+                        + Machine.message(test)
                         + "); change the cluster's configuration first");
             }
         }
     }
 
-    private void retire(Unit quorate) throws StartException {
+    private void retire(Unit quorate) throws StartException, IOException {
         if (quorate.active()) {
             units.change("stop", "start", Unit.QUORATE);
+        }
+        if (!aliases.isEmpty()) {
+            deleteAliases(); // first, because disabling the unit would delete them without an undo action
         }
         if (quorate.enabled()) {
             units.change("disable", "enable", Unit.QUORATE);
         }
+    }
+
+    private void deleteAliases() throws StartException, IOException {
+        plan.onFailure("systemctl daemon-reload", () -> systemd.systemctl("daemon-reload"));
+        for (var link : aliases) {
+            var target = Files.readSymbolicLink(link);
+            Files.delete(link);
+            plan.onFailure("ln -s " + target + " " + link, () -> Files.createSymbolicLink(link, target));
+        }
+        systemd.systemctl("daemon-reload");
     }
 
     private void copy(boolean withDatabase) throws StartException, StoreException, IOException {
@@ -229,7 +252,7 @@ final class HandBack {
         var tool = machine.root().resolve("usr/sbin/corosync-quorumtool");
         boolean mustBeQuorate = wasReady && started.contains(Unit.COROSYNC) && Files.isExecutable(tool);
         return mustBeQuorate
-                        && BoundedCommands.program(List.of(tool.toString(), "-s"), PROGRAM_TIMEOUT)
+                        && BoundedCommands.program(List.of(tool.toString(), "-s"), Machine.PROGRAM_TIMEOUT)
                                         .exitCode()
                                 != 0
                 ? "corosync is not quorate"

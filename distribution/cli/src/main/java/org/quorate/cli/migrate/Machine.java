@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.quorate.cli.client.BoundedCommands;
+import org.quorate.cli.client.CommandClient.Answer;
 import org.quorate.input.LimitedInput;
 import org.quorate.launcher.FileTrees;
 import org.quorate.launcher.HomeDirectories;
@@ -19,10 +21,41 @@ import org.quorate.launcher.StartException;
  * @param home Quorate's home directory
  */
 record Machine(Path root, Path home) {
+    static final Duration PROGRAM_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration STATE_TIMEOUT = Duration.ofSeconds(10);
 
     Systemd systemd() {
         return new Systemd(root);
+    }
+
+    /** Runs a program, whose path is relative to the root. */
+    Answer run(String program, String... arguments) {
+        var line = new ArrayList<>(List.of(arguments));
+        line.addFirst(root.resolve(program).toString());
+        return BoundedCommands.program(line, PROGRAM_TIMEOUT);
+    }
+
+    /** Returns all that a program has printed, on one line. */
+    static String message(Answer answer) {
+        return (answer.output() + answer.errors()).strip().replace('\n', ' ');
+    }
+
+    boolean hasProxmox() throws StartException {
+        return systemd().isInstalled(systemd().unit("pveproxy.service"));
+    }
+
+    boolean runsQuoratePve() {
+        return Files.exists(root.resolve("etc/systemd/system/pve-cluster.service.d/20-quorate-pve.conf"));
+    }
+
+    /** Checks the quorum and the watchdog of a Proxmox VE host. A script does that, because the way back must not need Java. */
+    void checkAbsence(String purpose, Plan plan) {
+        var answer = run("usr/lib/quorate/libexec/check-absence", purpose);
+        if (answer.exitCode() == 1 && !answer.output().isBlank()) {
+            answer.output().lines().forEach(plan::error);
+        } else if (answer.exitCode() != 0) {
+            plan.error("the quorum cannot be checked (" + message(answer) + "); install the package quorate");
+        }
     }
 
     Path corosyncEtc() {

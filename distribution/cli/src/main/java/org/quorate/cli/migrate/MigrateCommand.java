@@ -16,7 +16,8 @@ import picocli.CommandLine.Option;
         header = "Take this node over from corosync and pmxcfs, or hand it back.",
         description =
                 "Without --apply, the command runs the preflight checks, prints its plan and changes nothing. If a step fails,"
-                        + " all steps are undone. Migrate one node at a time, while the others keep quorum.")
+                        + " all steps are undone. Migrate one node at a time, while the others keep quorum."
+                        + " On Proxmox VE, the command only runs the checks of the package quorate-pve, which converts such a host.")
 public final class MigrateCommand implements Callable<Integer> {
     private static final String PROGRAM = "quorate migrate";
 
@@ -33,6 +34,14 @@ public final class MigrateCommand implements Callable<Integer> {
             names = "--force",
             description = "Proceed despite the problems that name this option. An armed watchdog is never accepted.")
     private boolean force;
+
+    @Option(names = "--replace-proxmox", description = "On Proxmox VE, also replace its daemons and its web interface.")
+    private boolean replaceProxmox;
+
+    @Option(
+            names = "--check-proxmox",
+            description = "Only run the checks of the package quorate-pve, and print the problems.")
+    private boolean checkProxmox;
 
     @Option(
             names = "--timeout",
@@ -52,11 +61,27 @@ public final class MigrateCommand implements Callable<Integer> {
         if (timeoutSeconds < 1) {
             throw StartException.usage(PROGRAM + ": --timeout is " + timeoutSeconds + "; it must be at least 1");
         }
+        if (checkProxmox && (apply || back || force || replaceProxmox)) {
+            throw StartException.usage(
+                    PROGRAM + ": --check-proxmox only checks; omit --apply, --back, --force and --replace-proxmox");
+        }
         var machine = new Machine(root, location.home(PROGRAM));
+        if (machine.runsQuoratePve()) {
+            throw StartException.environment("this host already runs Quorate through the package quorate-pve;"
+                    + " to return to corosync and pmxcfs, run 'apt remove quorate-pve'");
+        }
         var timeout = Duration.ofSeconds(timeoutSeconds);
         Plan plan;
         try {
             NodeLocation.checkOwner(PROGRAM, machine.home());
+            if (checkProxmox) {
+                checkForPackage(machine);
+                return 0;
+            }
+            if (!back && !replaceProxmox && machine.hasProxmox()) {
+                recommendPackage(machine);
+                return 0;
+            }
             plan = back ? new HandBack(machine, timeout).plan() : new Takeover(machine, timeout).plan();
             machine.checkSeparateDatabases(plan);
         } catch (IOException e) {
@@ -75,5 +100,22 @@ public final class MigrateCommand implements Callable<Integer> {
                     "the preflight checks passed, and nothing was changed; add --apply to execute this plan");
         }
         return 0;
+    }
+
+    private void recommendPackage(Machine machine) throws StartException, IOException {
+        var advice = "this is a Proxmox VE host: 'apt install quorate-pve' replaces only corosync and pmxcfs;"
+                + " to replace its daemons and its web interface too, add --replace-proxmox";
+        if (apply) {
+            throw StartException.environment(advice + "; nothing was changed");
+        }
+        System.out.println(advice);
+        checkForPackage(machine);
+        System.out.println("the preflight checks of quorate-pve passed, and nothing was changed");
+    }
+
+    private static void checkForPackage(Machine machine) throws StartException, IOException {
+        var plan = new Plan();
+        new ProxmoxChecks(machine, plan).run();
+        plan.check(false);
     }
 }

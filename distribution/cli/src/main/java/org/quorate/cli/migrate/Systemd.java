@@ -1,5 +1,6 @@
 package org.quorate.cli.migrate;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.cli.client.BoundedCommands;
 import org.quorate.launcher.StartException;
@@ -40,11 +42,21 @@ record Systemd(Path root) {
 
     /** Returns whether a unit is installed under its own name. A mask hides that from systemd. */
     boolean isInstalled(Unit unit) {
-        return unit.isLoaded()
-                || (unit.isMasked()
-                        && Stream.of("usr/lib", "lib", "usr/local/lib")
-                                .map(lib -> root.resolve(lib + "/systemd/system/" + unit.name()))
-                                .anyMatch(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)));
+        return unit.isLoaded() || (unit.isMasked() && hasUnitFile(unit.name()));
+    }
+
+    /** Returns the link with which the administrator has made an installed unit an alias of Quorate's. */
+    Optional<Path> manualAlias(String name) throws IOException {
+        var link = root.resolve("etc/systemd/system").resolve(name);
+        return Files.isSymbolicLink(link) && Files.readSymbolicLink(link).endsWith(Unit.QUORATE) && hasUnitFile(name)
+                ? Optional.of(link)
+                : Optional.empty();
+    }
+
+    private boolean hasUnitFile(String name) {
+        return Stream.of("usr/lib", "lib", "usr/local/lib")
+                .map(lib -> root.resolve(lib + "/systemd/system/" + name))
+                .anyMatch(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS));
     }
 
     /** Runs {@code systemctl} and returns its output. */
@@ -59,8 +71,8 @@ record Systemd(Path root) {
         line.addAll(List.of(arguments));
         var answer = BoundedCommands.program(line, TIMEOUT);
         if (answer.exitCode() != 0) {
-            throw StartException.environment("'systemctl " + String.join(" ", arguments) + "' failed: "
-                    + (answer.output() + answer.errors()).strip().replace('\n', ' '));
+            throw StartException.environment(
+                    "'systemctl " + String.join(" ", arguments) + "' failed: " + Machine.message(answer));
         }
         return answer.output();
     }

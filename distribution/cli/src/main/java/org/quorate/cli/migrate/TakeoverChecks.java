@@ -44,17 +44,12 @@ record TakeoverChecks(Machine machine, Plan plan) {
                     "this node was already taken over, or its migration was interrupted; hand it back with 'quorate migrate --back'");
             return;
         }
-        if (!quorate.isLoaded()) {
-            plan.error(
-                    Unit.QUORATE + " is " + quorate.loadState() + "; install the package quorate, or unmask the unit");
-        } else if (quorate.active() || NodeLocation.isRunning(machine.home())) {
-            plan.error("Quorate is already running in " + machine.home() + "; stop it with 'systemctl stop quorate'");
-        }
+        ownUnit(quorate);
         watchdog(originals);
-        dependents(originals);
+        dependents(originals, "stop it, or keep the daemon with --engine corosync");
         var file = machine.corosyncEtc().resolve("corosync.conf");
         if (Files.exists(file)) {
-            configuration(file);
+            validConfiguration(file).ifPresent(this::quorum);
         }
         if (Files.exists(machine.pmxcfsDatabase())) {
             database(Files.exists(file));
@@ -63,6 +58,15 @@ record TakeoverChecks(Machine machine, Plan plan) {
         } else {
             plan.error(
                     "neither " + file + " nor " + machine.pmxcfsDatabase() + " exists; there is nothing to take over");
+        }
+    }
+
+    void ownUnit(Unit quorate) {
+        if (!quorate.isLoaded()) {
+            plan.error(
+                    Unit.QUORATE + " is " + quorate.loadState() + "; install the package quorate, or unmask the unit");
+        } else if (quorate.active() || NodeLocation.isRunning(machine.home())) {
+            plan.error("Quorate is already running in " + machine.home() + "; stop it with 'systemctl stop quorate'");
         }
     }
 
@@ -84,12 +88,10 @@ record TakeoverChecks(Machine machine, Plan plan) {
         }
     }
 
-    private void dependents(List<Unit> originals) throws StartException {
+    void dependents(List<Unit> originals, String remedy) throws StartException {
         for (var name : CLIENTS) {
             if (machine.systemd().unit(name).active()) {
-                plan.error(
-                        name
-                                + " is active and needs the corosync daemon; stop it, or keep the daemon with --engine corosync");
+                plan.error(name + " is active and needs the corosync daemon; " + remedy);
             }
         }
         for (var unit : originals) {
@@ -104,7 +106,8 @@ record TakeoverChecks(Machine machine, Plan plan) {
         }
     }
 
-    private void configuration(Path file) throws IOException {
+    /** Loads a configuration and its key, and records their problems. */
+    Optional<ClusterConfig> validConfiguration(Path file) throws IOException {
         try {
             var config = ClusterConfig.load(file);
             AuthKey.read(config, file).ifPresent(AuthKey::clear);
@@ -114,19 +117,24 @@ record TakeoverChecks(Machine machine, Plan plan) {
                 plan.warning("no node in " + file + " has this machine's name " + host + "; make sure that "
                         + Unit.QUORATE + " starts the node under its name in the nodelist");
             }
-            if (config.nodes().size() == 2
-                    && !config.quorum().twoNode()
-                    && config.quorum().device().isEmpty()) {
-                plan.warning("the other node loses quorum while this one is migrated; its watchdog must not be armed");
-            }
-            config.quorum()
-                    .device()
-                    .flatMap(device -> device.net())
-                    .filter(net -> !net.tls().equals("off"))
-                    .ifPresent(_ -> certificates());
+            return Optional.of(config);
         } catch (ConfigurationException e) {
             e.problems().stream().map(Problem::toString).forEach(plan::error);
+            return Optional.empty();
         }
+    }
+
+    private void quorum(ClusterConfig config) {
+        if (config.nodes().size() == 2
+                && !config.quorum().twoNode()
+                && config.quorum().device().isEmpty()) {
+            plan.warning("the other node loses quorum while this one is migrated; its watchdog must not be armed");
+        }
+        config.quorum()
+                .device()
+                .flatMap(device -> device.net())
+                .filter(net -> !net.tls().equals("off"))
+                .ifPresent(_ -> certificates());
     }
 
     private void certificates() {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.cli.transfer.Counters;
 import org.quorate.cli.transfer.Databases;
@@ -31,6 +32,8 @@ import org.quorate.launcher.StartException;
 /** Runs against a stand-in systemctl that starts no process. {@code MigrationTest} has the successful takeover with real nodes. */
 @Tag("slow")
 class MigrateCommandTest {
+    private static final String CHECK_ABSENCE = "usr/lib/quorate/libexec/check-absence";
+
     @TempDir
     Path root;
 
@@ -50,6 +53,15 @@ class MigrateCommandTest {
     }
 
     private void migrate(String... options) throws StartException {
+        run(Stream.concat(Stream.of("--replace-proxmox"), Stream.of(options)).toArray(String[]::new));
+    }
+
+    private void program(String path, String body) throws IOException {
+        Files.setPosixFilePermissions(
+                write(root.resolve(path), "#!/bin/sh\n" + body + "\n"), PosixFilePermissions.fromString("rwx------"));
+    }
+
+    private void run(String... options) throws StartException {
         quorate(Stream.concat(
                         Stream.of("migrate", "--root", root, "--home", home(), "--timeout", 1), Stream.of(options))
                 .toArray());
@@ -215,6 +227,96 @@ class MigrateCommandTest {
                 .allMatch(call -> call.endsWith(" quorate.service"));
         assertThatThrownBy(() -> migrate("--back", "--force"))
                 .hasMessageContaining("remove the package quorate-compat");
+    }
+
+    @Test
+    void aNodeThatWasGivenTheNamesOfTheOriginalsIsHandedBack() throws Exception {
+        var units = contents(root.resolve("units"));
+        takeOverWithoutStart();
+        var links = Files.createDirectories(root.resolve("etc/systemd/system"));
+        for (var unit : List.of("corosync", "pve-cluster", "pveproxy")) {
+            Files.delete(root.resolve("units/" + unit + ".service/masked"));
+        }
+        for (var unit : List.of(Unit.COROSYNC, Unit.PMXCFS)) {
+            Files.createSymbolicLink(links.resolve(unit), root.resolve("usr/lib/systemd/system/quorate.service"));
+        }
+        mark("quorate", "active");
+        mark("pveproxy", "active", "enabled");
+        store(home().resolve("db/config.db"), Map.of("storage.cfg", "of Quorate"));
+
+        program(CHECK_ABSENCE, "echo the watchdog is armed; exit 1");
+        assertThatThrownBy(() -> run("--back", "--apply", "--force")).hasMessageContaining("watchdog is armed");
+        program(CHECK_ABSENCE, "");
+        mark("pve-cluster", "fail-start");
+        assertThatThrownBy(() -> run("--back", "--apply", "--force")).hasMessageEndingWith("all steps were undone");
+        assertThat(links.resolve(Unit.PMXCFS)).isSymbolicLink();
+        assertThatThrownBy(this::run).hasMessageContaining("migrate --back --apply");
+        Files.delete(root.resolve("units/pve-cluster.service/fail-start"));
+
+        run("--back", "--apply", "--force");
+
+        assertThat(links).isEmptyDirectory();
+        assertThat(contents(root.resolve("units"))).isEqualTo(units);
+        assertThat(stored(pmxcfs(), "storage.cfg")).isEqualTo("of Quorate");
+    }
+
+    private void installPackages() throws IOException {
+        program("usr/bin/dpkg-query", "printf 9.1.6");
+        program(CHECK_ABSENCE, "");
+        Files.createSymbolicLink(Files.createDirectories(home()).resolve("etc"), root.resolve("etc/corosync"));
+        write(root.resolve("etc/default/quorate"), "QUORATE_OPTIONS='--ipc --passive'\nQUORATE_REST=8007\n");
+        mark("pve-ha-lrm", "active");
+    }
+
+    @Test
+    void aProxmoxHostIsOnlyChecked() throws Exception {
+        installPackages();
+        var before = contents(root);
+        run();
+        run("--check-proxmox");
+        assertThatThrownBy(() -> run("--apply", "--force"))
+                .hasMessageContainingAll("apt install quorate-pve", "--replace-proxmox");
+        assertThat(contents(root)).isEqualTo(before);
+
+        write(root.resolve("etc/systemd/system/pve-cluster.service.d/20-quorate-pve.conf"), "");
+        assertThatThrownBy(() -> run("--back", "--apply")).hasMessageContaining("apt remove quorate-pve");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            usr/bin/dpkg-query                    | printf 10.0.1           | unknown Proxmox VE release
+            usr/bin/dpkg-query                    | exit 1                  | pve-cluster is not installed
+            usr/lib/quorate/libexec/check-absence | echo no quorum; exit 1  | no quorum
+            usr/lib/quorate/libexec/check-absence | exit 1                  | cannot be checked
+            var/lib/pve-cluster/config.db         | damaged                 | config.db
+            etc/corosync/corosync.conf            | totem {                 | corosync.conf
+            etc/corosync/authkey                  | short                   | authkey
+            etc/default/quorate                   | QUORATE_OPTIONS="a      | write each setting
+            etc/default/quorate                   | QUORATE_OPTIONS=--typo  | --typo
+            etc/default/quorate                   | QUORATE_OPTIONS=--local | the engine
+            etc/default/quorate                   | QUORATE_JAVA_OPTS=-Xmxx | Java does not start
+            etc/default/quorate                   | QUORATE_REST=8006       | belongs to pveproxy
+            etc/default/quorate                   | QUORATE_MOUNT=          | needs /etc/pve
+            etc/default/quorate                   | QUORATE_HOME=/srv       | needs /var/lib/quorate
+            units/quorate.service/active          | yes                     | already running
+            units/quorate.service/enabled         | yes                     | systemctl disable quorate
+            units/corosync.service/masked         | yes                     | migrate --back
+            units/dlm.service/active              | yes                     | dlm.service is active
+            """)
+    void thePackageRefusesBadInput(String file, String content, String message) throws Exception {
+        installPackages();
+        program(file, content);
+        assertThatThrownBy(() -> run("--check-proxmox")).hasMessageContainingAll(message, "nothing was changed");
+    }
+
+    @Test
+    void onlyAClusterMemberNeedsTheLocalConfiguration() throws Exception {
+        installPackages();
+        write(root.resolve("etc/corosync/corosync.conf"), configuration("one", 2));
+        assertThatThrownBy(this::run).hasMessageContaining("differs from /etc/pve/corosync.conf");
+        Files.delete(pmxcfs());
+        store(pmxcfs(), Map.of("storage.cfg", "standalone"));
+        run();
     }
 
     @Test

@@ -1,0 +1,253 @@
+package org.quorate.cli.packaging;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.cli.transfer.TestFiles.contents;
+import static org.quorate.cli.transfer.TestFiles.write;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.regex.Matcher;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.launcher.FileTrees;
+
+/** Runs the scripts of {@code quorate-pve} with their paths moved below a test root, and with stand-ins for all daemons. */
+@Tag("slow")
+class ProxmoxScriptsTest {
+    private static final String INSTALL = "quorate-pve/preinst install && exec quorate-pve/postinst configure";
+    private static final String REMOVE = "quorate-pve/prerm remove && quorate-pve/postrm remove";
+    private static final String ACCEPT = "export QUORATE_PVE_ACCEPT_QUORUM_LOSS=yes; ";
+    private static final String SWITCH = "usr/lib/quorate-pve/switch";
+    private static final String CHECK = "usr/lib/quorate/libexec/check-absence";
+    private static final String DROP_IN = "etc/systemd/system/pve-cluster.service.d/20-quorate-pve.conf";
+    private static final List<String> UNITS = List.of("pve-cluster", "corosync", "corosync-qdevice");
+
+    @TempDir
+    Path root;
+
+    @BeforeEach
+    void createHost() throws Exception {
+        for (var directory :
+                List.of("etc/systemd/system", "var/log/quorate", "run/systemd/system", "run/pve-cluster")) {
+            Files.createDirectories(root.resolve(directory));
+        }
+        for (var name : List.of("quorate", "quorate-pve")) {
+            for (var script : FileTrees.children(Path.of("../packaging", name, "DEBIAN"))) {
+                copy(script, name + "/" + script.getFileName());
+            }
+        }
+        copy(Path.of("../packaging/quorate-pve", SWITCH), SWITCH);
+        copy(Path.of("../packaging/quorate", CHECK), CHECK);
+        copy(Path.of("src/test/resources/org/quorate/cli/packaging/systemctl"), "bin/systemctl");
+        for (var path : List.of(
+                "bin/corosync",
+                "bin/deb-systemd-helper",
+                "bin/sync",
+                "usr/bin/pveproxy",
+                "usr/sbin/corosync",
+                "ready",
+                "usr/lib/quorate/libexec/releases",
+                "usr/lib/quorate/libexec/update-truststore")) {
+            program(path, "");
+        }
+        program("bin/dpkg-query", "exit 1");
+        program("bin/deb-systemd-invoke", "echo \"$@\" >&2");
+        program("bin/corosync-quorumtool", "[ -e $ROOT/units/corosync.service ] && cat $ROOT/status");
+        program(
+                "bin/quorate",
+                "case $1 in migrate) $ROOT/" + CHECK
+                        + " install;; export) cp $3 $4;; wait-quorate) $ROOT/ready;; esac");
+        for (var unit : UNITS) {
+            write(root.resolve("units/" + unit + ".service"), "originals");
+            write(root.resolve("usr/share/quorate-pve/" + unit + ".conf"), unit);
+        }
+        write(root.resolve("loaded"), "originals");
+        write(root.resolve("var/lib/pve-cluster/config.db"), "data");
+        cluster(3, 2, "1 1 a (local);2 1 b;3 1 c");
+        assertThat(run(0, "quorate/postinst configure")).contains("quorate-pve");
+    }
+
+    private void cluster(int nodes, int quorum, String rows) throws IOException {
+        for (var directory : List.of("etc/corosync", "etc/pve")) {
+            write(root.resolve(directory + "/corosync.conf"), "  node {\n  }\n".repeat(nodes));
+        }
+        var lines = rows.replace(';', '\n');
+        long members = lines.lines().filter(line -> line.matches("[1-9].*")).count();
+        write(
+                root.resolve("status"),
+                "Nodes: %d\nQuorate:  Yes\nExpected votes: %d\nQuorum: %d\n%s\n"
+                        .formatted(members, nodes, quorum, lines));
+    }
+
+    private void copy(Path script, String path) throws IOException {
+        program(
+                path,
+                Files.readString(script)
+                        .replaceAll("(?<![\\w/.])/(?=(etc|var|usr|run)/)", Matcher.quoteReplacement(root + "/")));
+    }
+
+    private void program(String path, String body) throws IOException {
+        Files.setPosixFilePermissions(
+                write(root.resolve(path), "#!/bin/sh\n" + body + "\n"), PosixFilePermissions.fromString("rwx------"));
+    }
+
+    /** A build under nohup or in the background ignores signals, which a shell cannot then trap. */
+    private String run(int exitCode, String command) throws Exception {
+        var builder = new ProcessBuilder("env", "--default-signal=HUP,INT", "sh", "-c", "export SCRIPT=$$; " + command)
+                .directory(root.toFile())
+                .redirectErrorStream(true);
+        builder.environment().put("PATH", root.resolve("bin") + ":/usr/bin:/bin");
+        builder.environment().put("ROOT", root.toString());
+        var process = builder.start();
+        var output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.waitFor()).as(output).isEqualTo(exitCode);
+        return output;
+    }
+
+    private void assertRuns(String stack) {
+        UNITS.forEach(
+                unit -> assertThat(root.resolve("units/" + unit + ".service")).hasContent(stack));
+        for (var path : List.of(DROP_IN, "var/lib/quorate/db/config.db", "units/quorate.service")) {
+            assertThat(Files.exists(root.resolve(path))).as(path).isEqualTo(stack.equals("quorate"));
+        }
+    }
+
+    @Test
+    void purgingBothPackagesLeavesTheOriginalsWithTheCurrentData() throws Exception {
+        var configuration = contents(root.resolve("etc"));
+        write(root.resolve("var/lib/quorate/db/config.db"), "earlier");
+        run(0, INSTALL);
+        FileTrees.delete(root.resolve("run/quorate-pve"));
+        assertRuns("quorate");
+        assertThat(contents(root.resolve("var/lib/quorate"))).containsValue("earlier");
+        write(root.resolve("var/lib/quorate/db/config.db"), "later");
+        assertThat(run(1, "quorate/prerm remove")).contains("apt remove quorate-pve");
+
+        run(0, REMOVE + " && quorate-pve/postrm purge && quorate/prerm remove && quorate/postrm purge");
+
+        assertRuns("originals");
+        assertThat(root.resolve("etc/systemd/system")).isEmptyDirectory();
+        assertThat(contents(root.resolve("etc"))).isEqualTo(configuration);
+        assertThat(contents(root.resolve("var/lib/pve-cluster")))
+                .containsEntry("config.db", "later")
+                .containsValue("data");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ready, exit 1",
+        "on-start-quorate, exit 1",
+        "on-stop-originals, exit 1",
+        "on-daemon-reload-originals, rm $0; exit 1",
+        "ready, kill -HUP $SCRIPT",
+        "on-stop-originals, kill -INT $SCRIPT",
+        "on-start-quorate, kill -TERM $SCRIPT; exit 1"
+    })
+    void aFailedSwitchIsUndoneAndRepeatedOnlyOnRequest(String hook, String fault) throws Exception {
+        program(hook, fault);
+        assertThat(run(1, INSTALL)).contains("run again", "switch on", "apt remove quorate-pve");
+        assertRuns("originals");
+        program(hook, "");
+        assertThat(run(0, "quorate-pve/postinst configure")).contains("is not active");
+        assertRuns("originals");
+        run(0, SWITCH + " on");
+        assertRuns("quorate");
+    }
+
+    @Test
+    void aPowerCutBeforeTheNodeIsReadyDeactivatesAllDropIns() throws Exception {
+        program("ready", "kill -KILL $SCRIPT");
+        run(137, INSTALL);
+        assertRuns("quorate");
+        FileTrees.delete(root.resolve("run"));
+        assertThat(contents(root.resolve("etc/systemd"))).isEmpty();
+    }
+
+    @Test
+    void anUpgradeLinksNewDropInsAndKeepsTheQuorum() throws Exception {
+        run(0, INSTALL);
+        write(root.resolve("usr/share/quorate-pve/new.conf"), "new");
+        program("on-stop-quorate", "echo stopped");
+        assertThat(run(
+                        0,
+                        "quorate-pve/prerm upgrade && quorate-pve/preinst upgrade && quorate-pve/postinst configure 1"))
+                .isEmpty();
+        assertThat(contents(root.resolve("etc/systemd"))).containsValue("new");
+        assertThat(run(0, "quorate/postinst configure 1")).isEqualTo("restart quorate.service\n");
+        cluster(3, 2, "1 1 a (local);2 1 b");
+        assertThat(run(0, "quorate/postinst configure 1"))
+                .contains("keeps running")
+                .doesNotContain("restart quorate.service");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0 | 1 | 1 | 1 1 a (local)
+            1 | 2 | 2 | 1 1 a (local);2 1 b
+            0 | 2 | 1 | 1 1 a (local);2 1 b
+            1 | 3 | 3 | 1 3 a (local);2 1 b;3 1 c
+            0 | 2 | 2 | 1 1 A,V,NMW a (local);2 1 A,V,NMW b;0 1 Qdevice
+            0 | 2 | 2 | 1 1 A,NV,NMW a (local);2 1 A,V,NMW b;0 0 Qdevice (votes 1)
+            1 | 2 | 2 | 1 1 A,V,NMW a (local);2 1 NR b;0 1 Qdevice
+            1 | 2 | 2 | 1 1 A,V,NMW a (local);0 1 Qdevice
+            0 | 5 | 3 | 1 1 a (local);2 1 b;3 1 c;4 1 d
+            1 | 5 | 3 | Flags: WaitForAll;1 1 a (local);2 1 b;3 1 c;4 1 d
+            1 | 7 | 2 | Expected votes: 3;1 1 a (local);2 1 b;3 1 c
+            """)
+    void theOthersMustKeepQuorum(int exitCode, int nodes, int quorum, String rows) throws Exception {
+        cluster(nodes, quorum, rows);
+        assertThat(run(exitCode, "quorate-pve/preinst install").contains("lose quorum"))
+                .isEqualTo(exitCode == 1);
+    }
+
+    @Test
+    void onlyAStandaloneHostNeedsNoQuorum() throws Exception {
+        write(root.resolve("status"), "Quorate: No");
+        assertThat(run(1, ACCEPT + INSTALL)).contains("not quorate");
+        Files.delete(root.resolve("etc/pve/corosync.conf"));
+        run(0, INSTALL);
+    }
+
+    @Test
+    void twoNodesNeedTheOverrideAndIdleHa() throws Exception {
+        cluster(2, 2, "1 1 a (local);2 1 b");
+        for (var command : List.of(INSTALL, REMOVE)) {
+            var lock = Files.createDirectories(root.resolve("etc/pve/priv/lock/ha_agent_b_lock"));
+            assertThat(run(1, command)).contains("QUORATE_PVE_ACCEPT_QUORUM_LOSS=yes");
+            assertThat(run(1, ACCEPT + command)).contains("HA is active (ha_agent_b_lock)");
+            Files.setLastModifiedTime(lock, FileTime.fromMillis(0));
+            run(0, ACCEPT + command);
+            Files.delete(lock);
+        }
+        assertRuns("originals");
+    }
+
+    @Test
+    void anArmedWatchdogPermitsOnlyTheRemovalOfABrokenNode() throws Exception {
+        run(0, INSTALL);
+        Files.createDirectory(root.resolve("run/watchdog-mux.active"));
+        assertThat(run(1, ACCEPT + REMOVE)).contains("watchdog is armed");
+        program("bin/quorate", "exit 127");
+        run(0, "rm units/corosync.service units/pve-cluster.service && " + REMOVE);
+        assertRuns("originals");
+        assertThat(run(1, CHECK + " install")).contains("watchdog is armed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bin/corosync, corosync rejects", "on-start-originals, has returned to Quorate"})
+    void quorateStaysIfTheOriginalsCannotRun(String failing, String message) throws Exception {
+        run(0, INSTALL);
+        program(failing, "exit 1");
+        assertThat(run(1, REMOVE)).contains(message);
+        assertRuns("quorate");
+    }
+}
