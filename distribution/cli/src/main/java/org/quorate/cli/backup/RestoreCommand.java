@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.quorate.cli.client.NodeLocation;
 import org.quorate.cli.transfer.Databases;
+import org.quorate.cli.transfer.PmxcfsLock;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.launcher.FileTrees;
 import org.quorate.launcher.HomeDirectories;
@@ -109,8 +110,9 @@ public final class RestoreCommand implements Callable<Integer> {
         directories.create();
         var replacement = new HomeReplacement(home);
         try (var _ = HomeLock.tryTake(directories)
-                .orElseThrow(() -> StartException.environment(PROGRAM + ": the node in " + home
-                        + " is running; stop it first, for example with 'systemctl stop quorate'"))) {
+                        .orElseThrow(() -> StartException.environment(PROGRAM + ": the node in " + home
+                                + " is running; stop it first, for example with 'systemctl stop quorate'"));
+                var _ = PmxcfsLock.take(home.resolve("db/config.db"))) {
             try {
                 var staged = replacement.begin();
                 var tree = extract(staged);

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.cli.transfer.Counters;
+import org.quorate.cli.transfer.PmxcfsLock;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
@@ -27,10 +28,10 @@ final class RestorePlan {
 
     /**
      * The directories of corosync's packages, which the home has if {@code etc} is a link to {@code /etc/corosync}. A backup records no
-     * owners, so a restored copy would be unreadable for corosync-qnetd.
+     * owners, so a restored copy would be unreadable for corosync-qnetd. Proxmox VE's files in a linked {@code db} stay too.
      */
-    private static final List<String> FOREIGN =
-            List.of("etc/qnetd", "etc/qdevice/net", "etc/uidgid.d", "etc/service.d");
+    private static final List<String> FOREIGN = List.of(
+            "etc/qnetd", "etc/qdevice/net", "etc/uidgid.d", "etc/service.d", "db/backup", "db/" + PmxcfsLock.FILE);
 
     private static final String VERSION_MARK = "state/tree-version";
 

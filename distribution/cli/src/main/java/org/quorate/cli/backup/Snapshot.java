@@ -36,10 +36,10 @@ final class Snapshot {
 
     /**
      * The databases, which are copied through SQLite; measurements and uploads; and the records that describe the live database. A
-     * restored lineage would replay old changes into the cluster.
+     * restored lineage would replay old changes into the cluster. Proxmox VE's files in a linked {@code db} are not the node's.
      */
-    private static final Pattern EXCLUDED =
-            Pattern.compile("db/(config|history)\\.db.*|state/(rrd|tree-version|tree-lineage.*|upload.*\\.jar)");
+    private static final Pattern EXCLUDED = Pattern.compile(
+            "db/(config|history)\\.db.*|db/(backup|\\.pmxcfs\\.lockfile)|state/(rrd|tree-version|tree-lineage.*|upload.*\\.jar)");
 
     private static final int ATTEMPTS = 5;
 

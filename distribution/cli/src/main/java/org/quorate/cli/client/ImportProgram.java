@@ -40,6 +40,7 @@ final class ImportProgram implements Callable<Integer> {
     }
 
     private void convert(Path home) throws StartException, ProvisioningException {
+        ProxmoxHome.refuse(home, "convert the file in another home, with --home");
         ClusterFiles.check(COMMAND, home);
         var conversion = Conversion.of(COMMAND, Path.of(file).toAbsolutePath());
         var installation = Installation.of(COMMAND, conversion, home);

@@ -28,6 +28,7 @@ final class MembershipCommands {
 
     /** Executes a request for the node in the selected home, prints the outcome, and returns the exit code. */
     static int execute(Request request, PvecmOptions options, Progress progress) throws StartException {
+        ProxmoxHome.refuse(options.home(), "use 'create', 'add' or 'delnode' of /usr/bin/pvecm, or the web interface");
         var provisioner = new Provisioner(new SocketNode(options.home()), LinkCheck::findings, new TerminalPrompts());
         try {
             var outcome = provisioner.execute(request, progress);

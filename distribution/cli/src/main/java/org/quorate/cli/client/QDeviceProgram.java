@@ -83,6 +83,7 @@ final class QDeviceProgram implements Callable<Integer> {
     @Override
     public Integer call() throws StartException {
         var home = common.home();
+        ProxmoxHome.refuse(home, "run '/usr/bin/pvecm qdevice' instead");
         if (rest.equals(List.of("remove"))) {
             var command = "pvecm:qdevice remove";
             return ask(home, common.json() ? CommandClient.json(command) : command, "");

@@ -179,10 +179,11 @@ public abstract class TransferProgram implements Callable<Integer> {
 
     /** Validates the whole import before it creates or opens the database. */
     private String merged(Path file, List<TreeItem> items, List<String> problems)
-            throws StartException, StoreException {
+            throws StartException, StoreException, IOException {
         TreeImport.of(Files.exists(file) ? Databases.read(file) : Tree.empty(), items, problems);
         refuse(problems);
-        try (var store = TreeFile.open(file)) {
+        try (var _ = PmxcfsLock.take(file);
+                var store = TreeFile.open(file)) {
             var merge = TreeImport.of(Rows.load(store), items, problems);
             refuse(problems);
             store.commit(merge.changes(), Durability.POWER);
