@@ -40,7 +40,7 @@ up() {
     # The containers end with this pipe, even if this script is killed. Their own session keeps Ctrl-C away from them.
     exec 4> >(exec setsid "$here/containers" serve "$dir" "$root" ${#NODES[@]})
     server=$!
-    trap 'exec 4>&-; wait $server' EXIT
+    trap 'kill $server 2>/dev/null; wait $server' EXIT
     trap exit INT TERM
     for n in "${NODES[@]}"; do
         await "$n" 'systemctl is-system-running | grep -qE "running|degraded"'

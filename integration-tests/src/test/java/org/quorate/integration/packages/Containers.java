@@ -11,6 +11,7 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.quorate.integration.corosync.Command;
@@ -29,10 +30,14 @@ public final class Containers implements AutoCloseable {
 
     /** Boots the machines. They are removed at the latest when this JVM exits. */
     public Containers(Path directory, int count, Debian release) throws IOException {
+        this(directory, count, release::root);
+    }
+
+    Containers(Path directory, int count, Supplier<Path> rootFileSystem) throws IOException {
         Requires.mount();
         Requires.programs("systemd-nspawn", "dpkg-deb", "ip", "nsenter", "unshare", "ssh-keygen");
         this.directory = directory;
-        var root = release.root().toString();
+        var root = rootFileSystem.get().toString();
         server = new ProcessBuilder(SCRIPT, "serve", directory.toString(), root, Integer.toString(count))
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("server.log").toFile())

@@ -24,11 +24,13 @@ public enum Debian {
     /** Returns the root file system, and builds it on first use. The property {@code quorate.rootfs} overrides it. */
     public Path root() {
         var override = System.getProperty("quorate.rootfs");
-        if (override != null) {
-            return Path.of(override);
-        }
+        return override != null ? Path.of(override) : build(suite());
+    }
+
+    /** Returns one of the roots of the script {@code root}. */
+    static Path build(String name) {
         Requires.programs("mmdebstrap", "apt-get", "dpkg-deb");
-        return Path.of(Command.of("src/test/containers/root", suite())
+        return Path.of(Command.of("src/test/containers/root", name)
                 .output()
                 .lines()
                 .toList()

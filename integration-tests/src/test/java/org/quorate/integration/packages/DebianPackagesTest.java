@@ -43,7 +43,7 @@ class DebianPackagesTest {
     @Test
     void lintianFindsNoError() throws IOException {
         Requires.programs("lintian");
-        Command.of("../distribution/packaging/lint", built("quorate"), built("quorate-compat"))
+        Command.of("../distribution/packaging/lint", built("quorate"), built("quorate-compat"), built("quorate-pve"))
                 .output();
     }
 
@@ -51,7 +51,14 @@ class DebianPackagesTest {
     @Tag("extended")
     void lintianFindsNoErrorInTheCompletePackages() throws IOException {
         Requires.programs("lintian");
-        Command.of("lintian", "--no-cfg", "--fail-on", "error", built("quorate"), built("quorate-compat"))
+        Command.of(
+                        "lintian",
+                        "--no-cfg",
+                        "--fail-on",
+                        "error",
+                        built("quorate"),
+                        built("quorate-compat"),
+                        built("quorate-pve"))
                 .output();
     }
 

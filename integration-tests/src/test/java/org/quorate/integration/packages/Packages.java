@@ -16,7 +16,7 @@ public final class Packages {
 
     static final String APT_REPOSITORY = "../distribution/packaging/apt-repository";
 
-    private static final List<String> NAMES = List.of("quorate", "quorate-compat");
+    private static final List<String> NAMES = List.of("quorate", "quorate-compat", "quorate-pve");
 
     private Packages() {}
 

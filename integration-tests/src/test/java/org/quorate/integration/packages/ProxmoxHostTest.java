@@ -1,0 +1,393 @@
+package org.quorate.integration.packages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.quorate.integration.packages.PackagedCluster.APT;
+import static org.quorate.integration.packages.ProxmoxHosts.HOSTS;
+import static org.quorate.integration.packages.ProxmoxHosts.MEMBERS;
+import static org.quorate.integration.packages.ProxmoxHosts.START_HA;
+import static org.quorate.integration.packages.ProxmoxHosts.STOP_HA;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.integration.nodes.Await;
+
+/** Takes stand-in Proxmox VE hosts to {@code quorate-pve} and back, under writes and lock renewals. Each step builds on the last. */
+@Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ProxmoxHostTest {
+    private static final String INSTALL = APT + "-o Dpkg::Use-Pty=0 install quorate-pve";
+    private static final String REMOVE = APT + "-o Dpkg::Use-Pty=0 remove quorate-pve";
+    private static final String RING = "pvecm status | grep 'Ring ID'";
+
+    private ProxmoxHosts hosts;
+    private Containers machines;
+    private boolean broken;
+
+    @RegisterExtension
+    final AfterTestExecutionCallback failures = context -> {
+        if (context.getExecutionException().isPresent()) {
+            hosts.printJournals();
+            var pause = System.getProperty("quorate.pause");
+            broken = pause == null;
+            if (pause != null) {
+                var file = Files.writeString(
+                        Path.of(pause),
+                        "%s%n%s%n%s%n"
+                                .formatted(
+                                        hosts.directory(),
+                                        context.getDisplayName(),
+                                        context.getExecutionException().get()));
+                Await.within(Duration.ofHours(1), file + " is deleted", () -> Files.notExists(file));
+            }
+        }
+    };
+
+    @BeforeAll
+    void start(@TempDir Path directory) throws IOException {
+        hosts = ProxmoxHosts.boot(directory);
+        machines = hosts.machines();
+        hosts.setUp();
+    }
+
+    @AfterAll
+    void stop() throws IOException {
+        if (machines != null) {
+            machines.close();
+        }
+    }
+
+    @BeforeEach
+    void skipAfterAFailure() {
+        assumeFalse(broken, "an earlier step has failed");
+    }
+
+    @AfterEach
+    void noWriteWasLostAndNoDaemonSawAnError() {
+        if (!broken) {
+            broken = true; // stays if the workload does not recover
+            hosts.awaitWorkload();
+            broken = false;
+            assertThat(HOSTS.stream()
+                            .flatMap(host -> hosts.takeLog(host).stream().map(line -> "n" + host + " " + line)))
+                    .filteredOn(line -> line.matches(".* (error|reset): .*"))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    @Order(1)
+    void aRefusedInstallationChangesNothing() {
+        assertRefused(INSTALL, "the watchdog is armed");
+        machines.type(1, STOP_HA);
+
+        var setRelease = "sed -i '/^Package: pve-cluster$/,/^$/s/^Version: [0-9]*/Version: %d/' /var/lib/dpkg/status";
+        machines.type(1, setRelease.formatted(99));
+        assertRefused(INSTALL, "unknown Proxmox VE release");
+        machines.type(1, setRelease.formatted(9));
+
+        // Only the installation sees the damaged file, so that pmxcfs keeps running.
+        machines.type(1, "mkdir damaged; seq 10000 >damaged/config.db");
+        assertRefused(
+                "unshare --mount sh -ec 'mount --bind damaged /var/lib/pve-cluster; " + INSTALL + "'",
+                "/var/lib/pve-cluster/config.db");
+
+        machines.type(3, STOP_HA + "; systemctl stop corosync");
+        hosts.awaitVotes(1, 2);
+        assertRefused(INSTALL, "would lose quorum");
+        machines.typeOnEach(MEMBERS, "systemctl start corosync; " + START_HA);
+    }
+
+    @Test
+    @Order(2)
+    void theOriginalsReturnIfTheNodeCannotStart() {
+        hosts.withoutHa(1, """
+                printf '[Service]\\nEnvironment=QUORATE_JAVA_OPTS=-Xinvalid\\n' >/etc/systemd/system/quorate.service.d/unusable.conf
+                if %s >output 2>&1; then cat output; exit 1; fi
+                rm /etc/systemd/system/quorate.service.d/unusable.conf
+                systemctl daemon-reload
+                """.formatted(INSTALL));
+        assertThat(machines.type(1, "cat output")).contains("corosync and pmxcfs run again");
+        hosts.assertRunsOriginals(1);
+        hosts.undisturbed(1, REMOVE);
+    }
+
+    @Test
+    @Order(3)
+    void theMembersAreConvertedOneAtATime() {
+        var keys = "cd /etc/pve; sha256sum *.key *.pem *.pub priv/*.key nodes/*/pve-ssl.* ha/*";
+        var before = machines.type(1, keys);
+        for (int host : MEMBERS) {
+            hosts.withoutHa(host, INSTALL);
+            hosts.assertRunsQuorate(host);
+            hosts.awaitVotes(host, 3);
+            hosts.awaitWorkload();
+        }
+        assertThat(machines.type(1, keys)).isEqualTo(before);
+        assertThat(machines.attempt(1, "flock -n /var/lib/pve-cluster/.pmxcfs.lockfile true")
+                        .exitCode())
+                .isOne();
+        machines.await(1, "cat /etc/pve/.members", "192.168.15.1\".*192.168.15.2\".*192.168.15.3\"");
+        machines.await(1, "cat /etc/pve/.rrd", "pve-node-9.0/n3:");
+    }
+
+    @Test
+    @Order(4)
+    void filesStayReadableWithoutCorosyncAndTheVoteStaysWithoutPveCluster() {
+        hosts.undisturbed(3, STOP_HA + "; systemctl stop corosync");
+        hosts.awaitVotes(1, 2);
+        assertThat(machines.type(1, "ssh -n n3 'cat /etc/pve/qemu-server/103.conf; pvesh'"))
+                .contains("name: guest", "\"quorate\": 0");
+        assertThat(machines.attempt(3, "echo text >/etc/pve/refused").exitCode())
+                .isOne();
+
+        var ring = machines.type(1, RING);
+        hosts.keepingLocks(
+                2, "systemctl restart pve-cluster; test -s /etc/pve/corosync.conf; grep -qa @pve2 /proc/net/unix");
+        assertThat(machines.type(1, RING)).isEqualTo(ring);
+        machines.type(3, "systemctl start corosync; " + START_HA);
+    }
+
+    @Test
+    @Order(5)
+    void aRestartOfQuorateKeepsTheLocks() {
+        hosts.keepingLocks(1, """
+                printf '%s\\n' QUORATE_REST=8007 'QUORATE_OPTIONS="--metrics 9664"' >>/etc/default/quorate
+                systemctl restart quorate
+                """);
+        machines.await(1, "systemctl is-active pve-cluster corosync", "^active\nactive");
+    }
+
+    @Test
+    @Order(6)
+    @Tag("extended")
+    void restartsKeepTheLocksOnABusyHost() {
+        machines.type(2, "systemd-run --unit busy sh -c 'for i in 1 2 3 4; do sha256sum /dev/zero & done; wait'");
+        hosts.keepingLocks(2, "systemctl restart pve-cluster");
+        hosts.keepingLocks(2, "systemctl restart quorate");
+        machines.type(2, "systemctl stop busy");
+    }
+
+    @Test
+    @Order(7)
+    void diagnosticsMetricsAndTheConsoleAreAvailable() {
+        var doctor = machines.attempt(1, "quorate doctor");
+        assertThat(doctor.exitCode()).as(doctor.output()).isIn(0, 3);
+        assertThat(machines.type(2, "quorate timeline")).contains("n1", "n2", "n3");
+        assertThat(machines.type(2, "quorate pvecm explain")).contains("3 of 3 expected votes");
+        assertThat(machines.type(2, "quorate shell -c tree:locks")).contains("ha_agent_n1_lock");
+        machines.await(1, "curl -sS http://n1:9664/metrics", "quorate_quorum_quorate\\S* 1");
+        machines.await(2, "curl -fsS --cacert /etc/pve/pve-root-ca.pem https://n1:8007/", "<html");
+        assertThat(machines.type(2, """
+                curl -fsS --cacert /etc/pve/pve-root-ca.pem https://n1:8007/api2/json/access/ticket --retry 20 --retry-all-errors --retry-delay 1 \\
+                    -d username=root@pam --data-urlencode "password=$(cat /opt/site/password)"
+                """)).contains("PVE:root@pam:");
+    }
+
+    @Test
+    @Order(8)
+    void historyTrialsAndPluginsAreAvailable() {
+        assertThat(machines.type(2, """
+                echo good >/etc/pve/notes
+                version=$(quorate shell -c 'tree:history notes' | grep -oE '^[0-9]+' | head -1)
+                echo bad >/etc/pve/notes
+                quorate shell -c "tree:restore notes@$version"
+                cat /etc/pve/notes
+                """)).endsWith("good\n");
+
+        machines.type(2, """
+                sed 's/config_version: .*/config_version: 10\\n  token: 4000/' /etc/pve/corosync.conf >trial.conf
+                quorate pvecm config apply trial.conf --confirm-within 5m
+                quorate pvecm config confirm
+                """);
+        machines.await(3, "cat /etc/corosync/corosync.conf", "token: 4000");
+
+        machines.type(2, """
+                mkdir META-INF
+                printf '%s\\n' 'Manifest-Version: 1.0' Bundle-{'ManifestVersion: 2','SymbolicName: com.example.empty','Version: 1.0.0'} >META-INF/MANIFEST.MF
+                python3 -m zipfile -c empty.jar META-INF
+                quorate plugin install /root/empty.jar
+                """);
+        assertThat(machines.type(3, "quorate plugin list")).contains("com.example.empty");
+    }
+
+    @Test
+    @Order(9)
+    void aSickNodeIsQuarantined() {
+        machines.type(3, STOP_HA);
+        hosts.limitPacketSize(3, "300");
+        machines.await(1, "seq 1000 >/etc/pve/large; quorate doctor", "n3 is quarantined");
+        hosts.limitPacketSize(3, "off");
+        hosts.awaitVotes(1, 3);
+        machines.type(3, START_HA);
+    }
+
+    @Test
+    @Order(10)
+    void upgradesKeepQuorateAndTheLocks() throws IOException {
+        hosts.keepingLocks(2, APT + "reinstall pve-cluster corosync pve-manager");
+        hosts.assertRunsQuorate(2);
+
+        Packages.repack(machines.share().resolve("first"), machines.share().resolve("next"));
+        var process = machines.type(2, "pgrep -ox quorate");
+        hosts.keepingLocks(2, "/opt/site/install-packages /share/next quorate quorate-pve");
+        hosts.assertRunsQuorate(2);
+        assertThat(machines.type(2, "pgrep -ox quorate")).isNotEqualTo(process);
+        assertThat(machines.type(2, "dpkg-query -W quorate-pve")).contains(Packages.UPGRADE);
+    }
+
+    @Test
+    @Order(11)
+    void aTreeWithoutAConfigurationStaysStandalone() {
+        hosts.undisturbed(4, "echo own >/etc/pve/newcomer; " + INSTALL);
+        hosts.assertRunsQuorate(4);
+        hosts.undisturbed(4, """
+                cp /share/pve/authkey /etc/corosync
+                pvecm print-config stand-in n1 n2 n3 n4 >/etc/corosync/corosync.conf
+                systemctl restart pve-cluster
+                echo more >>/etc/pve/newcomer
+                test ! -e /etc/pve/corosync.conf
+                rm /etc/corosync/{authkey,corosync.conf}
+                """);
+        assertThat(machines.type(4, "cat /etc/pve/newcomer; pvesh"))
+                .startsWith("own\nmore\n")
+                .doesNotContain("nodelist");
+    }
+
+    @Test
+    @Order(12)
+    void aNewcomerWithMoreChangesTakesTheTreeOfTheCluster() {
+        hosts.undisturbed(4, """
+                version=$(ssh -n n1 "sqlite3 /var/lib/pve-cluster/config.db 'SELECT max(version) FROM tree'")
+                systemctl stop pve-cluster
+                sqlite3 /var/lib/pve-cluster/config.db "UPDATE tree SET version = 10 * $version, data = NULL WHERE inode = 0"
+                systemctl start pve-cluster
+                echo latest >>/etc/pve/newcomer
+                pvecm add n1
+                """);
+        hosts.awaitVotes(4, 4);
+        hosts.assertRunsQuorate(4);
+        machines.await(1, "pvesh", "192.168.15.4");
+        hosts.awaitSuccess(1, "cd /etc/pve; openssl verify -CAfile pve-root-ca.pem nodes/n4/pve-ssl.pem");
+        assertThat(machines.typeOnEach(HOSTS, "ls /etc/pve"))
+                .allSatisfy(files -> assertThat(files).contains("load").doesNotContain("newcomer"));
+        assertThat(machines.type(4, "zcat /var/lib/pve-cluster/backup/*.sql.gz | grep newcomer"))
+                .contains("INSERT");
+        hosts.awaitSuccess(4, "ls /var/lib/rrdcached/db/{pve-node-9.0/n1,pve-storage-9.0/n1/local}");
+    }
+
+    @Test
+    @Order(13)
+    void aNodeIsSeparatedWithTheOriginalPmxcfs() {
+        hosts.undisturbed(4, STOP_HA + """
+
+                systemctl stop pve-cluster
+                systemctl stop corosync
+                pmxcfs -l
+                rm /etc/pve/corosync.conf /etc/corosync/{authkey,corosync.conf}
+                killall pmxcfs
+                systemctl start pve-cluster
+                echo alone >/etc/pve/separated
+                """);
+        hosts.assertRunsQuorate(4);
+        assertThat(machines.type(4, "ls /etc/pve")).contains("load").doesNotContain("corosync.conf");
+
+        hosts.awaitVotes(1, 3);
+        machines.type(1, "pvecm expected 3");
+        machines.await(2, "pvecm status", "Expected votes: +3\n");
+        machines.type(1, "pvecm delnode n4");
+        machines.await(2, "cat /etc/corosync/corosync.conf /etc/pve/.members", "^(?!.*n4).*\"nodes\": 3");
+    }
+
+    @Test
+    @Order(14)
+    void aHostWithoutADatabaseStartsEmptyAndCreatesACluster() {
+        hosts.undisturbed(4, """
+                systemctl stop pve-cluster
+                rm /var/lib/pve-cluster/config.db
+                systemctl start pve-cluster
+                test ! -e /etc/pve/separated
+                pvecm updatecerts
+                echo kept >/etc/pve/founder
+                pvecm create second
+                cmp /etc/pve/corosync.conf /etc/corosync/corosync.conf
+                """);
+        hosts.awaitVotes(4, 1);
+        hosts.assertRunsQuorate(4);
+        assertThat(machines.type(4, "cat /etc/pve/founder; pvesh")).contains("kept", "\"second\"");
+    }
+
+    @Test
+    @Order(15)
+    void aQDeviceIsAddedAndRemoved() {
+        machines.type(4, "systemctl start corosync-qnetd");
+        hosts.keepingLocks(1, "pvecm qdevice setup 192.168.15.4");
+        MEMBERS.forEach(host -> hosts.awaitVotes(host, 5));
+        machines.await(2, "pvecm qdevice status", "\nQNetd host:\\s+192.168.15.4:5403.*\nState:\\s+Connected");
+        hosts.keepingLocks(1, "pvecm qdevice remove");
+        MEMBERS.forEach(host -> hosts.awaitVotes(host, 3));
+        machines.await(2, "pvecm status", "Expected votes: +3\n");
+    }
+
+    @Test
+    @Order(16)
+    void aRebootHasNoOrderingCycleAndRestoresTheLocalConfiguration() {
+        machines.type(3, "rm /etc/corosync/corosync.conf");
+        machines.reboot(3);
+        hosts.assertRunsQuorate(3);
+        hosts.awaitVotes(3, 3);
+        machines.type(3, "cmp /etc/pve/corosync.conf /etc/corosync/corosync.conf; pgrep -f '^guest '");
+        assertThat(machines.type(3, "journalctl | grep -i 'ordering cycle' || true"))
+                .isEmpty();
+        assertThat(machines.type(3, "systemctl --failed --no-legend 'pve*' 'corosync*' 'quorate*'"))
+                .isEmpty();
+    }
+
+    @Test
+    @Order(17)
+    void removalReturnsToTheOriginalsWithAllData() {
+        for (int host : HOSTS) {
+            hosts.withoutHa(host, REMOVE);
+            hosts.assertRunsOriginals(host);
+            hosts.awaitWorkload();
+        }
+        // n4 has no peer from which it could have received the file.
+        assertThat(machines.type(4, "cat /etc/pve/founder")).isEqualTo("kept\n");
+    }
+
+    @Test
+    @Order(18)
+    void aSecondInstallationKeepsWhatTheOriginalsWrote() {
+        hosts.withoutHa(1, INSTALL);
+        hosts.assertRunsQuorate(1);
+        hosts.undisturbed(4, "echo changed >/etc/pve/founder; " + INSTALL);
+        hosts.assertRunsQuorate(4);
+        assertThat(machines.type(4, "cat /etc/pve/founder")).isEqualTo("changed\n");
+    }
+
+    private void assertRefused(String installation, String reason) {
+        var state = "pgrep -x 'corosync|pmxcfs'; ls -A /var/lib/pve-cluster; cksum /etc/corosync/corosync.conf";
+        var before = machines.type(1, state);
+        var answer = machines.attempt(1, installation);
+        assertThat(answer.output()).contains(reason);
+        assertThat(answer.exitCode()).isNotZero();
+        assertThat(machines.type(1, state)).isEqualTo(before);
+        hosts.assertRunsOriginals(1);
+    }
+}
