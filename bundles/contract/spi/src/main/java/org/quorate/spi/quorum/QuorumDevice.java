@@ -44,4 +44,9 @@ public interface QuorumDevice {
      * must not block.
      */
     Optional<Report> report();
+
+    /** Returns what {@code corosync-qdevice-tool -s} prints for this device; empty by default, and if it is not configured. Must not block. */
+    default Optional<String> toolStatus(boolean verbose) {
+        return Optional.empty();
+    }
 }

@@ -4,7 +4,7 @@
  * <p>The quorum provider tracks the services of this package. They can be registered and unregistered at any time.
  */
 @Export
-@Version("1.2.0")
+@Version("1.3.0")
 @NullMarked
 package org.quorate.spi.quorum;
 

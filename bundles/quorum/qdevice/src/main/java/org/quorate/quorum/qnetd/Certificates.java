@@ -1,5 +1,11 @@
 package org.quorate.quorum.qnetd;
 
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.List;
+import org.quorate.node.mode.PassiveMode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,13 +27,13 @@ import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
 /**
- * The QNetd CA certificate and the cluster's client certificate with its key, in the files that {@code
- * corosync-qdevice-net-certutil} creates.
- *
- * @param folder a local directory, whose files take precedence over the shared ones
- * @param tree the cluster file system; null until it is available
+ * The QNetd CA certificate and the cluster's client certificate with its key. They come from local files, else from the cluster file
+ * system, else from the NSS database of {@code corosync-qdevice}. Below Proxmox VE, whose tools maintain that database, it comes first.
+ * Not thread safe.
  */
-record Certificates(Path folder, Supplier<@Nullable ClusterTree> tree) {
+final class Certificates {
+    static final String REMEDY = "run 'pvecm qdevice remove' and 'pvecm qdevice setup' to create it again";
+
     /** Directory in the cluster file system. */
     static final String SHARED = "priv/qdevice";
 
@@ -39,46 +45,88 @@ record Certificates(Path folder, Supplier<@Nullable ClusterTree> tree) {
 
     static final char[] NO_PASSWORD = {};
 
-    /** Reads the files on each call, so that new certificates take effect without a restart. */
-    SSLContext context() throws IOException {
+    private final Path folder;
+    private final Supplier<@Nullable ClusterTree> tree;
+    private final NssDatabase database;
+
+    /** The shared files as last read, for connections while the cluster file system is stopped. */
+    private final Map<String, byte[]> shared = new HashMap<>();
+
+    /** The context for these certificates of the database, kept because exporting the key is slow. */
+    private @Nullable SSLContext exported;
+
+    private List<ByteBuffer> exportedFor = List.of();
+
+    /** @param tree returns null while the cluster file system is not available */
+    Certificates(Path folder, Supplier<@Nullable ClusterTree> tree) {
+        this.folder = folder;
+        this.tree = tree;
+        this.database = new NssDatabase(folder.resolve("net/nssdb"));
+    }
+
+    /** Reads the certificates on each call, so that new ones take effect without a restart. */
+    SSLContext context() throws IOException, InterruptedException {
         try {
-            var trusted = KeyStore.getInstance("PKCS12");
-            trusted.load(null, null);
-            trusted.setCertificateEntry("authority", certificate(content(AUTHORITY)));
-            var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(trusted);
+            if (database.exists() && (PassiveMode.isBelowProxmox() || find(CLUSTER).isEmpty())) {
+                return fromDatabase();
+            }
+            byte[] authority = content(AUTHORITY);
             var own = KeyStore.getInstance("PKCS12");
             own.load(new ByteArrayInputStream(content(CLUSTER)), NO_PASSWORD);
-            var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            keys.init(own, NO_PASSWORD);
-            var context = SSLContext.getInstance("TLS");
-            context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-            return context;
+            return context(authority, own);
         } catch (GeneralSecurityException e) {
             throw new IOException("the QDevice certificates cannot be used: " + e.getMessage());
         }
     }
 
+    private SSLContext fromDatabase() throws IOException, InterruptedException, GeneralSecurityException {
+        byte[] authority = database.authority();
+        var present = List.of(ByteBuffer.wrap(authority), ByteBuffer.wrap(database.certificate()));
+        if (exported == null || !present.equals(exportedFor)) {
+            exported = context(authority, database.keys());
+            exportedFor = present;
+        }
+        return exported;
+    }
+
+    private static SSLContext context(byte[] authority, KeyStore own) throws IOException, GeneralSecurityException {
+        var trusted = KeyStore.getInstance("PKCS12");
+        trusted.load(null, null);
+        trusted.setCertificateEntry("authority", certificate(authority));
+        var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(trusted);
+        var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        keys.init(own, NO_PASSWORD);
+        var context = SSLContext.getInstance("TLS");
+        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        return context;
+    }
+
     private byte[] content(String name) throws IOException {
+        var missing = PassiveMode.isBelowProxmox()
+                ? database.directory() + " is missing"
+                : SHARED + "/" + name + " is missing from the cluster file system";
+        return find(name).orElseThrow(() -> new IOException(missing + ", and TLS requires it; " + REMEDY));
+    }
+
+    private Optional<byte[]> find(String name) throws IOException {
         var own = folder.resolve(name);
         if (Files.exists(own)) {
             try {
-                return LimitedInput.bytes(own);
+                return Optional.of(LimitedInput.bytes(own));
             } catch (LimitedInput.TooLargeException e) {
                 throw new IOException(own + " is " + e.getMessage() + "; check that it is the right file", e);
             }
         }
-        var shared = tree.get();
+        var files = tree.get();
         try {
-            if (shared != null) {
-                return shared.content(SHARED + "/" + name);
+            if (files != null) {
+                shared.put(name, files.content(SHARED + "/" + name));
             }
-        } catch (TreeException e) {
-            // Reported as missing below.
+        } catch (TreeException _) {
+            shared.remove(name);
         }
-        throw new IOException(SHARED + "/" + name
-                + " is missing from the cluster file system, and TLS requires it; run 'pvecm qdevice remove' and"
-                + " 'pvecm qdevice setup' to create it again");
+        return Optional.ofNullable(shared.get(name));
     }
 
     /** Parses a certificate in DER or PEM. */

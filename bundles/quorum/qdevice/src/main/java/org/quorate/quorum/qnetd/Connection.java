@@ -19,7 +19,7 @@ final class Connection implements AutoCloseable {
         this.in = new DataInputStream(socket.getInputStream());
     }
 
-    static Connection open(QnetdSettings settings, Certificates certificates) throws IOException {
+    static Connection open(QnetdSettings settings, Certificates certificates) throws IOException, InterruptedException {
         var plain = new Socket();
         try {
             plain.connect(
@@ -37,7 +37,7 @@ final class Connection implements AutoCloseable {
             }
             connection.socket.setSoTimeout(0);
             return connection;
-        } catch (IOException e) {
+        } catch (IOException | InterruptedException e) {
             plain.close();
             throw e;
         }
@@ -54,7 +54,7 @@ final class Connection implements AutoCloseable {
         return !wanted.equals("off") && offered != NOT_SUPPORTED;
     }
 
-    private Connection secured(QnetdSettings settings, Certificates certificates) throws IOException {
+    private Connection secured(QnetdSettings settings, Certificates certificates) throws IOException, InterruptedException {
         var context = certificates.context();
         send(Message.of(Kind.START_TLS).number(Option.SEQUENCE, 2));
         var secure = (SSLSocket) context.getSocketFactory()
@@ -62,6 +62,14 @@ final class Connection implements AutoCloseable {
         secure.startHandshake();
         Certificates.check(secure);
         return new Connection(secure);
+    }
+
+    /** Returns whether TLS is in use, as {@code corosync-qdevice-tool} prints it. */
+    String tlsState() {
+        if (socket instanceof SSLSocket secure) {
+            return secure.getSession().getLocalCertificates() == null ? "Yes" : "Yes (client certificate sent)";
+        }
+        return "No";
     }
 
     void send(Message message) throws IOException {

@@ -39,7 +39,7 @@ public final class QnetdDevice {
     private static final int MAX_PAUSE_MILLIS = 4500;
 
     /** Questions in a heartbeat. */
-    private static final int BEATS = 4;
+    static final int BEATS = 4;
 
     /** After what only somebody can mend. */
     private static final int LONG_PAUSE_MILLIS = 60_000;
@@ -105,6 +105,7 @@ public final class QnetdDevice {
                 .flatMap(device -> device.net()
                         .map(net -> QnetdSettings.of(net, device.timeoutMillis(), cluster, configuration.members())));
         report.configured(wanted.orElse(null));
+        cluster.quorum().device().ifPresent(report::useTimeouts);
         if (worker != null) {
             events.add(new Event.Changed());
         } else if (wanted.isPresent()) {
@@ -150,6 +151,7 @@ public final class QnetdDevice {
         boolean hadRing = hasLeftRing || (status != null && !status.ring().equals(RingId.NONE));
         hasLeftRing = hadRing && next.ring().equals(RingId.NONE);
         status = next;
+        report.counted(next);
     }
 
     /** Returns early if the configuration changes, or if the node returns to a ring. */
@@ -229,7 +231,7 @@ public final class QnetdDevice {
                                     "quorum device: {0} does not support heuristics, so they do not run; upgrade corosync-qnetd",
                                     server);
                         }
-                        report.connected();
+                        report.connected(connection.tlsState());
                         problem = "";
                         if (status != null) {
                             events.add(new Event.Counted(status));

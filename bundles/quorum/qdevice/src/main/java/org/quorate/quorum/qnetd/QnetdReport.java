@@ -1,5 +1,7 @@
 package org.quorate.quorum.qnetd;
 
+import org.quorate.quorum.QuorumStatus;
+import org.quorate.config.QuorumOptions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,17 +26,31 @@ public final class QnetdReport implements QuorumDevice {
     private String problem = CONNECTING;
     private Result heuristics = Result.UNDEFINED;
     private Optional<Proof> proof = Optional.empty();
+    private QuorumOptions.@Nullable Device timeouts;
+    private Optional<QuorumStatus> tally = Optional.empty();
+    private Optional<StatusText.Link> link = Optional.empty();
+    private Optional<StatusText.Poll> poll = Optional.empty();
 
     /** Sets the server; null if none is configured. */
     synchronized void configured(@Nullable QnetdSettings next) {
         if (next == null || server == null || !server.isSame(next)) {
             disconnected(CONNECTING);
             proof = Optional.empty();
+ poll = Optional.empty();
         }
         server = next;
     }
 
-    synchronized void connected() {
+    synchronized void useTimeouts(QuorumOptions.Device device) {
+        timeouts = device;
+    }
+
+    synchronized void counted(QuorumStatus status) {
+        tally = Optional.of(status);
+    }
+
+    synchronized void connected(String tlsState) {
+        link = Optional.of(new StatusText.Link(Instant.now(), tlsState));
         opinion = Opinion.UNDECIDED;
     }
 
@@ -42,6 +58,7 @@ public final class QnetdReport implements QuorumDevice {
         opinion = Opinion.SILENT;
         heuristics = Result.UNDEFINED;
         problem = why;
+ link = Optional.empty();
     }
 
     synchronized void replied() {
@@ -52,6 +69,7 @@ public final class QnetdReport implements QuorumDevice {
     synchronized void decided(Opinion next, int ringMembers) {
         opinion = next;
         members = ringMembers;
+ poll = Optional.of(new StatusText.Poll(Instant.now(), next == Opinion.FOR));
     }
 
     synchronized void checked(Result result) {
@@ -84,6 +102,18 @@ public final class QnetdReport implements QuorumDevice {
                 reason + (heuristics.outcome() == Outcome.FAIL ? "; " + heuristics.describe() : ""),
                 elsewhere ? Optional.of(Set.of()) : Optional.empty(),
                 remedies(settings)));
+    }
+
+    @Override
+    public synchronized Optional<String> toolStatus(boolean verbose) {
+        if (server == null || timeouts == null) {
+            return Optional.empty();
+        }
+        var text = new StatusText(server, verbose);
+        text.addDevice(timeouts, tally, poll);
+        text.addNetSettings();
+        text.addConnection(opinion, link, heuristics.outcome(), proof.map(Proof::time));
+        return Optional.of(text.toString());
     }
 
     private List<String> remedies(QnetdSettings settings) {

@@ -1,5 +1,6 @@
 package org.quorate.quorum.qnetd;
 
+import org.quorate.node.mode.PassiveMode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
@@ -62,6 +63,9 @@ public final class QnetdSetup implements QuorumDeviceSetup {
         var cluster = configuration.cluster();
         if (!cluster.document().sections(DEVICE + ".disk").isEmpty()) {
             throw new QuorumRefusedException("the cluster has a quorum disk; remove it with 'pvecm qdisk remove'");
+        }
+        if (PassiveMode.isBelowProxmox()) {
+            throw new QuorumRefusedException("Proxmox VE manages the QDevice's certificates on this host; run its own 'pvecm qdevice setup'");
         }
         if (cluster.quorum().device().isPresent()) {
             throw hasOne();

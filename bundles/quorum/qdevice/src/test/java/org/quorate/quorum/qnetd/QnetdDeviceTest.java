@@ -449,4 +449,32 @@ class QnetdDeviceTest {
         node.hears("SILENT 0");
         assertThat(node.heard).doesNotContain("FOR 4");
     }
+
+    @Test
+    void usesTheDatabaseOfCorosyncQdeviceAlsoAfterANewSetup() throws Exception {
+        var node = new Node(1, "on");
+        for (int ring : List.of(4, 8)) {
+            stopServer();
+            run("rm -rf nssdb etc");
+            certify("demo");
+            // What corosync-qdevice-net-certutil leaves after -i and -m.
+            run("""
+                    set -e
+                    cd etc/qdevice
+                    mkdir -p net/nssdb
+                    touch net/nssdb/pwdfile.txt
+                    certutil -N -d net/nssdb --empty-password
+                    certutil -A -d net/nssdb -n "QNet CA" -t CT,c,c -i qnetd-cacert.crt
+                    pk12util -i qdevice-net-node.p12 -d net/nssdb -W ''
+                    rm qnetd-cacert.crt qdevice-net-node.p12
+                    """);
+            assertThat(node.report.toolStatus(false).orElseThrow()).endsWith("State:\t\t\tConnect failed\n");
+            arbitrate("req");
+            node.isIn(ring, 1);
+            node.hears("FOR " + ring);
+            assertThat(node.report.toolStatus(true).orElseThrow().lines())
+                    .contains("Membership node list:\t1", "Algorithm:\t\tFifty-Fifty split", "Tie-breaker:\t\tNode with lowest node ID",
+                            "State:\t\t\tConnected", "TLS active:\t\tYes (client certificate sent)");
+        }
+    }
 }
