@@ -101,7 +101,7 @@ public final class FileConfiguration {
 
     private void resolveHostName(Configured loaded) {
         var link = firstLink(loaded);
-        if (!link.isLoopbackAddress()) {
+        if (HostAddresses.appliesTo(link)) {
             host.resolve();
             if (host.usable().isEmpty()) {
                 LOG.log(
@@ -178,7 +178,7 @@ public final class FileConfiguration {
 
         @Override
         public boolean lacksHostAddress() {
-            return !firstLink(loaded).isLoopbackAddress() && host.usable().isEmpty();
+            return HostAddresses.appliesTo(firstLink(loaded)) && host.usable().isEmpty();
         }
 
         @Override

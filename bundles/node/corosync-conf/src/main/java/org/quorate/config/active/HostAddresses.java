@@ -1,5 +1,6 @@
 package org.quorate.config.active;
 
+import org.quorate.node.mode.PassiveMode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -42,16 +43,27 @@ final class HostAddresses {
         }
     }
 
-    /** Returns the first address that this machine has now, and that other machines can reach. */
+    /**
+     * Returns the first address that this machine has now, and that other machines can reach. Below Proxmox VE, returns the first that
+     * is not loopback, as pmxcfs does: the node may start before the interface is up.
+     */
     Optional<InetAddress> usable() {
+        if (PassiveMode.isBelowProxmox()) {
+            return resolved.stream().filter(address -> !address.isLoopbackAddress()).findFirst();
+        }
         return resolved.stream()
                 .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
                 .filter(machine::contains)
                 .findFirst();
     }
 
-    /** Returns the management address of a node. A cluster on loopback addresses shares one machine, and so its host name. */
+    /** Returns whether the host name identifies a node. A cluster on loopback addresses shares one machine, and so its host name. */
+    static boolean appliesTo(InetAddress firstLink) {
+        return !firstLink.isLoopbackAddress() || PassiveMode.isBelowProxmox();
+    }
+
+    /** Returns the management address of a node. */
     InetAddress management(InetAddress firstLink) {
-        return firstLink.isLoopbackAddress() ? firstLink : usable().orElse(firstLink);
+        return appliesTo(firstLink) ? usable().orElse(firstLink) : firstLink;
     }
 }

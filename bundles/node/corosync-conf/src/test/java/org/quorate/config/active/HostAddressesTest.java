@@ -72,4 +72,17 @@ class HostAddressesTest {
         var link = InetAddress.ofLiteral("127.0.0.2");
         assertThat(host.management(link)).isEqualTo(link);
     }
+
+    @Test
+    void belowProxmoxOnlyTheHostNameCounts() {
+        absent.add(MANAGEMENT);
+        resolveTo("127.0.1.1", "192.0.2.1", "192.0.2.9");
+        System.setProperty("quorate.proxmox", "true");
+        try {
+            assertThat(host.management(LINK)).isEqualTo(MANAGEMENT);
+            assertThat(host.management(InetAddress.getLoopbackAddress())).isEqualTo(MANAGEMENT);
+        } finally {
+            System.clearProperty("quorate.proxmox");
+        }
+    }
 }

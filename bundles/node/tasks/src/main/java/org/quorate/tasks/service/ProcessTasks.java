@@ -1,5 +1,6 @@
 package org.quorate.tasks.service;
 
+import org.quorate.node.mode.PassiveMode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.File;
@@ -102,6 +103,9 @@ public final class ProcessTasks implements Tasks {
     }
 
     private void publish() {
+        if (PassiveMode.isBelowProxmox()) {
+            return; // pvestatd owns the key
+        }
         status.put(
                 TaskList.KEY, TaskList.encode(newest().stream().limit(PUBLISHED).toList()));
     }
