@@ -276,7 +276,13 @@ class DropInTest {
 
     @Test
     void measurementsReachRrdcached() throws Exception {
-        assertThat(ours.inMounts("mkdir", "-p", "/var/lib/rrdcached/db").exitCode())
+        archivesWithANewDaemon("pve2-storage");
+        archivesWithANewDaemon("pve-storage-9.0");
+    }
+
+    private static void archivesWithANewDaemon(String directory) throws Exception {
+        var prepare = "rm -rf /var/lib/rrdcached/db /run/rrdcached.pid && mkdir -p /var/lib/rrdcached/db/" + directory;
+        assertThat(ours.inMounts("sh", "-c", prepare).exitCode())
                 .isZero();
         var daemon = new NodeProcess(folder.resolve("rrdcached.out"));
         daemon.start(ours.inside(
@@ -299,7 +305,7 @@ class DropInTest {
                                         "lastupdate",
                                         "--daemon",
                                         "unix:/run/rrdcached.sock",
-                                        "/var/lib/rrdcached/db/pve-storage-9.0/n2/local")
+                                        "/var/lib/rrdcached/db/" + directory + "/n2/local")
                                 .output()
                         + "\nrrdcached: " + Files.readString(folder.resolve("rrdcached.out"))
                         + "\nnode: "

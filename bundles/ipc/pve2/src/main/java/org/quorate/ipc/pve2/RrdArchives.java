@@ -22,12 +22,14 @@ final class RrdArchives {
 
     private final Path socket;
     private final Path directory;
+    private final RrdLayout layout;
     private final Map<String, String> sent = new HashMap<>();
     private boolean failing;
 
     RrdArchives(Path socket, Path directory) {
         this.socket = socket;
         this.directory = directory;
+this.layout = new RrdLayout(directory, Path.of("/var/lib/dpkg/status"));
     }
 
     /** Sends the measurements that have changed since the last call. */
@@ -39,11 +41,12 @@ final class RrdArchives {
         var problem = Optional.<String>empty();
         try (var channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
                 var replies = new BufferedReader(Channels.newReader(channel, UTF_8))) {
+layout.refresh();
             for (var measurement : measurements.entrySet()) {
                 boolean changed =
                         !measurement.getValue().equals(sent.put(measurement.getKey(), measurement.getValue()));
                 var update = changed
-                        ? RrdSchema.update(measurement.getKey(), measurement.getValue())
+                        ? layout.update(measurement.getKey(), measurement.getValue())
                         : Optional.<RrdSchema.Update>empty();
                 for (var command : update.isPresent() ? commands(update.get()) : List.<String>of()) {
                     Channels.newOutputStream(channel).write((command + "\n").getBytes(UTF_8));
@@ -55,6 +58,7 @@ final class RrdArchives {
                 }
             }
         } catch (IOException e) {
+            sent.clear(); // a restarted daemon gets the latest measurements again
             problem = Optional.of(e.toString());
         }
         if (problem.isPresent() && !failing && !Thread.currentThread().isInterrupted()) {
@@ -76,6 +80,6 @@ final class RrdArchives {
         Files.createDirectories(file.getParent());
         long before = Long.parseLong(update.values().split(":", 2)[0]) - 1;
         return List.of(
-                "CREATE " + file + " -O -b " + before + " " + update.schema().definition(), store);
+                "CREATE " + file + " -O -b " + before + " " + update.schema().definition(update.release()), store);
     }
 }

@@ -15,13 +15,13 @@ class RrdSchemaTest {
         "pve2-storage/n1/local, 1700000000:1 FLUSHALL:, pve-storage-9.0/n1/local, 1700000000:U:U"
     })
     void otherVersionsArePaddedOrCut(String key, String measurement, String path, String values) {
-        var update = RrdSchema.update(key, measurement).orElseThrow();
+        var update = RrdSchema.update(key, measurement, RrdSchema.Release.V9).orElseThrow();
         assertThat(List.of(update.path(), update.values())).containsExactly(path, values);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"pve2-storage/../etc", "pve2-storage/n1", "pve2-storage/n1/a b", "other/n1/local"})
     void otherKeysHaveNoArchive(String key) {
-        assertThat(RrdSchema.update(key, "1700000000:1:1")).isEmpty();
+        assertThat(RrdSchema.update(key, "1700000000:1:1", RrdSchema.Release.V9)).isEmpty();
     }
 }
