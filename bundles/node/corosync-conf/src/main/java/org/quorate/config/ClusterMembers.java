@@ -1,5 +1,6 @@
 package org.quorate.config;
 
+import org.quorate.node.mode.PassiveMode;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Collections;
@@ -84,6 +85,6 @@ public record ClusterMembers(int localNodeId, List<ResolvedNode> nodes) {
         return "node " + local().name() + " was removed from the cluster: " + where
                 + " has not listed it since version "
                 + Long.toUnsignedString(version)
-                + "; to join again, run 'pvecm add HOST --force' here, which renames the existing files; to make it standalone, run 'pvecm leave'";
+                + (PassiveMode.isBelowProxmox() ? "; reinstall it, or separate it as the manual of Proxmox VE describes" : "; to join again, run 'pvecm add HOST --force' here, which renames the existing files; to make it standalone, run 'pvecm leave'");
     }
 }

@@ -60,7 +60,7 @@ final class CfgSession extends CorosyncSession {
         /** Asks all members to reload, and waits a few seconds at most for this one. Throws if this node's file is invalid. */
         void reload() throws ConfigurationException, InterruptedException;
 
-        /** Begins to stop this node. */
+        /** Begins to stop this node, or below Proxmox VE only its ring. */
         void stop();
     }
 

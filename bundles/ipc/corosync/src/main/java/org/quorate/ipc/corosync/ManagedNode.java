@@ -1,5 +1,6 @@
 package org.quorate.ipc.corosync;
 
+import org.quorate.config.ring.RingExit;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -78,6 +79,9 @@ final class ManagedNode implements CfgSession.Node {
 
     @Override
     public void stop() {
+if (RingExit.leaveIfBelowProxmox("ipc cfg: a client has asked corosync to shut down")) {
+return;
+}
         try {
             context.getBundle(0).stop();
         } catch (BundleException e) {

@@ -1,5 +1,7 @@
 package org.quorate.group.host;
 
+import org.quorate.node.mode.PassiveMode;
+import org.quorate.config.ring.RingExit;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -196,7 +198,7 @@ public final class CatchUp implements QuorumListener {
         }
         if (Offer.confirmRemoval(own, self(), offers)) {
             worker.shutdown();
-            errors.stopNode(configuration.members().removal(newer.source(), newer.version()) + " with --force", 2);
+            RingExit.leaveOrStop(errors, configuration.members().removal(newer.source(), newer.version()) + (PassiveMode.isBelowProxmox() ? "" : " with --force"), 2);
             return true;
         }
         try {
@@ -251,7 +253,7 @@ public final class CatchUp implements QuorumListener {
                 return;
             }
             if (attempt == LAST_ATTEMPTS) {
-                errors.stopNode(
+                RingExit.leaveOrStop(errors, 
                         "totem.config_version of this node is lower than that of the cluster, and version "
                                 + Long.toUnsignedString(needed) + " cannot be fetched (" + reasons(replies)
                                 + "); copy corosync.conf from a running node, then start again",

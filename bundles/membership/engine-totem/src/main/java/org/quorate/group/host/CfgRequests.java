@@ -1,5 +1,6 @@
 package org.quorate.group.host;
 
+import org.quorate.config.ring.RingExit;
 import java.lang.System.Logger.Level;
 import java.util.function.Consumer;
 import org.quorate.totem.service.Cfg;
@@ -10,7 +11,10 @@ record CfgRequests(Consumer<String> fatal, Runnable reloading) implements Cfg.Re
 
     @Override
     public void kill(int byNode, String reason) {
-        fatal.accept("node " + Integer.toUnsignedString(byNode) + " asked this node to shut down: " + reason);
+        var message = "node " + Integer.toUnsignedString(byNode) + " asked this node to shut down: " + reason;
+if (!RingExit.leaveIfBelowProxmox(message)) {
+fatal.accept(message);
+}
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.quorate.group.host;
 
+import org.quorate.config.ring.RingExit;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -84,7 +85,7 @@ public final class RemovedNodes implements QuorumListener {
                 toldFrom = OptionalLong.of(now);
             } else if (now - toldFrom.getAsLong() >= DOUBT.toNanos()) {
                 var where = "corosync.conf of node " + Integer.toUnsignedString(member);
-                errors.stopNode(configuration.members().removal(where, version), 2);
+                RingExit.leaveOrStop(errors, configuration.members().removal(where, version), 2);
             }
         }
     }

@@ -1,5 +1,6 @@
 package org.quorate.config.replicated;
 
+import org.quorate.config.ring.RingExit;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -171,7 +172,7 @@ public final class ReplicatedConfiguration {
 
     private void stopUnlessSuperseded(ClusterConfig removing) {
         if (removing.isNewerThan(configuration.cluster())) {
-            errors.stopNode(configuration.members().removal(NAME, removing.configVersion()), 2);
+            RingExit.leaveOrStop(errors, configuration.members().removal(NAME, removing.configVersion()), 2);
         }
     }
 

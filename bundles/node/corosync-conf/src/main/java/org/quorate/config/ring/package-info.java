@@ -1,0 +1,10 @@
+/** Ends a node's membership in the ring. Exported for Quorate's own bundles only; not a contract. */
+@Export(substitution = Substitution.NOIMPORT, attribute = "x-internal:=true")
+@Version("1.0.0")
+@NullMarked
+package org.quorate.config.ring;
+
+import org.jspecify.annotations.NullMarked;
+import org.osgi.annotation.bundle.Export;
+import org.osgi.annotation.bundle.Export.Substitution;
+import org.osgi.annotation.versioning.Version;
