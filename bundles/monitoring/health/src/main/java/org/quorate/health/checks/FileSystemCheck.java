@@ -41,7 +41,7 @@ public final class FileSystemCheck implements HealthCheck {
         var replica = tree;
         var self = identity;
         return replica == null || self == null
-                ? Findings.notRunning(Severity.CRITICAL, "the cluster file system")
+                ? Findings.notRunning(Severity.CRITICAL, "the cluster file system", "pve-cluster")
                 : findings(self.nodeId(), replica.status(), replica.problems());
     }
 

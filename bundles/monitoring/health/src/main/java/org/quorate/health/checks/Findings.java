@@ -1,5 +1,6 @@
 package org.quorate.health.checks;
 
+import org.quorate.node.mode.PassiveMode;
 import java.util.List;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
@@ -9,11 +10,11 @@ final class Findings {
     private Findings() {}
 
     /** Reports that a service is not registered. */
-    static List<Finding> notRunning(Severity severity, String service) {
+    static List<Finding> notRunning(Severity severity, String service, String proxmoxUnit) {
         return List.of(Finding.ofNode(
                 severity,
                 service + " is not running",
-                "unless the node is starting, see bundle:list, bundle:diag and the node's log"));
+                PassiveMode.isBelowProxmox() ? "unless the node is starting, see 'journalctl -u quorate', and run 'systemctl restart " + proxmoxUnit + "'" : "unless the node is starting, see bundle:list, bundle:diag and the node's log"));
     }
 
     /** Splits a message of the form "problem; remedy". */

@@ -1,5 +1,6 @@
 package org.quorate.health.checks;
 
+import org.quorate.node.mode.PassiveMode;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -59,13 +60,13 @@ public final class QuorumCheck implements HealthCheck {
                     ? List.of(Finding.ofNode(
                             Severity.WARNING,
                             "the node runs in local mode, apart from its cluster",
-                            "restart it without --local when the repair is done"))
+                            PassiveMode.isBelowProxmox() ? "if it has left the cluster, remove /etc/corosync/corosync.conf; otherwise restore /etc/pve/corosync.conf and run 'systemctl restart corosync pve-cluster'" : "restart it without --local when the repair is done"))
                     : List.of();
         }
         var tally = quorum;
         var reasons = explainer;
         return tally == null || reasons == null
-                ? Findings.notRunning(Severity.CRITICAL, "the quorum service")
+                ? Findings.notRunning(Severity.CRITICAL, "the quorum service", "corosync")
                 : findings(
                         tally.status(),
                         reasons.explain(Set.of()),

@@ -1,5 +1,7 @@
 package org.quorate.health.files;
 
+import org.quorate.containment.PluginOrigin;
+import org.quorate.node.mode.PassiveMode;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,6 +52,9 @@ public final class FilesCheck implements HealthCheck, FileChecks {
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     void addCheck(FileCheck check, Map<String, ?> properties) {
+        if (PassiveMode.isBelowProxmox() && PluginOrigin.of(check).builtIn()) {
+            return; // these checks report what Quorate would ignore, but Proxmox VE interprets the files
+        }
         watcher.add(Objects.requireNonNull(properties.get("service.id")), check);
     }
 

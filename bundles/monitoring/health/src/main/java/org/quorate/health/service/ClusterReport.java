@@ -1,5 +1,7 @@
 package org.quorate.health.service;
 
+import java.util.regex.Pattern;
+import org.quorate.node.mode.PassiveMode;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +21,9 @@ final class ClusterReport {
     /** The checks whose findings often cause others, and therefore come first within a severity, in this order. */
     private static final List<String> CAUSES = List.of("quarantine", NODES, "quorum");
 
+    /** The subcommands that the {@code pvecm} of Proxmox VE lacks. */
+    private static final Pattern OWN_COMMAND = Pattern.compile("(?<!quorate )\\bpvecm (config|explain|leave|netcheck|qdisk|token)\\b");
+
     private final Map<NodeReport.Entry, SortedSet<String>> nodesByEntry = new LinkedHashMap<>();
 
     void add(String node, NodeReport report) {
@@ -37,6 +42,9 @@ final class ClusterReport {
                     node.name(),
                     "the node is offline or unreachable",
                     "start it, or run 'quorate doctor' there and check the network; if it is permanently lost, remove it with 'pvecm delnode'");
+        } else if (value.isEmpty() && PassiveMode.isBelowProxmox()) {
+            addNote(node.name(), "the node is a member, but does not report its health: it runs pmxcfs, or is starting",
+                    "to include it, install quorate-pve there; if it is installed, run 'quorate doctor' there");
         } else if (value.isEmpty()) {
             addGap(
                     node.name(),
@@ -55,10 +63,13 @@ final class ClusterReport {
 
     /** Notes a member that runs without health checks, which is no fault. */
     void addWithoutHealth(String node) {
-        var note = Finding.ofNode(
-                Severity.INFO,
+        addNote(node,
                 "the node is a member, but does not report its health, because the feature health is not running",
                 "to include it, run 'feature:enable health' there");
+    }
+
+    private void addNote(String node, String message, String remedy) {
+        var note = Finding.ofNode(Severity.INFO, message, remedy);
         add(node, new NodeReport(List.of(new NodeReport.Entry(NODES, note, false))));
     }
 
@@ -76,7 +87,7 @@ final class ClusterReport {
                 .map(merged -> new ClusterFinding(
                         merged.getKey().check(),
                         List.copyOf(merged.getValue()),
-                        merged.getKey().finding(),
+                        forThisHost(merged.getKey().finding()),
                         merged.getKey().stale()))
                 .sorted(Comparator.comparing(
                                 (ClusterFinding entry) -> entry.finding().severity())
@@ -85,5 +96,15 @@ final class ClusterReport {
                         .thenComparing(ClusterFinding::check)
                         .thenComparing(entry -> entry.finding().message()))
                 .toList();
+    }
+
+    private static Finding forThisHost(Finding finding) {
+        return PassiveMode.isBelowProxmox()
+                ? new Finding(finding.severity(), finding.clusterWide(), qualified(finding.message()), qualified(finding.remedy()))
+                : finding;
+    }
+
+    private static String qualified(String text) {
+        return OWN_COMMAND.matcher(text).replaceAll("quorate $0");
     }
 }

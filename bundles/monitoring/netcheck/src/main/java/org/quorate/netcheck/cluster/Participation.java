@@ -1,5 +1,6 @@
 package org.quorate.netcheck.cluster;
 
+import org.quorate.node.mode.PassiveMode;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -30,6 +31,10 @@ import org.quorate.netcheck.probe.Session;
 /** This node in one round, on a thread of its own. */
 final class Participation implements Runnable {
     private static final Logger LOG = System.getLogger(Participation.class.getName());
+
+    /** The firewall of Proxmox VE opens this port between link addresses, and knet does not use it. */
+    private static final int PROXMOX_PORT = 5404;
+
 
     /** Until the others listen, and until one is heard. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -98,7 +103,8 @@ final class Participation implements Runnable {
         var places = new ArrayList<Place>();
         for (var entry : members.local().addresses().entrySet()) {
             var address = entry.getValue().getAddress();
-            var usual = new InetSocketAddress(address, Places.PORT);
+            var allowed = new InetSocketAddress(address, PROXMOX_PORT);
+            var usual = PassiveMode.isBelowProxmox() && Places.isFree(allowed) ? allowed : new InetSocketAddress(address, Places.PORT);
             places.add(Places.of(entry.getKey(), Places.isFree(usual) ? usual : new InetSocketAddress(address, 0)));
         }
         return places;
