@@ -282,8 +282,7 @@ class DropInTest {
 
     private static void archivesWithANewDaemon(String directory) throws Exception {
         var prepare = "rm -rf /var/lib/rrdcached/db /run/rrdcached.pid && mkdir -p /var/lib/rrdcached/db/" + directory;
-        assertThat(ours.inMounts("sh", "-c", prepare).exitCode())
-                .isZero();
+        assertThat(ours.inMounts("sh", "-c", prepare).exitCode()).isZero();
         var daemon = new NodeProcess(folder.resolve("rrdcached.out"));
         daemon.start(ours.inside(
                 "rrdcached",

@@ -1,6 +1,5 @@
 package org.quorate.config;
 
-import org.quorate.node.mode.PassiveMode;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Collections;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.quorate.node.mode.PassiveMode;
 
 /**
  * The configured nodes with their addresses, and which of them this machine is.
@@ -85,6 +85,8 @@ public record ClusterMembers(int localNodeId, List<ResolvedNode> nodes) {
         return "node " + local().name() + " was removed from the cluster: " + where
                 + " has not listed it since version "
                 + Long.toUnsignedString(version)
-                + (PassiveMode.isBelowProxmox() ? "; reinstall it, or separate it as the manual of Proxmox VE describes" : "; to join again, run 'pvecm add HOST --force' here, which renames the existing files; to make it standalone, run 'pvecm leave'");
+                + (PassiveMode.isBelowProxmox()
+                        ? "; reinstall it, or separate it as the manual of Proxmox VE describes"
+                        : "; to join again, run 'pvecm add HOST --force' here, which renames the existing files; to make it standalone, run 'pvecm leave'");
     }
 }

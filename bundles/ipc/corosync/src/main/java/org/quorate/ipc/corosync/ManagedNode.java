@@ -1,6 +1,5 @@
 package org.quorate.ipc.corosync;
 
-import org.quorate.config.ring.RingExit;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -10,6 +9,7 @@ import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterMembers;
 import org.quorate.config.ConfigurationException;
+import org.quorate.config.ring.RingExit;
 import org.quorate.node.NodeHome;
 import org.quorate.ring.ClusterRing;
 import org.quorate.ring.RingControl;
@@ -79,9 +79,9 @@ final class ManagedNode implements CfgSession.Node {
 
     @Override
     public void stop() {
-if (RingExit.leaveIfBelowProxmox("ipc cfg: a client has asked corosync to shut down")) {
-return;
-}
+        if (RingExit.leaveIfBelowProxmox("ipc cfg: a client has asked corosync to shut down")) {
+            return;
+        }
         try {
             context.getBundle(0).stop();
         } catch (BundleException e) {

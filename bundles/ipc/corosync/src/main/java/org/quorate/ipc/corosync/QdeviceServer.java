@@ -1,6 +1,7 @@
 package org.quorate.ipc.corosync;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.StandardProtocolFamily;
@@ -35,7 +36,8 @@ final class QdeviceServer implements AutoCloseable {
     QdeviceServer(Path socket, Function<Boolean, Optional<String>> status) throws IOException {
         this.socket = socket;
         this.status = status;
-        Files.createDirectories(socket.getParent(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxrwx---")));
+        Files.createDirectories(
+                socket.getParent(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxrwx---")));
         if (isServed(socket)) {
             throw new IOException("another process serves it, probably corosync-qdevice");
         }
@@ -62,7 +64,10 @@ final class QdeviceServer implements AutoCloseable {
     private void accept() {
         while (true) {
             try (var client = listener.accept()) {
-                var _ = Thread.ofVirtual().name("quorate-ipc-qdevice-client").start(() -> serve(client)).join(CLIENT_TIMEOUT);
+                var _ = Thread.ofVirtual()
+                        .name("quorate-ipc-qdevice-client")
+                        .start(() -> serve(client))
+                        .join(CLIENT_TIMEOUT);
             } catch (ClosedChannelException | InterruptedException _) {
                 return;
             } catch (IOException e) {
@@ -75,10 +80,13 @@ final class QdeviceServer implements AutoCloseable {
         try {
             var input = Channels.newInputStream(client);
             var line = new StringBuilder();
-            for (int next = input.read(); next >= 0 && next != '\n' && line.length() < MAX_REQUEST_BYTES; next = input.read()) {
+            for (int next = input.read();
+                    next >= 0 && next != '\n' && line.length() < MAX_REQUEST_BYTES;
+                    next = input.read()) {
                 line.append((char) next);
             }
-            Channels.newOutputStream(client).write(reply(List.of(line.toString().strip().split("\\s+"))).getBytes(UTF_8));
+            Channels.newOutputStream(client)
+                    .write(reply(List.of(line.toString().strip().split("\\s+"))).getBytes(UTF_8));
         } catch (IOException _) {
             // The client has left, or was too slow.
         }
@@ -86,9 +94,12 @@ final class QdeviceServer implements AutoCloseable {
 
     private String reply(List<String> request) {
         return switch (request.getFirst()) {
-            case "status" -> status.apply(request.contains("verbose")).map(text -> "OK\n" + text)
-                    .orElse("Error\nThe QDevice is not running; see 'quorate doctor'\n");
-            case "shutdown" -> "Error\nThe QDevice is part of the Quorate node; remove it with 'pvecm qdevice remove'\n";
+            case "status" ->
+                status.apply(request.contains("verbose"))
+                        .map(text -> "OK\n" + text)
+                        .orElse("Error\nThe QDevice is not running; see 'quorate doctor'\n");
+            case "shutdown" ->
+                "Error\nThe QDevice is part of the Quorate node; remove it with 'pvecm qdevice remove'\n";
             default -> "Error\nUnknown command '" + request.getFirst() + "'\n";
         };
     }

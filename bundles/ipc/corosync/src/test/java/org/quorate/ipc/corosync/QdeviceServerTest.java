@@ -3,6 +3,7 @@ package org.quorate.ipc.corosync;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
@@ -37,7 +38,8 @@ class QdeviceServerTest {
     void replacesAStaleFileButNoRunningServer(@TempDir Path directory) throws IOException {
         var socket = Files.createFile(directory.resolve("socket"));
         try (var _ = new QdeviceServer(socket, _ -> Optional.empty())) {
-            assertThatThrownBy(() -> new QdeviceServer(socket, _ -> Optional.of(""))).hasMessageContaining("another process");
+            assertThatThrownBy(() -> new QdeviceServer(socket, _ -> Optional.of("")))
+                    .hasMessageContaining("another process");
             assertThat(ask(socket, "status")).startsWith("Error\nThe QDevice is not running");
         }
     }

@@ -29,7 +29,7 @@ final class RrdArchives {
     RrdArchives(Path socket, Path directory) {
         this.socket = socket;
         this.directory = directory;
-this.layout = new RrdLayout(directory, Path.of("/var/lib/dpkg/status"));
+        this.layout = new RrdLayout(directory, Path.of("/var/lib/dpkg/status"));
     }
 
     /** Sends the measurements that have changed since the last call. */
@@ -41,7 +41,7 @@ this.layout = new RrdLayout(directory, Path.of("/var/lib/dpkg/status"));
         var problem = Optional.<String>empty();
         try (var channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
                 var replies = new BufferedReader(Channels.newReader(channel, UTF_8))) {
-layout.refresh();
+            layout.refresh();
             for (var measurement : measurements.entrySet()) {
                 boolean changed =
                         !measurement.getValue().equals(sent.put(measurement.getKey(), measurement.getValue()));

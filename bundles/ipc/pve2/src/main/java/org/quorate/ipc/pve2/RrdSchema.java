@@ -14,15 +14,15 @@ enum RrdSchema {
             "pve2-node",
             1,
             2,
-12,
+            12,
             "loadavg maxcpu cpu iowait memtotal memused swaptotal swapused roottotal rootused netin netout memavailable arcsize"
                     + " pressurecpusome pressureiosome pressureiofull pressurememorysome pressurememoryfull"),
     GUEST(
             "vm",
             "pve2[.]3-vm",
             1,
-4,
-10,
+            4,
+            10,
             "maxcpu cpu maxmem mem maxdisk disk netin netout diskread diskwrite memhost"
                     + " pressurecpusome pressurecpufull pressureiosome pressureiofull pressurememorysome pressurememoryfull"),
     STORAGE("storage", "pve2-storage", 2, 0, 2, "total used");
@@ -94,7 +94,8 @@ enum RrdSchema {
         var sources = columns(release).stream()
                 .map(name -> "DS:" + name + (COUNTERS.contains(name) ? ":DERIVE" : ":GAUGE") + ":120:0:U");
         var archives = Stream.of("AVERAGE", "MAX")
-                .flatMap(function -> Stream.of(release.periods.split(" ")).map(period -> "RRA:" + function + ":0.5:" + period));
+                .flatMap(function ->
+                        Stream.of(release.periods.split(" ")).map(period -> "RRA:" + function + ":0.5:" + period));
         return Stream.concat(sources, archives).collect(Collectors.joining(" ", "-s 60 ", ""));
     }
 }

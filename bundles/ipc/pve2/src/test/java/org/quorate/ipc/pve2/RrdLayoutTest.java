@@ -1,6 +1,7 @@
 package org.quorate.ipc.pve2;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,8 @@ class RrdLayoutTest {
         "9.1.6, pve2-vm pve-vm-9.0, pve-vm-9.0/100, 17",
         "9.1.6, pve2-vm/100 pve-vm-9.0/100, pve-vm-9.0/100, 17"
     })
-    void theHostDecidesAndNotTheSender(String version, String existing, String path, int columns, @TempDir Path directory) throws IOException {
+    void theHostDecidesAndNotTheSender(
+            String version, String existing, String path, int columns, @TempDir Path directory) throws IOException {
         for (var name : existing.split(" ", -1)) {
             Files.createDirectories(directory.resolve(name));
         }
@@ -27,10 +29,12 @@ class RrdLayoutTest {
         var layout = new RrdLayout(directory, Files.writeString(directory.resolve("status"), packages));
         layout.refresh();
         for (var key : new String[] {"pve2.3-vm/100", "pve-vm-9.0/100"}) {
-            var update = layout.update(key, "5:web:running:0:1700000000" + ":1".repeat(12)).orElseThrow();
+            var update = layout.update(key, "5:web:running:0:1700000000" + ":1".repeat(12))
+                    .orElseThrow();
             assertThat(update.path()).isEqualTo(path);
             assertThat(update.values().split(":")).hasSize(1 + columns);
-            assertThat(update.schema().definition(update.release()).split("DS:")).hasSize(1 + columns);
+            assertThat(update.schema().definition(update.release()).split("DS:"))
+                    .hasSize(1 + columns);
         }
     }
 }

@@ -22,6 +22,7 @@ class RrdSchemaTest {
     @ParameterizedTest
     @ValueSource(strings = {"pve2-storage/../etc", "pve2-storage/n1", "pve2-storage/n1/a b", "other/n1/local"})
     void otherKeysHaveNoArchive(String key) {
-        assertThat(RrdSchema.update(key, "1700000000:1:1", RrdSchema.Release.V9)).isEmpty();
+        assertThat(RrdSchema.update(key, "1700000000:1:1", RrdSchema.Release.V9))
+                .isEmpty();
     }
 }

@@ -1,7 +1,5 @@
 package org.quorate.group.host;
 
-import org.quorate.node.mode.PassiveMode;
-import org.quorate.config.ring.RingExit;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,9 +25,11 @@ import org.quorate.config.catchup.LocalFile;
 import org.quorate.config.catchup.Offer;
 import org.quorate.config.catchup.OfferListener;
 import org.quorate.config.catchup.Replies;
+import org.quorate.config.ring.RingExit;
 import org.quorate.node.FatalErrors;
 import org.quorate.node.NodeHome;
 import org.quorate.node.NodeProcess;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.quorum.QuorumListener;
 import org.quorate.quorum.QuorumStatus;
 import org.quorate.threads.Supervised;
@@ -198,7 +198,11 @@ public final class CatchUp implements QuorumListener {
         }
         if (Offer.confirmRemoval(own, self(), offers)) {
             worker.shutdown();
-            RingExit.leaveOrStop(errors, configuration.members().removal(newer.source(), newer.version()) + (PassiveMode.isBelowProxmox() ? "" : " with --force"), 2);
+            RingExit.leaveOrStop(
+                    errors,
+                    configuration.members().removal(newer.source(), newer.version())
+                            + (PassiveMode.isBelowProxmox() ? "" : " with --force"),
+                    2);
             return true;
         }
         try {
@@ -253,7 +257,8 @@ public final class CatchUp implements QuorumListener {
                 return;
             }
             if (attempt == LAST_ATTEMPTS) {
-                RingExit.leaveOrStop(errors, 
+                RingExit.leaveOrStop(
+                        errors,
                         "totem.config_version of this node is lower than that of the cluster, and version "
                                 + Long.toUnsignedString(needed) + " cannot be fetched (" + reasons(replies)
                                 + "); copy corosync.conf from a running node, then start again",

@@ -1,8 +1,8 @@
 package org.quorate.group.host;
 
-import org.quorate.config.ring.RingExit;
 import java.lang.System.Logger.Level;
 import java.util.function.Consumer;
+import org.quorate.config.ring.RingExit;
 import org.quorate.totem.service.Cfg;
 
 /** What corosync-cfgtool at another node asks of this one. */
@@ -12,9 +12,9 @@ record CfgRequests(Consumer<String> fatal, Runnable reloading) implements Cfg.Re
     @Override
     public void kill(int byNode, String reason) {
         var message = "node " + Integer.toUnsignedString(byNode) + " asked this node to shut down: " + reason;
-if (!RingExit.leaveIfBelowProxmox(message)) {
-fatal.accept(message);
-}
+        if (!RingExit.leaveIfBelowProxmox(message)) {
+            fatal.accept(message);
+        }
     }
 
     @Override

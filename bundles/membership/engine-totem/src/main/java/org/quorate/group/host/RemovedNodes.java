@@ -1,6 +1,5 @@
 package org.quorate.group.host;
 
-import org.quorate.config.ring.RingExit;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -11,6 +10,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.config.ActiveConfiguration;
+import org.quorate.config.ring.RingExit;
 import org.quorate.node.FatalErrors;
 import org.quorate.quorum.QuorumListener;
 import org.quorate.quorum.QuorumStatus;

@@ -1,9 +1,9 @@
 package org.quorate.health.checks;
 
-import org.quorate.node.mode.PassiveMode;
 import java.util.List;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
+import org.quorate.node.mode.PassiveMode;
 
 /** Creates findings that several checks have in common. */
 final class Findings {
@@ -14,7 +14,10 @@ final class Findings {
         return List.of(Finding.ofNode(
                 severity,
                 service + " is not running",
-                PassiveMode.isBelowProxmox() ? "unless the node is starting, see 'journalctl -u quorate', and run 'systemctl restart " + proxmoxUnit + "'" : "unless the node is starting, see bundle:list, bundle:diag and the node's log"));
+                PassiveMode.isBelowProxmox()
+                        ? "unless the node is starting, see 'journalctl -u quorate', and run 'systemctl restart "
+                                + proxmoxUnit + "'"
+                        : "unless the node is starting, see bundle:list, bundle:diag and the node's log"));
     }
 
     /** Splits a message of the form "problem; remedy". */

@@ -1,6 +1,5 @@
 package org.quorate.health.checks;
 
-import org.quorate.node.mode.PassiveMode;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,6 +16,7 @@ import org.quorate.health.Finding;
 import org.quorate.health.Health;
 import org.quorate.health.Severity;
 import org.quorate.node.NodeHome;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumExplainer;
 import org.quorate.quorum.QuorumExplanation;
@@ -60,7 +60,9 @@ public final class QuorumCheck implements HealthCheck {
                     ? List.of(Finding.ofNode(
                             Severity.WARNING,
                             "the node runs in local mode, apart from its cluster",
-                            PassiveMode.isBelowProxmox() ? "if it has left the cluster, remove /etc/corosync/corosync.conf; otherwise restore /etc/pve/corosync.conf and run 'systemctl restart corosync pve-cluster'" : "restart it without --local when the repair is done"))
+                            PassiveMode.isBelowProxmox()
+                                    ? "if it has left the cluster, remove /etc/corosync/corosync.conf; otherwise restore /etc/pve/corosync.conf and run 'systemctl restart corosync pve-cluster'"
+                                    : "restart it without --local when the repair is done"))
                     : List.of();
         }
         var tally = quorum;

@@ -1,7 +1,5 @@
 package org.quorate.health.files;
 
-import org.quorate.containment.PluginOrigin;
-import org.quorate.node.mode.PassiveMode;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,7 +13,9 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
+import org.quorate.containment.PluginOrigin;
 import org.quorate.health.Finding;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.spi.files.FileCheck;
 import org.quorate.spi.files.FileChecks;
 import org.quorate.spi.files.FileProblem;

@@ -1,7 +1,5 @@
 package org.quorate.health.service;
 
-import java.util.regex.Pattern;
-import org.quorate.node.mode.PassiveMode;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,10 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.quorate.health.ClusterFinding;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
 import org.quorate.inventory.ClusterNode;
+import org.quorate.node.mode.PassiveMode;
 
 /** Merges the reports of the nodes, so that equal findings are listed once. Not thread safe. */
 final class ClusterReport {
@@ -22,7 +22,8 @@ final class ClusterReport {
     private static final List<String> CAUSES = List.of("quarantine", NODES, "quorum");
 
     /** The subcommands that the {@code pvecm} of Proxmox VE lacks. */
-    private static final Pattern OWN_COMMAND = Pattern.compile("(?<!quorate )\\bpvecm (config|explain|leave|netcheck|qdisk|token)\\b");
+    private static final Pattern OWN_COMMAND =
+            Pattern.compile("(?<!quorate )\\bpvecm (config|explain|leave|netcheck|qdisk|token)\\b");
 
     private final Map<NodeReport.Entry, SortedSet<String>> nodesByEntry = new LinkedHashMap<>();
 
@@ -43,7 +44,9 @@ final class ClusterReport {
                     "the node is offline or unreachable",
                     "start it, or run 'quorate doctor' there and check the network; if it is permanently lost, remove it with 'pvecm delnode'");
         } else if (value.isEmpty() && PassiveMode.isBelowProxmox()) {
-            addNote(node.name(), "the node is a member, but does not report its health: it runs pmxcfs, or is starting",
+            addNote(
+                    node.name(),
+                    "the node is a member, but does not report its health: it runs pmxcfs, or is starting",
                     "to include it, install quorate-pve there; if it is installed, run 'quorate doctor' there");
         } else if (value.isEmpty()) {
             addGap(
@@ -63,7 +66,8 @@ final class ClusterReport {
 
     /** Notes a member that runs without health checks, which is no fault. */
     void addWithoutHealth(String node) {
-        addNote(node,
+        addNote(
+                node,
                 "the node is a member, but does not report its health, because the feature health is not running",
                 "to include it, run 'feature:enable health' there");
     }
@@ -100,7 +104,11 @@ final class ClusterReport {
 
     private static Finding forThisHost(Finding finding) {
         return PassiveMode.isBelowProxmox()
-                ? new Finding(finding.severity(), finding.clusterWide(), qualified(finding.message()), qualified(finding.remedy()))
+                ? new Finding(
+                        finding.severity(),
+                        finding.clusterWide(),
+                        qualified(finding.message()),
+                        qualified(finding.remedy()))
                 : finding;
     }
 

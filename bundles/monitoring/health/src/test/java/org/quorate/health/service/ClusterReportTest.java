@@ -106,10 +106,18 @@ class ClusterReportTest {
         System.setProperty("quorate.proxmox", "true");
         try {
             report.addPeer(node("n2", true), Optional.empty());
-            report.add("n1", of(false, Finding.ofNode(Severity.INFO, "note", "'pvecm explain', 'quorate pvecm config', 'pvecm expected 1'")));
+            report.add(
+                    "n1",
+                    of(
+                            false,
+                            Finding.ofNode(
+                                    Severity.INFO,
+                                    "note",
+                                    "'pvecm explain', 'quorate pvecm config', 'pvecm expected 1'")));
             var result = new HealthReport(report.findings());
             assertThat(result.exitCode()).isZero();
-            assertThat(result.text()).contains("runs pmxcfs", "'quorate pvecm explain', 'quorate pvecm config', 'pvecm expected 1'");
+            assertThat(result.text())
+                    .contains("runs pmxcfs", "'quorate pvecm explain', 'quorate pvecm config', 'pvecm expected 1'");
         } finally {
             System.clearProperty("quorate.proxmox");
         }

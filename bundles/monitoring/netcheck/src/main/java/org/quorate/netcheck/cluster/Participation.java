@@ -1,6 +1,5 @@
 package org.quorate.netcheck.cluster;
 
-import org.quorate.node.mode.PassiveMode;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -27,6 +26,7 @@ import org.quorate.netcheck.probe.Check;
 import org.quorate.netcheck.probe.Check.Place;
 import org.quorate.netcheck.probe.PacketAuthenticator;
 import org.quorate.netcheck.probe.Session;
+import org.quorate.node.mode.PassiveMode;
 
 /** This node in one round, on a thread of its own. */
 final class Participation implements Runnable {
@@ -34,7 +34,6 @@ final class Participation implements Runnable {
 
     /** The firewall of Proxmox VE opens this port between link addresses, and knet does not use it. */
     private static final int PROXMOX_PORT = 5404;
-
 
     /** Until the others listen, and until one is heard. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -104,7 +103,9 @@ final class Participation implements Runnable {
         for (var entry : members.local().addresses().entrySet()) {
             var address = entry.getValue().getAddress();
             var allowed = new InetSocketAddress(address, PROXMOX_PORT);
-            var usual = PassiveMode.isBelowProxmox() && Places.isFree(allowed) ? allowed : new InetSocketAddress(address, Places.PORT);
+            var usual = PassiveMode.isBelowProxmox() && Places.isFree(allowed)
+                    ? allowed
+                    : new InetSocketAddress(address, Places.PORT);
             places.add(Places.of(entry.getKey(), Places.isFree(usual) ? usual : new InetSocketAddress(address, 0)));
         }
         return places;

@@ -58,7 +58,8 @@ final class Contact {
                     Defect.PORT_BLOCKED,
                     "the machine at " + target + " answers ping, but no packets get through on UDP port "
                             + half.target().getPort(),
-                    "allow UDP ports " + (half.target().getPort() == 5404 ? 5404 : 5405) + " to 5412 in the firewalls on and between both machines, and make sure"
+                    "allow UDP ports " + (half.target().getPort() == 5404 ? 5404 : 5405)
+                            + " to 5412 in the firewalls on and between both machines, and make sure"
                             + " the check is running there");
         }
         return failed(

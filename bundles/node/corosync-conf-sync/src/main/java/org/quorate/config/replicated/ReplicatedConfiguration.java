@@ -1,6 +1,5 @@
 package org.quorate.config.replicated;
 
-import org.quorate.config.ring.RingExit;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -20,6 +19,7 @@ import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.catchup.Removal;
+import org.quorate.config.ring.RingExit;
 import org.quorate.node.FatalErrors;
 import org.quorate.ring.ClusterReload;
 import org.quorate.status.ClusterLog;

@@ -1,6 +1,5 @@
 package org.quorate.config.active;
 
-import org.quorate.node.mode.PassiveMode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.config.LocalAddresses;
 import org.quorate.config.NameResolver;
+import org.quorate.node.mode.PassiveMode;
 
 /** The addresses of this machine's short host name. Thread safe. */
 final class HostAddresses {
@@ -49,7 +49,9 @@ final class HostAddresses {
      */
     Optional<InetAddress> usable() {
         if (PassiveMode.isBelowProxmox()) {
-            return resolved.stream().filter(address -> !address.isLoopbackAddress()).findFirst();
+            return resolved.stream()
+                    .filter(address -> !address.isLoopbackAddress())
+                    .findFirst();
         }
         return resolved.stream()
                 .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())

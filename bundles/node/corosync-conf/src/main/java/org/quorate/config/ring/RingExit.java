@@ -1,11 +1,11 @@
 package org.quorate.config.ring;
 
-import org.quorate.node.mode.PassiveMode;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.osgi.framework.BundleException;
 import org.osgi.framework.FrameworkUtil;
 import org.quorate.node.FatalErrors;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.threads.Supervised;
 
 /**
@@ -46,7 +46,9 @@ public final class RingExit {
                     bundle.stop();
                 }
             }
-            LOG.log(Level.WARNING, "this node has left the ring, and its files are read-only; to rejoin, run 'systemctl restart corosync'");
+            LOG.log(
+                    Level.WARNING,
+                    "this node has left the ring, and its files are read-only; to rejoin, run 'systemctl restart corosync'");
         } catch (BundleException e) {
             throw new IllegalStateException("the ring cannot be stopped", e);
         } finally {

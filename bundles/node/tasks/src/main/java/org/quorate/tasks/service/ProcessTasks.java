@@ -1,6 +1,5 @@
 package org.quorate.tasks.service;
 
-import org.quorate.node.mode.PassiveMode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.File;
@@ -19,6 +18,7 @@ import org.quorate.access.Caller;
 import org.quorate.node.NodeHome;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.NodeProcess;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.status.ClusterStatus;
 import org.quorate.tasks.PublishedTask;
 import org.quorate.tasks.Task;

@@ -1,13 +1,8 @@
 package org.quorate.quorum.qnetd;
 
-import java.nio.ByteBuffer;
-import java.util.Optional;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.List;
-import org.quorate.node.mode.PassiveMode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -15,6 +10,10 @@ import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -23,6 +22,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 import org.quorate.input.LimitedInput;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
@@ -67,7 +67,8 @@ final class Certificates {
     /** Reads the certificates on each call, so that new ones take effect without a restart. */
     SSLContext context() throws IOException, InterruptedException {
         try {
-            if (database.exists() && (PassiveMode.isBelowProxmox() || find(CLUSTER).isEmpty())) {
+            if (database.exists()
+                    && (PassiveMode.isBelowProxmox() || find(CLUSTER).isEmpty())) {
                 return fromDatabase();
             }
             byte[] authority = content(AUTHORITY);

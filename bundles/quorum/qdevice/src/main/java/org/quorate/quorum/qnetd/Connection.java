@@ -54,7 +54,8 @@ final class Connection implements AutoCloseable {
         return !wanted.equals("off") && offered != NOT_SUPPORTED;
     }
 
-    private Connection secured(QnetdSettings settings, Certificates certificates) throws IOException, InterruptedException {
+    private Connection secured(QnetdSettings settings, Certificates certificates)
+            throws IOException, InterruptedException {
         var context = certificates.context();
         send(Message.of(Kind.START_TLS).number(Option.SEQUENCE, 2));
         var secure = (SSLSocket) context.getSocketFactory()

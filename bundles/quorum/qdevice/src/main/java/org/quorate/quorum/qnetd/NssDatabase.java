@@ -1,6 +1,7 @@
 package org.quorate.quorum.qnetd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
@@ -33,11 +34,17 @@ record NssDatabase(Path directory) {
     /** Returns the cluster's certificate with its key, whose password is empty. Takes up to a second of processor time. */
     KeyStore keys() throws IOException, InterruptedException, GeneralSecurityException {
         // Unlike /dev/stdout, this path cannot be deleted as the remains of a failed export.
-        var command = new ArrayList<>(List.of("pk12util", "-o", "/proc/self/fd/1", "-n", "Cluster Cert", "-W", "", "-C", "NONE"));
+        var command = new ArrayList<>(
+                List.of("pk12util", "-o", "/proc/self/fd/1", "-n", "Cluster Cert", "-W", "", "-C", "NONE"));
         var password = directory.resolve("pwdfile.txt");
-        command.addAll(Files.exists(password) && Files.size(password) > 0 ? List.of("-k", password.toString()) : List.of("-K", ""));
+        command.addAll(
+                Files.exists(password) && Files.size(password) > 0
+                        ? List.of("-k", password.toString())
+                        : List.of("-K", ""));
         var keys = KeyStore.getInstance("PKCS12");
-        keys.load(new ByteArrayInputStream(run(command)), null); // skips the slow integrity check, which a pipe does not need
+        keys.load(
+                new ByteArrayInputStream(run(command)),
+                null); // skips the slow integrity check, which a pipe does not need
         return keys;
     }
 
@@ -47,16 +54,21 @@ record NssDatabase(Path directory) {
         line.addAll(List.of("-d", directory.toString()));
         Process process;
         try {
-            process = new ProcessBuilder(line).redirectInput(new File("/dev/null")).start();
+            process = new ProcessBuilder(line)
+                    .redirectInput(new File("/dev/null"))
+                    .start();
         } catch (IOException e) {
             throw new IOException(directory + " cannot be read (" + e.getMessage() + "); install libnss3-tools", e);
         }
         try {
             if (!process.waitFor(TIMEOUT)) {
-                throw new IOException(command.getFirst() + " did not read " + directory + " within " + TIMEOUT.toSeconds() + " s");
+                throw new IOException(
+                        command.getFirst() + " did not read " + directory + " within " + TIMEOUT.toSeconds() + " s");
             }
             if (process.exitValue() != 0) {
-                var reason = new String(process.getErrorStream().readAllBytes(), UTF_8).strip().replace('\n', ' ');
+                var reason = new String(process.getErrorStream().readAllBytes(), UTF_8)
+                        .strip()
+                        .replace('\n', ' ');
                 throw new IOException(directory + " cannot be used (" + reason + "); " + Certificates.REMEDY);
             }
             return process.getInputStream().readAllBytes();

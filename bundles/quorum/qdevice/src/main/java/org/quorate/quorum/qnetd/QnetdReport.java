@@ -1,7 +1,5 @@
 package org.quorate.quorum.qnetd;
 
-import org.quorate.quorum.QuorumStatus;
-import org.quorate.config.QuorumOptions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
+import org.quorate.config.QuorumOptions;
 import org.quorate.quorum.QuorumExplanation.Proof;
+import org.quorate.quorum.QuorumStatus;
 import org.quorate.spi.quorum.DeviceVotes.Opinion;
 import org.quorate.spi.quorum.Heuristics.Outcome;
 import org.quorate.spi.quorum.Heuristics.Result;
@@ -36,7 +36,7 @@ public final class QnetdReport implements QuorumDevice {
         if (next == null || server == null || !server.isSame(next)) {
             disconnected(CONNECTING);
             proof = Optional.empty();
- poll = Optional.empty();
+            poll = Optional.empty();
         }
         server = next;
     }
@@ -58,7 +58,7 @@ public final class QnetdReport implements QuorumDevice {
         opinion = Opinion.SILENT;
         heuristics = Result.UNDEFINED;
         problem = why;
- link = Optional.empty();
+        link = Optional.empty();
     }
 
     synchronized void replied() {
@@ -69,7 +69,7 @@ public final class QnetdReport implements QuorumDevice {
     synchronized void decided(Opinion next, int ringMembers) {
         opinion = next;
         members = ringMembers;
- poll = Optional.of(new StatusText.Poll(Instant.now(), next == Opinion.FOR));
+        poll = Optional.of(new StatusText.Poll(Instant.now(), next == Opinion.FOR));
     }
 
     synchronized void checked(Result result) {

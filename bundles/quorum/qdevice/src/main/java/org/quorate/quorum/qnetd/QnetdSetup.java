@@ -1,6 +1,5 @@
 package org.quorate.quorum.qnetd;
 
-import org.quorate.node.mode.PassiveMode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
@@ -23,6 +22,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.CorosyncConf;
 import org.quorate.config.SharedConfiguration;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.quorum.QuorumDeviceSetup;
 import org.quorate.quorum.QuorumRefusedException;
 import org.quorate.tree.ClusterTree;
@@ -65,7 +65,8 @@ public final class QnetdSetup implements QuorumDeviceSetup {
             throw new QuorumRefusedException("the cluster has a quorum disk; remove it with 'pvecm qdisk remove'");
         }
         if (PassiveMode.isBelowProxmox()) {
-            throw new QuorumRefusedException("Proxmox VE manages the QDevice's certificates on this host; run its own 'pvecm qdevice setup'");
+            throw new QuorumRefusedException(
+                    "Proxmox VE manages the QDevice's certificates on this host; run its own 'pvecm qdevice setup'");
         }
         if (cluster.quorum().device().isPresent()) {
             throw hasOne();

@@ -35,7 +35,10 @@ final class StatusText {
     }
 
     void addDevice(QuorumOptions.Device device, Optional<QuorumStatus> tally, Optional<Poll> poll) {
-        var members = tally.stream().flatMap(status -> status.nodes().stream()).map(QuorumStatus.Node::nodeId).toList();
+        var members = tally.stream()
+                .flatMap(status -> status.nodes().stream())
+                .map(QuorumStatus.Node::nodeId)
+                .toList();
         var heuristics = settings.heuristics();
         text.append("Qdevice information\n-------------------\n");
         line("Model", "Net");
@@ -43,14 +46,21 @@ final class StatusText {
         detail("HB interval", device.timeoutMillis() + "ms");
         detail("Sync HB interval", device.syncTimeoutMillis() + "ms");
         list("Configured node list", settings.nodes(), "");
-        detail("Heuristics", !heuristics.enabled() ? "Disabled" : heuristics.periodic() ? "Enabled" : "Enabled only on sync");
+        detail(
+                "Heuristics",
+                !heuristics.enabled() ? "Disabled" : heuristics.periodic() ? "Enabled" : "Enabled only on sync");
         detail("Ring ID", tally.map(QuorumStatus::ring).orElse(RingId.NONE));
-        line("Membership node list", members.stream().map(Integer::toUnsignedString).collect(Collectors.joining(", ")));
+        line(
+                "Membership node list",
+                members.stream().map(Integer::toUnsignedString).collect(Collectors.joining(", ")));
         if (verbose) {
             line("Quorate", tally.filter(QuorumStatus::quorate).isPresent() ? "Yes" : "No");
             list("Quorum node list", members, ", State = member");
             line("Expected votes", tally.map(QuorumStatus::expectedVotes).orElse(0));
-            line("Last poll call", poll.map(last -> time(last.time()) + (last.cast() ? " (cast vote)" : "")).orElse("Never"));
+            line(
+                    "Last poll call",
+                    poll.map(last -> time(last.time()) + (last.cast() ? " (cast vote)" : ""))
+                            .orElse("Never"));
         }
     }
 
@@ -63,33 +73,41 @@ final class StatusText {
         detail("Connect timeout", settings.heartbeatMillis() + "ms");
         detail("HB interval", settings.heartbeatMillis() + "ms");
         detail("VQ vote timer interval", settings.heartbeatMillis() / QnetdDevice.BEATS + "ms");
-        detail("TLS", switch (net.tls()) {
-            case "off" -> "Unsupported";
-            case "required" -> "Required";
-            default -> "Supported";
-        });
+        detail(
+                "TLS",
+                switch (net.tls()) {
+                    case "off" -> "Unsupported";
+                    case "required" -> "Required";
+                    default -> "Supported";
+                });
         line("Algorithm", lms ? "LMS" : "Fifty-Fifty split");
-        line("Tie-breaker", switch (net.tieBreaker()) {
-            case "lowest", "highest" -> "Node with " + net.tieBreaker() + " node ID";
-            default -> "Node with node ID " + net.tieBreaker();
-        });
+        line(
+                "Tie-breaker",
+                switch (net.tieBreaker()) {
+                    case "lowest", "highest" -> "Node with " + net.tieBreaker() + " node ID";
+                    default -> "Node with node ID " + net.tieBreaker();
+                });
         // The session does not send this option, so the server's setting applies.
         detail("KAP Tie-breaker", lms ? "Algorithm hard-coded" : "Server default");
     }
 
     void addConnection(Opinion opinion, Optional<Link> link, Outcome heuristics, Optional<Instant> lastReply) {
-        detail("Poll timer running", switch (opinion) {
-            case FOR -> "Yes (cast vote)";
-            case AGAINST -> "Yes";
-            case SILENT, UNDECIDED -> "No";
-        });
+        detail(
+                "Poll timer running",
+                switch (opinion) {
+                    case FOR -> "Yes (cast vote)";
+                    case AGAINST -> "Yes";
+                    case SILENT, UNDECIDED -> "No";
+                });
         line("State", link.isPresent() ? "Connected" : "Connect failed");
         if (settings.heuristics().enabled()) {
-            line("Heuristics result", switch (heuristics) {
-                case PASS -> "Pass";
-                case FAIL -> "Fail";
-                case UNDEFINED -> "Undefined";
-            });
+            line(
+                    "Heuristics result",
+                    switch (heuristics) {
+                        case PASS -> "Pass";
+                        case FAIL -> "Fail";
+                        case UNDEFINED -> "Undefined";
+                    });
         }
         link.ifPresent(open -> {
             detail("TLS active", open.tlsState());

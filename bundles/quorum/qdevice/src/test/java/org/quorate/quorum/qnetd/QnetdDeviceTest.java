@@ -473,8 +473,12 @@ class QnetdDeviceTest {
             node.isIn(ring, 1);
             node.hears("FOR " + ring);
             assertThat(node.report.toolStatus(true).orElseThrow().lines())
-                    .contains("Membership node list:\t1", "Algorithm:\t\tFifty-Fifty split", "Tie-breaker:\t\tNode with lowest node ID",
-                            "State:\t\t\tConnected", "TLS active:\t\tYes (client certificate sent)");
+                    .contains(
+                            "Membership node list:\t1",
+                            "Algorithm:\t\tFifty-Fifty split",
+                            "Tie-breaker:\t\tNode with lowest node ID",
+                            "State:\t\t\tConnected",
+                            "TLS active:\t\tYes (client certificate sent)");
         }
     }
 }
