@@ -2,6 +2,7 @@ package org.quorate.group.host;
 
 import java.lang.System.Logger.Level;
 import java.util.function.Consumer;
+import org.quorate.config.ring.RingExit;
 import org.quorate.totem.service.Cfg;
 
 /** What corosync-cfgtool at another node asks of this one. */
@@ -10,7 +11,10 @@ record CfgRequests(Consumer<String> fatal, Runnable reloading) implements Cfg.Re
 
     @Override
     public void kill(int byNode, String reason) {
-        fatal.accept("node " + Integer.toUnsignedString(byNode) + " asked this node to shut down: " + reason);
+        var message = "node " + Integer.toUnsignedString(byNode) + " asked this node to shut down: " + reason;
+        if (!RingExit.leaveIfBelowProxmox(message)) {
+            fatal.accept(message);
+        }
     }
 
     @Override

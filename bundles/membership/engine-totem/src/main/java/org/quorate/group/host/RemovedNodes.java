@@ -10,6 +10,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.config.ActiveConfiguration;
+import org.quorate.config.ring.RingExit;
 import org.quorate.node.FatalErrors;
 import org.quorate.quorum.QuorumListener;
 import org.quorate.quorum.QuorumStatus;
@@ -84,7 +85,7 @@ public final class RemovedNodes implements QuorumListener {
                 toldFrom = OptionalLong.of(now);
             } else if (now - toldFrom.getAsLong() >= DOUBT.toNanos()) {
                 var where = "corosync.conf of node " + Integer.toUnsignedString(member);
-                errors.stopNode(configuration.members().removal(where, version), 2);
+                RingExit.leaveOrStop(errors, configuration.members().removal(where, version), 2);
             }
         }
     }

@@ -16,6 +16,7 @@ import org.quorate.health.Finding;
 import org.quorate.health.Health;
 import org.quorate.health.Severity;
 import org.quorate.node.NodeHome;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumExplainer;
 import org.quorate.quorum.QuorumExplanation;
@@ -59,13 +60,15 @@ public final class QuorumCheck implements HealthCheck {
                     ? List.of(Finding.ofNode(
                             Severity.WARNING,
                             "the node runs in local mode, apart from its cluster",
-                            "restart it without --local when the repair is done"))
+                            PassiveMode.isBelowProxmox()
+                                    ? "if it has left the cluster, remove /etc/corosync/corosync.conf; otherwise restore /etc/pve/corosync.conf and run 'systemctl restart corosync pve-cluster'"
+                                    : "restart it without --local when the repair is done"))
                     : List.of();
         }
         var tally = quorum;
         var reasons = explainer;
         return tally == null || reasons == null
-                ? Findings.notRunning(Severity.CRITICAL, "the quorum service")
+                ? Findings.notRunning(Severity.CRITICAL, "the quorum service", "corosync")
                 : findings(
                         tally.status(),
                         reasons.explain(Set.of()),

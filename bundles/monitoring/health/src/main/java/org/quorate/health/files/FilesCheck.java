@@ -13,7 +13,9 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
+import org.quorate.containment.PluginOrigin;
 import org.quorate.health.Finding;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.spi.files.FileCheck;
 import org.quorate.spi.files.FileChecks;
 import org.quorate.spi.files.FileProblem;
@@ -50,6 +52,9 @@ public final class FilesCheck implements HealthCheck, FileChecks {
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     void addCheck(FileCheck check, Map<String, ?> properties) {
+        if (PassiveMode.isBelowProxmox() && PluginOrigin.of(check).builtIn()) {
+            return; // these checks report what Quorate would ignore, but Proxmox VE interprets the files
+        }
         watcher.add(Objects.requireNonNull(properties.get("service.id")), check);
     }
 

@@ -26,10 +26,14 @@ import org.quorate.netcheck.probe.Check;
 import org.quorate.netcheck.probe.Check.Place;
 import org.quorate.netcheck.probe.PacketAuthenticator;
 import org.quorate.netcheck.probe.Session;
+import org.quorate.node.mode.PassiveMode;
 
 /** This node in one round, on a thread of its own. */
 final class Participation implements Runnable {
     private static final Logger LOG = System.getLogger(Participation.class.getName());
+
+    /** The firewall of Proxmox VE opens this port between link addresses, and knet does not use it. */
+    private static final int PROXMOX_PORT = 5404;
 
     /** Until the others listen, and until one is heard. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -98,7 +102,10 @@ final class Participation implements Runnable {
         var places = new ArrayList<Place>();
         for (var entry : members.local().addresses().entrySet()) {
             var address = entry.getValue().getAddress();
-            var usual = new InetSocketAddress(address, Places.PORT);
+            var allowed = new InetSocketAddress(address, PROXMOX_PORT);
+            var usual = PassiveMode.isBelowProxmox() && Places.isFree(allowed)
+                    ? allowed
+                    : new InetSocketAddress(address, Places.PORT);
             places.add(Places.of(entry.getKey(), Places.isFree(usual) ? usual : new InetSocketAddress(address, 0)));
         }
         return places;

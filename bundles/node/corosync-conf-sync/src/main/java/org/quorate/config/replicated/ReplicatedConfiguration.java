@@ -19,6 +19,7 @@ import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.catchup.Removal;
+import org.quorate.config.ring.RingExit;
 import org.quorate.node.FatalErrors;
 import org.quorate.ring.ClusterReload;
 import org.quorate.status.ClusterLog;
@@ -171,7 +172,7 @@ public final class ReplicatedConfiguration {
 
     private void stopUnlessSuperseded(ClusterConfig removing) {
         if (removing.isNewerThan(configuration.cluster())) {
-            errors.stopNode(configuration.members().removal(NAME, removing.configVersion()), 2);
+            RingExit.leaveOrStop(errors, configuration.members().removal(NAME, removing.configVersion()), 2);
         }
     }
 
