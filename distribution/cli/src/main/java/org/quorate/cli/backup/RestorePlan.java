@@ -8,11 +8,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.cli.transfer.Counters;
-import org.quorate.cli.transfer.PmxcfsLock;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
 import org.quorate.launcher.FileTrees;
+import org.quorate.launcher.PmxcfsLock;
 
 /** Combines an extracted backup with the files of a home that must not go back in time. Changes only the extracted files. */
 final class RestorePlan {

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.quorate.cli.NodeOptions;
+import org.quorate.cli.NodeArguments;
 import org.quorate.cli.client.BoundedCommands;
 import org.quorate.cli.client.NodeLocation;
 import org.quorate.launcher.NodeRequest;
@@ -53,7 +53,7 @@ record ProxmoxDefaults(Path file, Plan plan) {
         addDefault(arguments, "--rest", values.getOrDefault("QUORATE_REST", ""));
         addDefault(arguments, "--name", values.getOrDefault("QUORATE_NAME", ""));
         addDefault(arguments, "--mount", values.getOrDefault("QUORATE_MOUNT", MOUNT));
-        var request = NodeOptions.parse(arguments);
+        var request = NodeArguments.parse(arguments);
         var host = NodeLocation.hostName();
         require("--home", request.home().toString(), HOME);
         require("the mount point", request.mount().map(Path::toString).orElse(""), MOUNT);

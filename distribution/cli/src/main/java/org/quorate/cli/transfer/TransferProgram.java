@@ -17,6 +17,7 @@ import org.quorate.clusterfs.sqlite.TreeFile;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.launcher.HomeDirectories;
 import org.quorate.launcher.HomeLock;
+import org.quorate.launcher.PmxcfsLock;
 import org.quorate.launcher.StartException;
 import org.quorate.provisioning.home.TreeImport;
 import org.quorate.provisioning.home.TreeItem;

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.launcher.PmxcfsLock;
 
 /** Runs commands in the home of {@code quorate-pve}, whose {@code db} is a link to the directory of pmxcfs. */
 class LinkedDatabaseTest {

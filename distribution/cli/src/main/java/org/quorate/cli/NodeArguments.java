@@ -6,8 +6,8 @@ import org.quorate.launcher.NodeRequest;
 import org.quorate.launcher.StartException;
 
 /** Validates the arguments of {@code quorate node} for other commands. */
-public final class NodeOptions {
-    private NodeOptions() {}
+public final class NodeArguments {
+    private NodeArguments() {}
 
     /** Parses the arguments without starting a node. */
     public static NodeRequest parse(List<String> arguments) throws StartException {
