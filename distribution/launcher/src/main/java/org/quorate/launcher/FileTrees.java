@@ -41,7 +41,7 @@ public final class FileTrees {
 
     /**
      * Gives a directory the contents of another. The target itself is kept with its mode, and may be a link to another file system.
-     * Sockets and devices are ignored on both sides. An interrupted call can be repeated.
+     * Sockets, devices and the lock file of pmxcfs are ignored on both sides. An interrupted call can be repeated.
      */
     public static void mirror(Path source, Path target) throws IOException {
         if (!Files.isDirectory(target)) {
@@ -87,7 +87,8 @@ public final class FileTrees {
     }
 
     private static boolean isSpecial(Path path) throws IOException {
-        return Files.readAttributes(path, BasicFileAttributes.class, NOFOLLOW_LINKS)
-                .isOther();
+        return path.endsWith(PmxcfsLock.FILE)
+                || Files.readAttributes(path, BasicFileAttributes.class, NOFOLLOW_LINKS)
+                        .isOther();
     }
 }

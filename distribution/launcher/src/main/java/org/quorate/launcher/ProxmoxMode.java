@@ -129,7 +129,7 @@ final class ProxmoxMode implements AutoCloseable {
     }
 
     private void lock() throws StartException {
-        var file = home.root().resolve("db/.pmxcfs.lockfile");
+        var file = home.root().resolve("db").resolve(PmxcfsLock.FILE);
         long deadline = System.nanoTime() + LOCK_TIMEOUT.toNanos();
         try {
             var directory = FileTrees.parent(file).toRealPath();
