@@ -141,10 +141,13 @@ public final class UserConfig {
         return new String(bytes(), UTF_8);
     }
 
-    /** Returns the content of the file. Every line is terminated; new lines end as the first line does. */
+    /**
+     * Returns the content of the file in the order that Proxmox VE needs: users and their tokens, groups, pools, roles,
+     * ACL entries. Every line is terminated; new lines end as the first line does.
+     */
     public byte[] bytes() {
         var usual = !lines.isEmpty() && lines.getFirst().ending().equals("\r\n") ? "\r\n" : "\n";
-        return lines.stream()
+        return UserConfigOrder.sorted(lines).stream()
                 .map(line -> line.raw() + (line.ending().isEmpty() ? usual : line.ending()))
                 .collect(Collectors.joining("", prefix, ""))
                 .getBytes(ISO_8859_1);

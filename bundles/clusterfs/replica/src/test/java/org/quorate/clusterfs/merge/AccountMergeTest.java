@@ -43,7 +43,7 @@ class AccountMergeTest {
         var merged = byLoser ? merge("user.cfg", BASE, revoked, extended) : merge("user.cfg", BASE, extended, revoked);
 
         assertThat(merged.lines())
-                .containsExactlyInAnyOrder(
+                .containsExactly(
                         "user:ann@pve:0:0::::::",
                         "user:bob@pve:1:0::::::",
                         "group:ops:bob@pve::",
@@ -73,7 +73,7 @@ class AccountMergeTest {
 
     @Test
     void anotherLineEndingIsNoChange() {
-        var winner = "# comment\n" + BASE + "user:bob@pve:1:0::::::\n";
+        var winner = "# comment\nuser:bob@pve:1:0::::::\n" + BASE;
         assertThat(merge("user.cfg", BASE, "\uFEFF" + BASE.replace("\n", "\r\n"), winner))
                 .isEqualTo(winner);
     }

@@ -90,6 +90,33 @@ class UserConfigTest {
     }
 
     @Test
+    void eachEntryIsWrittenBelowThoseThatItNames() {
+        var file = UserConfig.parse("""
+                # header
+                acl:1:/:a@pve!t:R:
+                role:R:Sys.Audit:
+                token:a@pve!t:0:1::
+                pool:p::::
+                # on call
+                group:g:a@pve,b@pve::
+                user:a@pve:1:
+                user:a@pve:0:
+                """);
+        assertThat(file.with(Kind.USER, "b@pve", Map.of()).text()).isEqualTo("""
+                # header
+                user:a@pve:1:
+                user:a@pve:0:
+                token:a@pve!t:0:1::
+                user:b@pve::::::::
+                # on call
+                group:g:a@pve,b@pve::
+                pool:p::::
+                role:R:Sys.Audit:
+                acl:1:/:a@pve!t:R:
+                """);
+    }
+
+    @Test
     void aDeletedPoolLosesItsAclEntries() {
         var next = FILE.with(new Rule(true, "/pool/web", "bob@pve", "Watcher")).without(Kind.POOL, "web");
         assertThat(next.text()).isEqualTo(TEXT.replace("pool:web:::100:\n", ""));
