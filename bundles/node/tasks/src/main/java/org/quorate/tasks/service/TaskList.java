@@ -8,12 +8,14 @@ import java.io.ByteArrayInputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.tasks.PublishedTask;
 import org.quorate.tasks.Task;
 
 /** The task list that each node publishes in the cluster status: a JSON array in the format of Proxmox VE. */
 final class TaskList {
-    static final String KEY = "tasklist";
+    /** Below Proxmox VE, {@code tasklist} belongs to its daemons. */
+    static final String KEY = PassiveMode.isBelowProxmox() ? "quorate-tasklist" : "tasklist";
 
     private static final JsonProvider JSON = JsonProvider.provider();
 
