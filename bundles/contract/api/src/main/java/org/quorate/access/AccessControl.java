@@ -47,6 +47,12 @@ public interface AccessControl {
     String csrfToken(String ticket);
 
     /**
+     * Returns whether a CSRF token is valid for a ticket that {@link #ofTicket} has accepted. A token that another node
+     * has issued can differ from {@link #csrfToken}.
+     */
+    boolean isCsrfToken(String ticket, String token);
+
+    /**
      * Returns the caller that an API token identifies.
      *
      * @param token {@code USER@REALM!NAME=SECRET}

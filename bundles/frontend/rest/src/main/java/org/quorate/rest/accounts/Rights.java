@@ -138,7 +138,9 @@ record Rights(Accounts accounts, Caller caller) {
             throw ApiException.invalid(
                     "password",
                     "cannot be stored for users of realm " + UserConfig.realmOf(user)
-                            + "; set it in that realm's directory");
+                            + (user.endsWith("@pam")
+                                    ? "; set it with 'passwd' on each node"
+                                    : "; set it in that realm's directory"));
         }
         if (UserConfig.realmOf(user).equals("pam") && !caller.isRoot() && !(is(user) && accounts.hasPassword(user))) {
             refuse("only root@pam may store a password for " + user + "; change the machine's password with passwd");

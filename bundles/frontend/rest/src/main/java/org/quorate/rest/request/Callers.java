@@ -1,10 +1,12 @@
 package org.quorate.rest.request;
 
 import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.core.Cookie;
 import jakarta.ws.rs.core.HttpHeaders;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
+import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -16,6 +18,7 @@ import org.quorate.access.AuditLog;
 import org.quorate.access.Caller;
 import org.quorate.access.JoinTokens;
 import org.quorate.access.LocalCredentials;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.rest.response.ApiException;
 
 /** Finds out who calls: by the cookie with a ticket, or by a token in the header {@code Authorization}. */
@@ -30,6 +33,10 @@ public final class Callers {
     private static final Pattern TOKEN_NAME = Pattern.compile("([^@!=:]+@[^!=:]+![^@!=:]+)[=:]");
 
     private static final String COOKIE = "PVEAuthCookie";
+
+    /** The console's cookie below Proxmox VE. Browsers share cookies between the ports of a host. */
+    private static final String CONSOLE_COOKIE = "QuorateAuthCookie";
+
     private static final String CSRF = "CSRFPreventionToken";
     private static final int UNKNOWN = 401;
 
@@ -61,14 +68,14 @@ public final class Callers {
             if (header != null && header.startsWith(LocalCredentials.PREFIX)) {
                 return local.verify(header, !request.getMethod().equals("GET"));
             }
-            var cookie = RequestLimits.cookies(request).get(COOKIE);
+            var cookie = cookie(RequestLimits.cookies(request));
             if (cookie == null) {
                 throw new ApiException(UNKNOWN, "no ticket");
             }
             var ticket = ticket(cookie.getValue());
             var caller = access.ofTicket(ticket);
             if (!request.getMethod().equals("GET")
-                    && !isEqual(request.getHeaderString(CSRF), access.csrfToken(ticket))) {
+                    && !access.isCsrfToken(ticket, Objects.requireNonNullElse(request.getHeaderString(CSRF), ""))) {
                 throw new ApiException(UNKNOWN, "permission denied - invalid csrf token");
             }
             return caller;
@@ -99,10 +106,11 @@ public final class Callers {
         }
     }
 
-    private static boolean isEqual(@Nullable String given, String known) {
-        return given != null
-                && MessageDigest.isEqual(
-                        given.getBytes(StandardCharsets.UTF_8), known.getBytes(StandardCharsets.UTF_8));
+    /** Prefers the cookie of this node's console. The other one comes from API clients and forwarded requests. */
+    private static @Nullable Cookie cookie(Map<String, Cookie> cookies) {
+        return PassiveMode.isBelowProxmox()
+                ? cookies.getOrDefault(CONSOLE_COOKIE, cookies.get(COOKIE))
+                : cookies.getOrDefault(COOKIE, cookies.get(CONSOLE_COOKIE));
     }
 
     static boolean isJoiner(ContainerRequestContext request) {

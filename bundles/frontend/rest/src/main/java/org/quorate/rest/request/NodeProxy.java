@@ -34,6 +34,7 @@ import org.quorate.config.KnownNodes;
 import org.quorate.inventory.ClusterNode;
 import org.quorate.inventory.NodeDirectory;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.rest.response.ApiException;
 import org.quorate.rest.response.ForwardedBody;
 import org.quorate.status.ClusterStatus;
@@ -132,7 +133,12 @@ public final class NodeProxy {
     private Response send(ContainerRequestContext request, ClusterNode node, byte[] form) {
         var published = status.value(node.nodeId(), ADDRESS_KEY)
                 .map(value -> new String(value, UTF_8))
-                .orElseThrow(() -> new ApiException(UNREACHABLE, node.name() + " is offline or has no REST API"));
+                .orElseThrow(() -> new ApiException(
+                        UNREACHABLE,
+                        node.name() + " is offline or has no REST API"
+                                + (PassiveMode.isBelowProxmox()
+                                        ? "; it needs quorate-pve, and QUORATE_REST=8007 in /etc/default/quorate"
+                                        : "")));
         var fingerprint = certificates
                 .fingerprint(node.name())
                 .orElseThrow(() -> new ApiException(UNREACHABLE, node.name() + " has no certificate"));

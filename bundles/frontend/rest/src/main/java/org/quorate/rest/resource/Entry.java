@@ -13,6 +13,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ClusterConfig;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.provisioning.Request;
 import org.quorate.provisioning.RequestCodec;
 import org.quorate.rest.response.ApiException;
@@ -66,6 +67,10 @@ public final class Entry {
 
     /** Starts a worker process that executes the request, and returns the name of the task. */
     String startWorker(String type, String subject, SecurityContext caller, Request request) throws IOException {
+        if (PassiveMode.isBelowProxmox()) {
+            throw ApiException.conflict(
+                    "Proxmox VE manages the membership of this host; use its web interface or its pvecm");
+        }
         var runner = tasks;
         if (runner == null) {
             throw ApiException.conflict("cannot start a task; start the bundle org.quorate.tasks on this node");

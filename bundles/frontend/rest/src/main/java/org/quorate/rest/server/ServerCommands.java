@@ -13,6 +13,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.quorate.access.NodeCertificates;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
 
@@ -67,7 +68,8 @@ public final class ServerCommands {
 
     private void setListening(boolean listening) throws CommandFailedException, InterruptedException {
         if (!settings.isConfigured()) {
-            throw new CommandFailedException("this node runs without the REST API; restart it with '--rest 8006'");
+            throw new CommandFailedException("this node runs without the REST API; restart it with '--rest "
+                    + (PassiveMode.isBelowProxmox() ? 8007 : 8006) + "'");
         }
         Optional<String> problem;
         try {

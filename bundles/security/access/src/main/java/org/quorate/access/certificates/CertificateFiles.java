@@ -31,13 +31,17 @@ import org.quorate.config.KnownNodes;
 import org.quorate.config.LocalAddresses;
 import org.quorate.config.LocalAddresses.InterfaceAddress;
 import org.quorate.health.Finding;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.threads.DelayedTask;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 import org.quorate.tree.TreeWatch;
 
-/** Stores the CA and the node certificate in the cluster file system, at the paths of Proxmox VE, and renews the latter. */
+/**
+ * Stores the CA and the node certificate in the cluster file system, at the paths of Proxmox VE, and renews the latter. Below
+ * Proxmox VE, it only reads them.
+ */
 @Component(immediate = true)
 public final class CertificateFiles implements NodeCertificates {
     private static final System.Logger LOG = System.getLogger(CertificateFiles.class.getName());
@@ -85,7 +89,7 @@ public final class CertificateFiles implements NodeCertificates {
 
     private void renew() {
         try {
-            if (files.content(certificate()).isPresent()) {
+            if (!PassiveMode.isBelowProxmox() && files.content(certificate()).isPresent()) {
                 update(false).forEach(made -> LOG.log(System.Logger.Level.INFO, "renewed {0}", made));
             }
         } catch (CertificatesException e) {
@@ -97,6 +101,11 @@ public final class CertificateFiles implements NodeCertificates {
 
     @Override
     public synchronized List<MadeCertificate> update(boolean force) throws CertificatesException, InterruptedException {
+        if (PassiveMode.isBelowProxmox()) {
+            var problem = review().nodeProblem().map(text -> text + "; ").orElse("");
+            throw new CertificatesException(
+                    problem + "Proxmox VE creates " + certificate() + " on this host; run its 'pvecm updatecerts'");
+        }
         if (isRemoved()) {
             throw new CertificatesException("corosync.conf no longer lists this node, so it gets no certificate;"
                     + " finish with 'pvecm leave', or join again with 'pvecm add'");
@@ -192,6 +201,9 @@ public final class CertificateFiles implements NodeCertificates {
     }
 
     private void updateCopy(String path, ServerPairs.Selection selection) throws TreeException, InterruptedException {
+        if (PassiveMode.isBelowProxmox()) {
+            return;
+        }
         var present = files.content(path);
         if (selection.source() == ServerPairs.Source.CUSTOM) {
             byte[] wanted = selection.pair().orElseThrow().file();

@@ -11,6 +11,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.quorate.access.NodeCertificates;
 import org.quorate.access.users.SignedCredentials;
 import org.quorate.config.KnownNodes;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
 
@@ -56,9 +57,10 @@ public final class CredentialCommands {
 
     private String access(boolean modifies) throws CommandFailedException, InterruptedException {
         if (listen == null) {
+            int port = PassiveMode.isBelowProxmox() ? 8007 : 8006;
             throw new CommandFailedException(
                     "this node runs without the REST API, which pvesh and pveum use; restart it with"
-                            + " '--rest 8006', or with '--rest 127.0.0.1:8006' for this machine only"
+                            + " '--rest " + port + "', or with '--rest 127.0.0.1:" + port + "' for this machine only"
                             + " (Debian package: QUORATE_REST in /etc/default/quorate)");
         }
         try {

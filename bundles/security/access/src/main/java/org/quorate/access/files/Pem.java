@@ -28,6 +28,7 @@ import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.util.encoders.DecoderException;
 import org.bouncycastle.util.io.pem.PemObject;
@@ -47,6 +48,12 @@ public final class Pem {
 
     /** Label of a PKCS#1 private key, which older versions of OpenSSL write. */
     private static final String RSA_KEY = "RSA PRIVATE KEY";
+
+    /** Label of a PKCS#1 public key. */
+    private static final String RSA_PUBLIC_KEY = "RSA PUBLIC KEY";
+
+    private static final AlgorithmIdentifier RSA =
+            new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE);
 
     /** Label of a SEC1 private key, which {@code openssl ecparam} and several ACME clients write. */
     private static final String EC_KEY = "EC PRIVATE KEY";
@@ -108,13 +115,21 @@ public final class Pem {
         return found.stream().map(X509Certificate.class::cast).toList();
     }
 
-    /** Reads an RSA public key. */
+    /** Reads an RSA public key in X.509 or PKCS#1 form. */
     public static PublicKey publicKey(byte[] file) throws GeneralSecurityException {
         var block = blocks(file).stream()
-                .filter(each -> each.getType().equals(PUBLIC_KEY))
+                .filter(each ->
+                        each.getType().equals(PUBLIC_KEY) || each.getType().equals(RSA_PUBLIC_KEY))
                 .findFirst()
                 .orElseThrow(() -> new GeneralSecurityException("the file contains no public key"));
-        return KeyFactory.getInstance("RSA").generatePublic(new X509EncodedKeySpec(block.getContent()));
+        try {
+            byte[] encoded = block.getType().equals(PUBLIC_KEY)
+                    ? block.getContent()
+                    : new SubjectPublicKeyInfo(RSA, block.getContent()).getEncoded();
+            return KeyFactory.getInstance("RSA").generatePublic(new X509EncodedKeySpec(encoded));
+        } catch (IOException e) {
+            throw new GeneralSecurityException("the public key is damaged", e);
+        }
     }
 
     /** Returns whether a file has a private key block, usable or not. */
@@ -157,10 +172,7 @@ public final class Pem {
     private static PrivateKeyInfo toPkcs8(PemObject block) throws IOException, GeneralSecurityException {
         return switch (block.getType()) {
             case KEY -> PrivateKeyInfo.getInstance(block.getContent());
-            case RSA_KEY ->
-                new PrivateKeyInfo(
-                        new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE),
-                        block.getContent());
+            case RSA_KEY -> new PrivateKeyInfo(RSA, block.getContent());
             case EC_KEY -> {
                 var key = ECPrivateKey.getInstance(block.getContent());
                 yield new PrivateKeyInfo(

@@ -26,6 +26,10 @@ record FactorFile(JsonObject json) {
     private static final String USERS = "users";
     private static final Pattern OLD_LINE = Pattern.compile("([^\\s\\p{Z}:]+@[^\\s\\p{Z}:]+):([a-z0-9]+):(\\S*)");
 
+    /** The member of a user's record for each type of the line format. */
+    private static final Map<String, String> OLD_TYPES =
+            Map.of("oath", SecondFactors.TOTP, "u2f", "u2f", "yubico", "yubico");
+
     /** The file cannot be parsed. The message quotes nothing of it. */
     static final class InvalidException extends Exception {
         private static final long serialVersionUID = 1L;
@@ -88,8 +92,12 @@ record FactorFile(JsonObject json) {
             var parts = OLD_LINE.matcher(line);
             if (parts.matches()) {
                 var user = file.user(parts.group(1));
-                var type = parts.group(2).equals("oath") ? SecondFactors.TOTP : parts.group(2);
-                var entries = oldEntries(parts.group(2), parts.group(3));
+                // An unknown member would make the file unreadable for Proxmox VE. As a Yubico ID that matches no key,
+                // the data is kept and the user stays enrolled.
+                var type = OLD_TYPES.getOrDefault(parts.group(2), "yubico");
+                var entries = OLD_TYPES.containsKey(parts.group(2))
+                        ? oldEntries(parts.group(2), parts.group(3))
+                        : List.<JsonValue>of(JSON.createValue(parts.group(2) + ":" + parts.group(3)));
                 for (int i = 0; i < entries.size(); i++) {
                     user = user.withNew(type, "v1-" + number + "-" + i, "imported", 0, entries.get(i));
                 }

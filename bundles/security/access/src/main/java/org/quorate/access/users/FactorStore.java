@@ -24,6 +24,9 @@ final class FactorStore {
     private static final System.Logger LOG = System.getLogger(FactorStore.class.getName());
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(10);
 
+    /** Proxmox VE locks each file by its own name. */
+    private static final String FILE_LOCK = "file-priv_tfa_cfg";
+
     private record Version(byte[] content, FactorFile file) {}
 
     private final ClusterTree tree;
@@ -85,9 +88,10 @@ final class FactorStore {
 
     /** Writes the parts that have changed. The caller holds the lock. */
     void write(String user, FactorState next) throws AccessRefusedException, TreeException, InterruptedException {
-        var file = read();
-        if (!file.user(user).equals(next.factors())) {
-            files.put(FactorFile.PATH, file.with(user, next.factors()).bytes());
+        if (!read().user(user).equals(next.factors())) {
+            try (var _ = files.lock(FILE_LOCK, LOCK_TIMEOUT, FactorFile.PATH)) {
+                files.put(FactorFile.PATH, read().with(user, next.factors()).bytes());
+            }
         }
         var counters = next.counters();
         if (counters.equals(Counters.ZERO)) {

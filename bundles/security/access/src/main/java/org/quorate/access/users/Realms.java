@@ -20,6 +20,7 @@ import org.quorate.access.realm.MachineRealm;
 import org.quorate.containment.PluginCalls;
 import org.quorate.containment.PluginFaultException;
 import org.quorate.containment.PluginOrigin;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.pve.formats.DomainsConfig;
 import org.quorate.spi.access.RealmException;
 import org.quorate.spi.access.RealmPasswords;
@@ -57,9 +58,14 @@ final class Realms {
         return Optional.ofNullable(config.current().realms().get(UserConfig.realmOf(user)));
     }
 
-    /** Returns whether the cluster may store the user's password. Elsewhere it would outlive the account in the directory. */
+    /**
+     * Returns whether the cluster may store the user's password. Elsewhere it would outlive the account in the directory. Proxmox VE
+     * stores none for {@code pam}, so a line {@code root@pam} that it has written belongs to {@code root@pam@pve}.
+     */
     boolean isLocal(String user) {
-        return of(user).filter(realm -> LOCAL_TYPES.contains(realm.type())).isPresent();
+        return of(user).filter(realm ->
+                        PassiveMode.isBelowProxmox() ? realm.type().equals("pve") : LOCAL_TYPES.contains(realm.type()))
+                .isPresent();
     }
 
     /** Adds a service, or replaces its properties. */

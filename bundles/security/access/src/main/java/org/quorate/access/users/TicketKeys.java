@@ -26,6 +26,7 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.access.files.Pem;
 import org.quorate.access.files.TreeFiles;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
@@ -71,7 +72,7 @@ public final class TicketKeys {
                 TicketKeys::generate,
                 Supervised.executor(
                         Thread.ofPlatform().daemon().name("quorate-ticket-key").factory()));
-        if (context.getProperty("quorate.rest") != null && !tree.has(KEY)) {
+        if (context.getProperty("quorate.rest") != null && !PassiveMode.isBelowProxmox() && !tree.has(KEY)) {
             CompletableFuture.delayedExecutor(PREPARATION_DELAY.toSeconds(), TimeUnit.SECONDS, background)
                     .execute(this::prepare);
         }
@@ -118,9 +119,14 @@ public final class TicketKeys {
 
     /**
      * Returns the key to sign with, and waits only if the cluster has none. An old key stays in use while it is replaced in the background,
-     * and without quorum.
+     * and without quorum. Below Proxmox VE, only its daemons create and replace the key.
      */
     PrivateKey signing(Instant now) throws GeneralSecurityException, TreeException, InterruptedException {
+        if (PassiveMode.isBelowProxmox()) {
+            return Pem.key(files.content(KEY)
+                    .orElseThrow(() -> new GeneralSecurityException(
+                            KEY + " is missing; create it with Proxmox VE's 'pvecm updatecerts'")));
+        }
         if (files.content(KEY).isEmpty()) {
             try {
                 renew(now, true);

@@ -3,7 +3,6 @@ package org.quorate.access.users;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
@@ -26,12 +25,11 @@ final class Tickets {
 
     private static final Pattern FORM =
             Pattern.compile("(PVE:([^:\\s\\x00]{1,512}):([0-9A-F]{8}))::([A-Za-z0-9+/=]{1,1024})");
-    private static final String ALGORITHM = "SHA256withRSA";
 
     private Tickets() {}
 
-    static String issue(String user, Instant now, PrivateKey key) throws GeneralSecurityException {
-        return sign(user, "", now, key);
+    static String issue(String user, Instant now, PrivateKey key, TicketFormat format) throws GeneralSecurityException {
+        return sign(user, "", now, key, format);
     }
 
     /**
@@ -40,47 +38,48 @@ final class Tickets {
      * @param factors JSON that lists the factors that the user can present
      */
     static String challenge(String user, String factors, Instant now, PrivateKey key) throws GeneralSecurityException {
-        return sign("!tfa!" + factors.replace(":", "%3A"), binding(user), now, key);
+        return sign("!tfa!" + factors.replace(":", "%3A"), binding(user), now, key, TicketFormat.QUORATE);
     }
 
     private static String binding(String user) {
         return "\0" + user;
     }
 
-    private static String sign(String subject, String binding, Instant now, PrivateKey key)
+    private static String sign(String subject, String binding, Instant now, PrivateKey key, TicketFormat format)
             throws GeneralSecurityException {
         var text = "PVE:%s:%08X".formatted(subject, now.getEpochSecond());
-        var signature = Signature.getInstance(ALGORITHM);
+        var signature = Signature.getInstance(format.algorithm());
         signature.initSign(key);
         signature.update((text + binding).getBytes(UTF_8));
         return text + "::" + Base64.getEncoder().encodeToString(signature.sign());
     }
 
-    /** Returns the user of a full ticket, if one of the keys has signed it and it has not expired. */
-    static Optional<String> user(String ticket, Instant now, List<PublicKey> keys) throws GeneralSecurityException {
-        return subject(ticket, "", VALIDITY, now, keys);
+    /** Returns the user of a full ticket, if one of the keys has signed it and it has not expired. Quorate's format is always accepted. */
+    static Optional<String> user(String ticket, Instant now, List<PublicKey> keys, TicketFormat format)
+            throws GeneralSecurityException {
+        var user = subject(ticket, "", VALIDITY, now, keys, format);
+        return user.isPresent() || format == TicketFormat.QUORATE
+                ? user
+                : user(ticket, now, keys, TicketFormat.QUORATE);
     }
 
     /** Returns whether the text is a challenge for this user that has not expired. */
     static boolean isChallengeOf(String user, String challenge, Instant now, List<PublicKey> keys)
             throws GeneralSecurityException {
-        return subject(challenge, binding(user), CHALLENGE_VALIDITY, now, keys).isPresent();
+        return subject(challenge, binding(user), CHALLENGE_VALIDITY, now, keys, TicketFormat.QUORATE)
+                .isPresent();
     }
 
     private static Optional<String> subject(
-            String ticket, String binding, Duration validity, Instant now, List<PublicKey> keys)
+            String ticket, String binding, Duration validity, Instant now, List<PublicKey> keys, TicketFormat format)
             throws GeneralSecurityException {
         var parts = FORM.matcher(ticket);
-        if (!parts.matches()) {
-            return Optional.empty();
-        }
-        var issued = Instant.ofEpochSecond(Long.parseLong(parts.group(3), 16));
-        if (issued.isAfter(now.plus(TOLERANCE)) || issued.isBefore(now.minus(validity))) {
+        if (!parts.matches() || !isCurrent(parts.group(3), validity, now)) {
             return Optional.empty();
         }
         byte[] signed = signature(parts.group(4));
         for (var key : keys) {
-            var signature = Signature.getInstance(ALGORITHM);
+            var signature = Signature.getInstance(format.algorithm());
             signature.initVerify(key);
             signature.update((parts.group(1) + binding).getBytes(UTF_8));
             if (signed.length == signatureBytes(key) && signature.verify(signed)) {
@@ -88,6 +87,12 @@ final class Tickets {
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns whether a time of issue, in hexadecimal seconds, is neither too old nor in the future. */
+    static boolean isCurrent(String time, Duration validity, Instant now) {
+        var issued = Instant.ofEpochSecond(Long.parseLong(time, 16));
+        return !issued.isAfter(now.plus(TOLERANCE)) && !issued.isBefore(now.minus(validity));
     }
 
     private static byte[] signature(String text) {
@@ -103,16 +108,5 @@ final class Tickets {
         return key instanceof java.security.interfaces.RSAPublicKey rsa
                 ? (rsa.getModulus().bitLength() + 7) / 8
                 : 0;
-    }
-
-    /** What a page can send along only if it knows the ticket; the cookie alone is sent by the browser for any page. */
-    static String csrfToken(String ticket) {
-        try {
-            var digest = MessageDigest.getInstance("SHA-256").digest(("csrf " + ticket).getBytes(UTF_8));
-            var time = ticket.split(":", 4)[2];
-            return time + ":" + Base64.getEncoder().withoutPadding().encodeToString(digest);
-        } catch (GeneralSecurityException e) {
-            throw new AssertionError("every JDK has SHA-256", e);
-        }
     }
 }

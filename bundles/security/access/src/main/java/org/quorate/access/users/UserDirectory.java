@@ -11,9 +11,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Modified;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
+import org.osgi.service.metatype.annotations.Designate;
 import org.quorate.access.AccessControl;
 import org.quorate.access.AccessRefusedException;
 import org.quorate.access.Caller;
@@ -25,7 +27,8 @@ import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
 /** Users of the tree. */
-@Component
+@Component(configurationPid = AccessSettings.PID)
+@Designate(ocd = AccessSettings.class)
 public final class UserDirectory implements AccessControl {
     private static final System.Logger LOG = System.getLogger(UserDirectory.class.getName());
 
@@ -46,6 +49,8 @@ public final class UserDirectory implements AccessControl {
     private final Attempts attempts = new Attempts();
     private final KnownOrigins origins;
     private final InstantSource clock;
+    private final CsrfTokens csrfTokens;
+    private volatile TicketFormat format = TicketFormat.of(AccessSettings.AUTO);
 
     /** Over the tree of this node. */
     @Activate
@@ -73,6 +78,13 @@ public final class UserDirectory implements AccessControl {
         this.secrets = new Secrets(files);
         this.origins = new KnownOrigins(files);
         this.keys = keys;
+        this.csrfTokens = new CsrfTokens(files);
+    }
+
+    @Activate
+    @Modified
+    void configure(AccessSettings settings) {
+        format = TicketFormat.of(settings.ticket_format());
     }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC, updated = "addRealm")
@@ -189,8 +201,8 @@ public final class UserDirectory implements AccessControl {
             var key = keys.signing(now);
             var text = challenge.isPresent()
                     ? Tickets.challenge(user, challenge.get(), now, key)
-                    : Tickets.issue(user, now, key);
-            return new Ticket(user, text, Tickets.csrfToken(text));
+                    : Tickets.issue(user, now, key, format);
+            return new Ticket(user, text, csrfToken(text));
         } catch (GeneralSecurityException | TreeException e) {
             throw new AccessRefusedException("cannot create a ticket: " + e.getMessage());
         }
@@ -233,7 +245,7 @@ public final class UserDirectory implements AccessControl {
     /** Empty if the ticket is not good. */
     private String userOf(String ticket, Instant now) {
         try {
-            return Tickets.user(ticket, now, keys.verifying()).orElse("");
+            return Tickets.user(ticket, now, keys.verifying(), format).orElse("");
         } catch (GeneralSecurityException e) {
             LOG.log(System.Logger.Level.WARNING, "tickets cannot be verified: {0}", e.getMessage());
             return "";
@@ -284,7 +296,12 @@ public final class UserDirectory implements AccessControl {
 
     @Override
     public String csrfToken(String ticket) {
-        return Tickets.csrfToken(ticket);
+        return csrfTokens.issue(ticket, format);
+    }
+
+    @Override
+    public boolean isCsrfToken(String ticket, String token) {
+        return csrfTokens.isValid(ticket, token, format, clock.instant());
     }
 
     @Override
@@ -313,7 +330,8 @@ public final class UserDirectory implements AccessControl {
         }
         if (!realms.isLocal(user)) {
             throw new AccessRefusedException("the cluster stores no passwords for realm " + UserConfig.realmOf(user)
-                    + "; change the password of " + user + " in that realm's directory");
+                    + "; change the password of " + user
+                    + (user.endsWith("@pam") ? " with 'passwd' on each node" : " in that realm's directory"));
         }
         int length = password.getBytes(UTF_8).length;
         if (length < SHORTEST_PASSWORD || length > LONGEST_PASSWORD) {

@@ -56,7 +56,22 @@ class CertificateFilesTest {
 
     @AfterEach
     void close() {
+        System.clearProperty("quorate.proxmox");
         certificates.close();
+    }
+
+    @Test
+    void belowProxmoxCertificatesAreOnlyRead() throws Exception {
+        System.setProperty("quorate.proxmox", "true");
+        assertThatThrownBy(() -> certificates.update(false))
+                .hasMessageContaining("Proxmox VE creates nodes/n1/pve-ssl.pem");
+        assertThat(files).isEmpty();
+        var custom = CertificateAuthority.create("custom", Instant.now());
+        files.put("nodes/n1/pveproxy-ssl.pem", custom.certificateFile());
+        files.put("nodes/n1/pveproxy-ssl.key", custom.keyFile());
+        assertThat(certificates.ofServer("secret".toCharArray()).getCertificate("server"))
+                .isEqualTo(custom.certificate());
+        assertThat(files).hasSize(2);
     }
 
     @Test

@@ -20,7 +20,7 @@ public final class MemoryTree {
     private final Map<String, byte[]> files = new ConcurrentSkipListMap<>();
     private final Map<String, Integer> times = new ConcurrentSkipListMap<>();
 
-    private final Semaphore lock = new Semaphore(1);
+    private final Map<String, Semaphore> locks = new ConcurrentSkipListMap<>();
 
     /** The time of what is written next. */
     public final AtomicInteger seconds = new AtomicInteger();
@@ -31,7 +31,7 @@ public final class MemoryTree {
             new Class<?>[] {ClusterTree.class},
             (self, method, words) -> switch (method.getName()) {
                 case "has", "makeFolders" -> InvocationHandler.invokeDefault(self, method, words);
-                case "lock" -> lock();
+                case "lock" -> lock((String) words[0]);
                 case "watch" -> (TreeWatch) () -> {};
                 default -> answer(method.getName(), words);
             });
@@ -42,7 +42,8 @@ public final class MemoryTree {
     }
 
     /** Who has it holds up the others, as in the cluster. */
-    private ClusterLock lock() {
+    private ClusterLock lock(String name) {
+        var lock = locks.computeIfAbsent(name, _ -> new Semaphore(1));
         lock.acquireUninterruptibly();
         return new ClusterLock() {
             @Override

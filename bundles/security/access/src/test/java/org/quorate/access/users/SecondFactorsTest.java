@@ -137,7 +137,7 @@ class SecondFactorsTest {
         assertThatThrownBy(() -> one.login(ANN, PASSWORD, "here")).hasMessageContaining("has a second factor");
         assertThatThrownBy(() -> one.ofTicket(challenge)).hasMessageContaining("invalid ticket");
         // The check of release 0.1.0, which knows no challenges.
-        assertThat(Tickets.user(challenge, now, new TicketKeys(tree).verifying()))
+        assertThat(Tickets.user(challenge, now, new TicketKeys(tree).verifying(), TicketFormat.PROXMOX))
                 .isEmpty();
         assertRefused(() -> one.beginLogin(ANN, challenge, "here"));
         assertRefused(() -> one.completeLogin("bob@pve", challenge, code(), "here"));
@@ -238,6 +238,17 @@ class SecondFactorsTest {
         assertAccepted(one, code());
         assertRefused(() -> login(two, code()));
         assertThat(text("priv/tfa.cfg")).contains("\"cat@pve\":{\"u2f\":[", "{\"keyHandle\":\"h\"}");
+    }
+
+    @Test
+    void recordsGetOnlyMembersThatProxmoxKnows() throws Exception {
+        put("priv/tfa.cfg", "cat@pve:sms:e30=\n");
+        assertThat(factors.addTotp(ANN, "phone", URI, code())).isPresent();
+        fail(FactorState.MAX_TOTP_FAILURES);
+        var file = new FactorStore(tree).read();
+        assertThat(file.user(ANN).json()).containsOnlyKeys("totp", "totp-locked");
+        assertThat(file.user("cat@pve").json()).containsOnlyKeys("yubico");
+        assertThat(text("priv/tfa.cfg")).contains("\"entry\":\"sms:e30=\"");
     }
 
     @Test

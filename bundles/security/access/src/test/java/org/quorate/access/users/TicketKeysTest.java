@@ -73,11 +73,12 @@ class TicketKeysTest {
     }
 
     private String login(TicketKeys keys) throws Exception {
-        return Tickets.issue("root@pam", now(), keys.signing(now()));
+        return Tickets.issue("root@pam", now(), keys.signing(now()), TicketFormat.QUORATE);
     }
 
     private void assertValid(String ticket) throws GeneralSecurityException {
-        assertThat(Tickets.user(ticket, now(), node.verifying())).contains("root@pam");
+        assertThat(Tickets.user(ticket, now(), node.verifying(), TicketFormat.QUORATE))
+                .contains("root@pam");
     }
 
     private void expireKey() throws Exception {

@@ -1,0 +1,135 @@
+package org.quorate.access.users;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.access.Ticket;
+import org.quorate.access.files.MemoryTree;
+import org.quorate.access.files.Pem;
+
+/** Logins below Proxmox VE, compared with the output of OpenSSL in the resource directory {@code proxmox}. */
+class BelowProxmoxTest {
+    private static final String MODE = "quorate.proxmox";
+    private static final String HASH = "$5$abcdefgh$AVKsPBNtNFkXXKvvkrPMobKUZbm0i7P2XfVbwGW9BS/";
+
+    private final MemoryTree memory = new MemoryTree();
+    private Instant now = Instant.ofEpochSecond(0x6B49D200);
+    private final UserDirectory defaultNode = new UserDirectory(memory.tree, () -> now);
+    private UserDirectory node;
+    private String ticket;
+    private String token;
+
+    @BeforeEach
+    void setUp() throws IOException {
+        System.setProperty(MODE, "true");
+        node = new UserDirectory(memory.tree, () -> now);
+        ticket = resource("ticket").strip();
+        token = resource("token").strip();
+        put("user.cfg", "user:ann@pve:1:0::::::\nuser:bob@pve:1:0::::::\n");
+        put("priv/shadow.cfg", "ann:" + HASH + ":\nbob:" + HASH + ":\nroot@pam:" + HASH + ":\n");
+        put("pve-www.key", resource("pkcs1.key"));
+        installKey("pkcs8");
+    }
+
+    @AfterEach
+    void tearDown() {
+        System.clearProperty(MODE);
+    }
+
+    private static String resource(String name) throws IOException {
+        try (var in = Objects.requireNonNull(BelowProxmoxTest.class.getResourceAsStream("proxmox/" + name))) {
+            return new String(in.readAllBytes(), UTF_8);
+        }
+    }
+
+    private void put(String path, String text) {
+        memory.files().put(path, text.getBytes(UTF_8));
+    }
+
+    private void installKey(String form) throws IOException {
+        put("priv/authkey.key", resource(form + ".key"));
+        put("authkey.pub", resource(form + ".pub"));
+    }
+
+    private Ticket login(String user) throws Exception {
+        return node.login(user, "secret5", "127.0.0.1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pkcs1", "pkcs8"})
+    void aLoginMatchesOpenSslAndWritesNothingAlthoughTheKeyIsOld(String form) throws Exception {
+        installKey(form);
+        var before = Map.copyOf(memory.files());
+        assertThat(login("ann@pve")).isEqualTo(new Ticket("ann@pve", ticket, token));
+        assertThat(node.ofTicket(ticket).getName()).isEqualTo("ann@pve");
+        assertThat(memory.files()).isEqualTo(before);
+    }
+
+    @Test
+    void aTicketOutlastsOneRotation() throws Exception {
+        put(
+                "authkey.pub",
+                Pem.encode(Pem.PUBLIC_KEY, TicketKeys.generate().getPublic().getEncoded()));
+        assertThatThrownBy(() -> node.ofTicket(ticket)).hasMessage("invalid ticket");
+        put("authkey.pub.old", resource("pkcs8.pub"));
+        assertThat(node.ofTicket(ticket).getName()).isEqualTo("ann@pve");
+    }
+
+    @Test
+    void aTokenIsValidWithEachTicketOfItsUserForTwoHours() throws Exception {
+        now = now.plus(Tickets.VALIDITY);
+        var later = login("ann@pve").text();
+        assertThat(node.isCsrfToken(later, token)).isTrue();
+        assertThat(node.isCsrfToken(later, "")).isFalse();
+        assertThat(node.isCsrfToken(later, token.replace("D200:", "D201:"))).isFalse();
+        assertThat(node.isCsrfToken(login("bob@pve").text(), token)).isFalse();
+        now = now.plusSeconds(1);
+        assertThat(node.isCsrfToken(later, token)).isFalse();
+    }
+
+    @Test
+    void onlyTheDefaultFormatIsAcceptedEverywhere() throws Exception {
+        var other = defaultNode.login("ann@pve", "secret5", "127.0.0.1");
+        assertThat(node.ofTicket(other.text()).getName()).isEqualTo("ann@pve");
+        assertThat(node.isCsrfToken(other.text(), other.csrfToken())).isTrue();
+        assertThatThrownBy(() -> defaultNode.ofTicket(ticket)).hasMessage("invalid ticket");
+        assertThat(defaultNode.isCsrfToken(other.text(), token)).isFalse();
+    }
+
+    @Test
+    void missingKeysAreNotCreated() throws Exception {
+        memory.files().remove("pve-www.key");
+        assertThat(node.isCsrfToken(ticket, login("ann@pve").csrfToken())).isTrue();
+        memory.files().remove("priv/authkey.key");
+        assertThatThrownBy(() -> login("ann@pve")).hasMessageContaining("Proxmox VE's 'pvecm updatecerts'");
+        assertThat(memory.files()).doesNotContainKeys("pve-www.key", "priv/authkey.key");
+    }
+
+    @Test
+    void whatOnlyProxmoxSupportsIsNoProblem() {
+        var realms = new RealmsCheck();
+        assertThat(realms.check("domains.cfg", "openid: sso\n\tclient-id a\n".getBytes(UTF_8)))
+                .isEmpty();
+        assertThat(realms.check("domains.cfg", "pve: pve\n\tTFA type=oath\n".getBytes(UTF_8)))
+                .isNotEmpty();
+        var factors = "{\"users\":{\"ann@pve\":{\"webauthn\":[{}]}}}";
+        assertThat(new FactorFileCheck().check(FactorFile.PATH, factors.getBytes(UTF_8)))
+                .isEmpty();
+    }
+
+    @Test
+    void aMachineAccountHasNoStoredPassword() {
+        assertThatThrownBy(() -> login("root@pam")).hasMessage("authentication failure");
+        assertThatThrownBy(() -> node.setPassword("root@pam", "another")).hasMessageContaining("'passwd'");
+    }
+}
