@@ -1,36 +1,15 @@
 /** Visits the pages that the menus offer. */
 
 import { expect, onTestFinished, test } from 'vitest';
-import { openConsole, type Tab } from './support/browser';
+import { openConsole } from './support/browser';
 import { AUDITOR, cluster } from './support/nodes';
+import { expectNoFailure, visitAll } from './support/pages';
 
 const SUBJECTS = ['datacenter', 'node/n1', 'guest/100', 'storage/n1/demo'];
 
 /** Returns the subjects for a further pass over the pages: the given one, or all in an extended run. */
 function sample(subject: string): string[] {
   return process.env.QUORATE_LONG === 'true' ? SUBJECTS : [subject];
-}
-
-async function visitAll(tab: Tab, subjects: string[], check: (address: string) => Promise<void>): Promise<string[]> {
-  const visited = [];
-  const links = tab.page.getByRole('navigation', { name: 'Pages' }).getByRole('link');
-  for (const subject of subjects) {
-    await tab.go(subject);
-    await expect.poll(() => links.first().getAttribute('href')).toContain(subject);
-    for (const href of await links.evaluateAll((all) => all.map((link) => link.getAttribute('href')))) {
-      const address = href.slice('#/'.length);
-      await tab.go(address);
-      await tab.page.locator(`a[aria-current][href="${href}"]`).waitFor();
-      await tab.loaded();
-      await check(address);
-      visited.push(address);
-    }
-  }
-  return visited;
-}
-
-async function expectNoFailure(tab: Tab, address: string): Promise<void> {
-  expect(await tab.main.locator('.failure').allInnerTexts(), address).toEqual([]);
 }
 
 test.for([

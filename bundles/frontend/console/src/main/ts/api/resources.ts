@@ -1,5 +1,6 @@
 /** The lists that the frame and most pages share. */
 
+import { belowProxmox } from './host';
 import { useQuery, type Query } from './query';
 import { denial } from './rights';
 
@@ -67,7 +68,7 @@ export function useResources(): Query<Resource[]> {
   if (data && !filtered.has(data)) {
     filtered.set(
       data,
-      data.filter(({ type }) => type in TYPE_NAMES),
+      data.filter(({ type }) => (belowProxmox ? type === 'node' : type in TYPE_NAMES)),
     );
   }
   return { data: data && filtered.get(data), error };

@@ -1,9 +1,11 @@
 /** The login, and requests with its ticket. */
 
 import { batch, signal } from '@preact/signals';
+import { belowProxmox } from './host';
 import { ApiError, http, type ApiRequest, type Params } from './http';
 
-const COOKIE = 'PVEAuthCookie';
+/** All ports of a host share its cookies, and a login or logout here must not affect Proxmox's interface. */
+const COOKIE = belowProxmox ? 'QuorateAuthCookie' : 'PVEAuthCookie';
 const ATTRIBUTES = 'Path=/; Secure; SameSite=Strict';
 const UNAUTHORIZED = 401;
 

@@ -1,5 +1,6 @@
 import type { ComponentChildren, ComponentType, VNode } from 'preact';
 import { useEffect, useErrorBoundary, useRef, useState } from 'preact/hooks';
+import { belowProxmox } from '../api/host';
 import { denial } from '../api/rights';
 import { Icon, type IconName } from '../ui/Icon';
 import { Buttons, Loading } from '../ui/Layout';
@@ -25,6 +26,15 @@ function Content<P extends object>({ page, props }: { page: Page<P>; props: P })
   return loaded.Component ? <loaded.Component {...props} /> : <Loading />;
 }
 
+/** The IDs of the pages that are not offered below Proxmox VE. */
+const PROXMOX_PAGES = ['resources', 'pools', 'ha', 'ha-rules', 'fencing', 'firewall'];
+
+const isOmitted = (id: string) => belowProxmox && PROXMOX_PAGES.includes(id);
+
+export function ManagedByProxmox(): VNode {
+  return <Notice tone="info">Proxmox VE manages this. Use its web interface.</Notice>;
+}
+
 interface Props<P> {
   icon: IconName;
   title: string;
@@ -38,7 +48,7 @@ interface Props<P> {
 /** The title of the selected object, the menu of its pages, and the page that the address names. */
 export function Pages<P extends object>({ icon, title, status, actions, pages, props }: Props<P>): VNode {
   const { subject, page: id } = address.value;
-  const offered = pages.filter(({ needs }) => !denial(needs?.(props)));
+  const offered = pages.filter((one) => !isOmitted(one.id) && !denial(one.needs?.(props)));
   const page = id ? pages.find((one) => one.id === id) : offered[0];
   const denied = denial(page?.needs?.(props));
   const key = link(subject, page?.id);
@@ -69,7 +79,7 @@ export function Pages<P extends object>({ icon, title, status, actions, pages, p
       <div key={key} id="page" class="page" tabIndex={0}>
         {!page && <Notice tone="warn">There is no such page. Select one from the menu.</Notice>}
         {denied && <Notice tone="warn">{denied}</Notice>}
-        {page && !denied && <Content page={page} props={props} />}
+        {page && !denied && (isOmitted(page.id) ? <ManagedByProxmox /> : <Content page={page} props={props} />)}
       </div>
     </>
   );

@@ -1,16 +1,25 @@
 import type { VNode } from 'preact';
+import { belowProxmox } from '../api/host';
 import { isGuest, nameOf, TYPE_NAMES, useResources, type Resource } from '../api/resources';
 import { CreateGuest } from '../pages/guest/CreateGuest';
 import { GuestActions } from '../pages/guest/GuestActions';
 import { GUEST_PAGES, NODE_PAGES, POOL_PAGES, STORAGE_PAGES, useDatacenterPages } from '../pages/index';
 import { Loaded } from '../ui/Layout';
 import { Notice, Status, toneOf } from '../ui/Status';
-import { Pages } from './Pages';
+import { ManagedByProxmox, Pages } from './Pages';
 import { DATACENTER, link, subjectOf } from './links';
 import { address } from './router';
 
 function Datacenter(): VNode {
-  return <Pages icon="datacenter" title="Datacenter" actions={<CreateGuest />} pages={useDatacenterPages()} props={{}} />;
+  return (
+    <Pages
+      icon="datacenter"
+      title="Datacenter"
+      actions={!belowProxmox && <CreateGuest />}
+      pages={useDatacenterPages()}
+      props={{}}
+    />
+  );
 }
 
 function Selected({ resource }: { resource: Resource }): VNode {
@@ -21,7 +30,14 @@ function Selected({ resource }: { resource: Resource }): VNode {
   };
   switch (resource.type) {
     case 'node':
-      return <Pages {...head} actions={<CreateGuest node={resource.node} />} pages={NODE_PAGES} props={{ node: resource }} />;
+      return (
+        <Pages
+          {...head}
+          actions={!belowProxmox && <CreateGuest node={resource.node} />}
+          pages={NODE_PAGES}
+          props={{ node: resource }}
+        />
+      );
     case 'storage':
       return <Pages {...head} pages={STORAGE_PAGES} props={{ storage: resource }} />;
     case 'pool':
@@ -38,6 +54,14 @@ export function Subject(): VNode {
   if (subject === DATACENTER) {
     return <Datacenter />;
   }
+  if (belowProxmox && subject[0] !== 'node') {
+    return (
+      <div id="page" class="page alone" tabIndex={0}>
+        <h1>{subject.join(' ')}</h1>
+        <ManagedByProxmox />
+      </div>
+    );
+  }
   const resource = query.data?.find((one) => subjectOf(one).every((part, index) => part === subject[index]));
   return resource ? (
     <Selected resource={resource} />
@@ -48,7 +72,7 @@ export function Subject(): VNode {
         {() => (
           <Notice tone="warn">
             This object does not exist, or you have no privilege to see it.{' '}
-            <a href={link(DATACENTER, 'resources')}>List all resources</a>
+            {!belowProxmox && <a href={link(DATACENTER, 'resources')}>List all resources</a>}
           </Notice>
         )}
       </Loaded>

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
+import { belowProxmox } from '../api/host';
 
 /** A text, such as a secret or a command, with a button that copies it. */
 export function Copy({ label, text }: { label: string; text: string }): VNode {
@@ -22,5 +23,7 @@ export function Copy({ label, text }: { label: string; text: string }): VNode {
 
 /** The command line that is equivalent to an action or a view. */
 export function Command({ text }: { text: string }): VNode {
-  return <Copy label="Command line" text={text} />;
+  // Proxmox's programs of these names lack Quorate's routes and commands.
+  const line = belowProxmox ? text.replace(/^(pvesh|pvecm) /gm, 'quorate $&') : text;
+  return <Copy label="Command line" text={line} />;
 }

@@ -1,10 +1,11 @@
 import type { VNode } from 'preact';
+import { belowProxmox } from '../../api/host';
 import { useQuery } from '../../api/query';
 import { useClusterStatus, type StatusEntry } from '../../api/resources';
 import { link } from '../../frame/links';
 import { Command } from '../../ui/Copy';
 import { Facts, Loaded, Section } from '../../ui/Layout';
-import { Status } from '../../ui/Status';
+import { Notice, Status } from '../../ui/Status';
 import { Table, type Column } from '../../ui/Table';
 import { CreateJoinInformation, LeaveCluster, RemoveNode } from './MemberActions';
 import { Standalone } from './Standalone';
@@ -65,7 +66,9 @@ function NodeTable({ members, status, local }: { members: Member[]; status: Stat
       rows={members}
       columns={columns}
       id={({ name }) => name}
-      actions={({ name }) => (name === local ? <LeaveCluster node={name} /> : <RemoveNode node={name} />)}
+      actions={
+        belowProxmox ? undefined : ({ name }) => (name === local ? <LeaveCluster node={name} /> : <RemoveNode node={name} />)
+      }
     />
   );
 }
@@ -75,7 +78,10 @@ function Cluster({ cluster, status, local }: { cluster: StatusEntry; status: Sta
     <Loaded query={useQuery<Configuration>('cluster/config/join')}>
       {({ nodelist, totem }) => (
         <>
-          <Section title={`Cluster ${cluster.name}`} actions={<CreateJoinInformation quorate={Boolean(cluster.quorate)} />}>
+          <Section
+            title={`Cluster ${cluster.name}`}
+            actions={!belowProxmox && <CreateJoinInformation quorate={Boolean(cluster.quorate)} />}
+          >
             <Facts
               items={{
                 Quorum: <Status tone={cluster.quorate ? 'good' : 'bad'}>{cluster.quorate ? 'Quorate' : 'Not quorate'}</Status>,
@@ -89,6 +95,7 @@ function Cluster({ cluster, status, local }: { cluster: StatusEntry; status: Sta
           </Section>
           <Section title="Nodes">
             <NodeTable members={nodelist} status={status} local={local} />
+            {belowProxmox && <p class="quiet">Add and remove nodes with Proxmox VE.</p>}
             <Command text="pvecm status" />
           </Section>
         </>
@@ -103,6 +110,11 @@ export default function Members(): VNode {
       {(status) => {
         const cluster = status.find(({ type }) => type === 'cluster');
         const local = status.find((entry) => entry.local)?.name ?? '';
+        if (belowProxmox && !cluster) {
+          return (
+            <Notice tone="info">This node is standalone. Create or join a cluster in the web interface of Proxmox VE.</Notice>
+          );
+        }
         return cluster ? <Cluster cluster={cluster} status={status} local={local} /> : <Standalone node={local} />;
       }}
     </Loaded>

@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { belowProxmox } from '../../api/host';
 import { pvesh } from '../../api/commands';
 import { route } from '../../api/http';
 import { useQuery } from '../../api/query';
@@ -70,7 +71,7 @@ export default function NodeSummary({ node }: { node: NodeResource }): VNode {
         </Loaded>
         <Command text={pvesh({ method: 'GET', path: `${path}/status` })} />
       </Section>
-      <History path={path} charts={CHARTS} />
+      {!belowProxmox && <History path={path} charts={CHARTS} />}
     </>
   );
 }

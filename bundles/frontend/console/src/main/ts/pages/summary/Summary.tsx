@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { belowProxmox } from '../../api/host';
 import { useQuery } from '../../api/query';
 import type { StatusEntry } from '../../api/resources';
 import { Command } from '../../ui/Copy';
@@ -72,7 +73,9 @@ export default function Summary(): VNode {
         <Loaded query={health}>{({ findings }) => <Findings findings={findings} />}</Loaded>
         <Command text="quorate doctor" />
       </Section>
-      <History path="cluster" charts={clustered ? [...NODE_CHARTS, ...ringCharts(local, measured)] : NODE_CHARTS} />
+      {!belowProxmox && (
+        <History path="cluster" charts={clustered ? [...NODE_CHARTS, ...ringCharts(local, measured)] : NODE_CHARTS} />
+      )}
     </>
   );
 }

@@ -1,5 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
+import { belowProxmox } from '../../api/host';
 import { useResources } from '../../api/resources';
 import { DATACENTER, link } from '../../frame/links';
 import { shareOf, Status, Usage } from '../../ui/Status';
@@ -59,12 +60,16 @@ export function Tiles({ connections, quorum }: { connections: Connection[]; quor
           {unknown > 0 && `, ${unknown} unknown`}
         </Tile>
       )}
-      <Tile title="Guests" page="resources" value={guests.running} of={guests.all} unit="running">
-        {guests.stopped.toLocaleString('en')} stopped{other > 0 && `, ${other.toLocaleString('en')} paused or unknown`}
-      </Tile>
-      <Tile title="Storage" page="resources" value={storage.available} of={storage.all} unit="available">
-        {storage.size > 0 && <Usage share={shareOf(storage.used, storage.size)} total={storage.size} />}
-      </Tile>
+      {!belowProxmox && (
+        <>
+          <Tile title="Guests" page="resources" value={guests.running} of={guests.all} unit="running">
+            {guests.stopped.toLocaleString('en')} stopped{other > 0 && `, ${other.toLocaleString('en')} paused or unknown`}
+          </Tile>
+          <Tile title="Storage" page="resources" value={storage.available} of={storage.all} unit="available">
+            {storage.size > 0 && <Usage share={shareOf(storage.used, storage.size)} total={storage.size} />}
+          </Tile>
+        </>
+      )}
     </ul>
   );
 }

@@ -6,6 +6,7 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
+import org.quorate.node.mode.PassiveMode;
 
 /** An HTTP response of the console, with its security headers. */
 record Response(int status, Map<String, String> headers, byte[] body) {
@@ -17,6 +18,9 @@ record Response(int status, Map<String, String> headers, byte[] body) {
 
     /** Vite writes this into the page wherever the nonce belongs. */
     private static final String NONCE_PLACEHOLDER = "CSP_NONCE";
+
+    /** The page needs the mode before its first request, to select its cookie. */
+    private static final String MODE_PLACEHOLDER = "BELOW_PROXMOX";
 
     private static final int NONCE_BYTES = 18;
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -63,6 +67,7 @@ record Response(int status, Map<String, String> headers, byte[] body) {
         return file(
                         ".html",
                         new String(html, UTF_8)
+                                .replace(MODE_PLACEHOLDER, String.valueOf(PassiveMode.isBelowProxmox()))
                                 .replace(NONCE_PLACEHOLDER, nonce)
                                 .getBytes(UTF_8))
                 .with(POLICY, policy(" 'nonce-" + nonce + "'"));
