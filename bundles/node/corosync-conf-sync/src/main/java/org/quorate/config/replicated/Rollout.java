@@ -1,5 +1,6 @@
 package org.quorate.config.replicated;
 
+import org.quorate.node.mode.PassiveMode;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.function.BiConsumer;
@@ -55,13 +56,16 @@ final class Rollout {
      * @throws ConfigurationException if this node cannot use it; no reload is requested then
      */
     boolean begin(String text, String name, boolean editedHere) throws ConfigurationException {
-        long version;
+        ClusterConfig next;
         try {
-            version = ClusterConfig.parse(text, name).configVersion();
+            next = ClusterConfig.parse(text, name);
         } catch (ConfigurationException _) {
             return configuration.replace(text, name); // rejects it, and keeps the problems for config:status
         }
-        boolean waits = cluster.mustAwaitReload(version);
+        long version = next.configVersion();
+        // A new node can end the quorum, and the addnode of Proxmox VE has yet to release its lock.
+        boolean delayed = PassiveMode.isBelowProxmox() && next.nodes().size() > configuration.cluster().nodes().size();
+        boolean waits = delayed || cluster.mustAwaitReload(version);
         if (!(waits ? configuration.stage(text, name) : configuration.replace(text, name))) {
             return false;
         }
@@ -70,7 +74,7 @@ final class Rollout {
             scheduler.accept(RELOAD_DELAY, () -> requestReload(current));
         }
         if (waits) {
-            scheduler.accept(POLL, () -> poll(current, version, 1));
+            scheduler.accept(delayed ? RELOAD_DELAY : POLL, () -> poll(current, version, 1));
         } else {
             outcome.used();
         }

@@ -73,6 +73,20 @@ class RolloutTest implements ClusterReload, Rollout.Outcome {
         assertThat(events).containsExactly("stage 2", "stage 3", "request");
     }
 
+    @Test
+    void belowProxmoxANewNodeCountsOnlyAfterTheEditorCouldReleaseItsLock() throws Exception {
+        corosync = false;
+        System.setProperty("quorate.proxmox", "true");
+        try {
+            rollout.begin(text(2).replace("nodelist {", "nodelist {\nnode {\nring0_addr: 127.0.0.2\nnodeid: 2\n}"), "c", true);
+        } finally {
+            System.clearProperty("quorate.proxmox");
+        }
+        assertThat(events).containsExactly("stage 2");
+        runTimers();
+        assertThat(events).containsExactly("stage 2", "reload 2", "used");
+    }
+
     private void runTimers() {
         var due = List.copyOf(timers);
         timers.clear();
