@@ -1,12 +1,12 @@
 package org.quorate.config.replicated;
 
-import org.quorate.node.mode.PassiveMode;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.ring.ClusterReload;
 
 /**
@@ -64,7 +64,8 @@ final class Rollout {
         }
         long version = next.configVersion();
         // A new node can end the quorum, and the addnode of Proxmox VE has yet to release its lock.
-        boolean delayed = PassiveMode.isBelowProxmox() && next.nodes().size() > configuration.cluster().nodes().size();
+        boolean delayed = PassiveMode.isBelowProxmox()
+                && next.nodes().size() > configuration.cluster().nodes().size();
         boolean waits = delayed || cluster.mustAwaitReload(version);
         if (!(waits ? configuration.stage(text, name) : configuration.replace(text, name))) {
             return false;

@@ -78,7 +78,10 @@ class RolloutTest implements ClusterReload, Rollout.Outcome {
         corosync = false;
         System.setProperty("quorate.proxmox", "true");
         try {
-            rollout.begin(text(2).replace("nodelist {", "nodelist {\nnode {\nring0_addr: 127.0.0.2\nnodeid: 2\n}"), "c", true);
+            rollout.begin(
+                    text(2).replace("nodelist {", "nodelist {\nnode {\nring0_addr: 127.0.0.2\nnodeid: 2\n}"),
+                    "c",
+                    true);
         } finally {
             System.clearProperty("quorate.proxmox");
         }
