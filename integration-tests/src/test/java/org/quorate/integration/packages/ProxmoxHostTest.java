@@ -355,7 +355,7 @@ class ProxmoxHostTest {
         machines.type(3, "cmp /etc/pve/corosync.conf /etc/corosync/corosync.conf; pgrep -f '^guest '");
         assertThat(machines.type(3, "journalctl | grep -i 'ordering cycle' || true"))
                 .isEmpty();
-        assertThat(machines.type(3, "systemctl --failed --no-legend 'pve*' 'corosync*' 'quorate*'"))
+        assertThat(machines.type(3, "systemctl list-units --failed -q 'pve*' 'corosync*' 'quorate*'"))
                 .isEmpty();
     }
 
