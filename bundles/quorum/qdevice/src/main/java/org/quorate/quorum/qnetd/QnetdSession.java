@@ -274,6 +274,10 @@ final class QnetdSession {
         }
         accepted = true;
         serverHasHeuristics = reply.lists(Option.SUPPORTED_OPTIONS, Option.HEURISTICS.ordinal());
+        if (settings.keepActive() && reply.lists(Option.SUPPORTED_OPTIONS, Option.KEEP_ACTIVE_PARTITION.ordinal())) {
+            var option = new Send(next(Kind.SET_OPTION).small(Option.KEEP_ACTIVE_PARTITION, 1));
+            return List.of(option, configuration(INITIAL_LIST), new Effect.Accepted());
+        }
         return List.of(configuration(INITIAL_LIST), new Effect.Accepted());
     }
 

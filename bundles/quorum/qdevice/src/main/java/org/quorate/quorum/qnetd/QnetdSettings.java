@@ -5,12 +5,14 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterMembers;
 import org.quorate.config.HeuristicsOptions;
 import org.quorate.config.QuorumOptions;
+import org.quorate.node.mode.PassiveMode;
 
 /**
  * Holds the settings that a node needs to request a vote from the QNetd server.
  *
  * @param nodes ids of the configured nodes
  * @param heartbeatMillis heartbeat interval; the server declares a silent node failed after 1.5 intervals
+ * @param keepActive whether the server is asked to decide a tie for the partition that was quorate
  */
 record QnetdSettings(
         QuorumOptions.Net net,
@@ -19,7 +21,8 @@ record QnetdSettings(
         List<Integer> nodes,
         long configVersion,
         int heartbeatMillis,
-        HeuristicsOptions heuristics) {
+        HeuristicsOptions heuristics,
+        boolean keepActive) {
     /** The heartbeat interval as a fraction of corosync's device timeout. */
     private static final double HEARTBEAT_SHARE = 0.8;
 
@@ -36,13 +39,19 @@ record QnetdSettings(
                         .toList(),
                 cluster.configVersion(),
                 Math.clamp((long) (HEARTBEAT_SHARE * timeoutMillis), MIN_HEARTBEAT_MILLIS, MAX_HEARTBEAT_MILLIS),
-                HeuristicsOptions.of(cluster));
+                HeuristicsOptions.of(cluster),
+                cluster.document().sections("quorum.device.net").stream()
+                        .flatMap(section -> section.value("keep_active_partition_tie_breaker").stream())
+                        .findFirst()
+                        .map("on"::equals)
+                        .orElseGet(PassiveMode::isBelowProxmox));
     }
 
     /** Returns whether the other settings can use the same connection. The node list and the heuristics may differ. */
     boolean isSame(QnetdSettings other) {
         return net.equals(other.net)
                 && cluster.equals(other.cluster)
+                && keepActive == other.keepActive
                 && nodeId == other.nodeId
                 && heartbeatMillis == other.heartbeatMillis;
     }

@@ -88,7 +88,7 @@ final class StatusText {
                     default -> "Node with node ID " + net.tieBreaker();
                 });
         // The session does not send this option, so the server's setting applies.
-        detail("KAP Tie-breaker", lms ? "Algorithm hard-coded" : "Server default");
+        detail("KAP Tie-breaker", lms ? "Algorithm hard-coded" : settings.keepActive() ? "Enabled" : "Server default");
     }
 
     void addConnection(Opinion opinion, Optional<Link> link, Outcome heuristics, Optional<Instant> lastReply) {

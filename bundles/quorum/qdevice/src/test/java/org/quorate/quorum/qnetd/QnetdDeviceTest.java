@@ -56,6 +56,7 @@ class QnetdDeviceTest {
     private @Nullable Process server;
     private int port;
     private String model = "net";
+    private String keepActive = "off";
     private volatile Heuristics.Mode mode = Heuristics.Mode.OFF;
 
     @TempDir
@@ -246,6 +247,7 @@ class QnetdDeviceTest {
                       host: %s
                       port: %d
                       tls: %s
+                      keep_active_partition_tie_breaker: %s
                     }
                     heuristics {
                       mode: %s
@@ -253,7 +255,7 @@ class QnetdDeviceTest {
                     }
                   }
                 }
-                """.formatted(model, address, port, tls, mode.name().toLowerCase(Locale.ROOT)), "test");
+                """.formatted(model, address, port, tls, keepActive, mode.name().toLowerCase(Locale.ROOT)), "test");
         var members = new ClusterMembers(
                 id,
                 List.of(
@@ -285,6 +287,19 @@ class QnetdDeviceTest {
         first.device.close();
         nodes.remove(first);
         second.hears("FOR 8");
+    }
+
+    @Test
+    void aReturningNodeThatIsIsolatedDoesNotTakeTheVoteOfTheActivePartition() throws Exception {
+        keepActive = "on";
+        arbitrate("off");
+        var second = new Node(2, "off");
+        second.isIn(8, 2);
+        second.hears("FOR 8");
+        var first = new Node(1, "off");
+        first.isIn(12, 1);
+        first.hears("AGAINST 12");
+        assertThat(second.heard).doesNotContain("AGAINST 8");
     }
 
     @Test

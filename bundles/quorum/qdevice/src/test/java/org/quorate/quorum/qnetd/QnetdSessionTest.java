@@ -39,7 +39,8 @@ class QnetdSessionTest {
                 nodes,
                 version,
                 8000,
-                new HeuristicsOptions(List.of(), false, Duration.ZERO, Duration.ZERO, Duration.ZERO));
+                new HeuristicsOptions(List.of(), false, Duration.ZERO, Duration.ZERO, Duration.ZERO),
+                false);
     }
 
     private static Message message(String hex) throws IOException {
