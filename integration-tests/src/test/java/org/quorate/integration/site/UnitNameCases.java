@@ -55,7 +55,7 @@ interface UnitNameCases {
         try {
             n2.run("systemctl restart pve-cluster; systemctl stop corosync pveproxy");
             assertThat(n2.run("ss -Hltn 'sport = :8006'")).isEmpty();
-            n2.await("quorate doctor", "if the ring was stopped, run 'systemctl start corosync'");
+            n2.await("quorate doctor", "if the ring was stopped, run 'systemctl restart corosync'");
         } finally {
             n2.run("systemctl start corosync pveproxy");
         }

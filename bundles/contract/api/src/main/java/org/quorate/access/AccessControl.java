@@ -1,5 +1,7 @@
 package org.quorate.access;
 
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import org.osgi.annotation.versioning.ProviderType;
 
 /** Authenticates the users of {@code user.cfg}. An OSGi service; thread safe. */
@@ -50,7 +52,10 @@ public interface AccessControl {
      * Returns whether a CSRF token is valid for a ticket that {@link #ofTicket} has accepted. A token that another node
      * has issued can differ from {@link #csrfToken}.
      */
-    boolean isCsrfToken(String ticket, String token);
+    default boolean isCsrfToken(String ticket, String token) {
+        return MessageDigest.isEqual(
+                token.getBytes(StandardCharsets.UTF_8), csrfToken(ticket).getBytes(StandardCharsets.UTF_8));
+    }
 
     /**
      * Returns the caller that an API token identifies.

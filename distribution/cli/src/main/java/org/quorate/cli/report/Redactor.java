@@ -42,7 +42,7 @@ final class Redactor {
                     "(?i)(?:" + SECRET_WORD + ")\" ?: ?\"((?:[^\"\\\\\\n]++|\\\\.)*+)",
                     "(?i)-(?:password|token) " + VALUE,
                     "OCF_RESKEY_\\w++=" + VALUE,
-                    "(?i)(?:authorization: |PVEAuthCookie=)" + REST,
+                    "(?i)(?:authorization: |(?:PVE|Quorate)AuthCookie=)" + REST,
                     "PVE:[^\\s:]++:\\p{XDigit}{8}::([^\\s\"]++)",
                     "://[^\\s/:@]*+:([^\\s/]+)@",
                     "(?:ha:add|ha:set|tree:put|settings:set [^\\s\"]++) [^\\s\"]++ " + REST)

@@ -55,7 +55,7 @@ public final class RingCommands {
         var service = ring;
         if (service == null) {
             throw new CommandFailedException("the ring service is not available on this node; if it was stopped, run"
-                    + " 'systemctl start corosync' or ring:start; otherwise check bundle:list and the node's log");
+                    + " 'systemctl restart corosync' or ring:start; otherwise check bundle:list and the node's log");
         }
         return service;
     }

@@ -13,6 +13,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.Problem;
+import org.quorate.config.ring.RingExit;
 import org.quorate.node.NodeHome;
 import org.quorate.quorum.advice.QuorumAdvisor;
 import org.quorate.shell.result.ExitCodes;
@@ -157,7 +158,9 @@ public final class Cfgtool extends CorosyncProgram {
 
     private ProgramResult shutdown() throws CommandFailedException {
         try {
-            context.getBundle(0).stop(); // only begins to stop
+            if (!RingExit.leaveIfBelowProxmox("corosync-cfgtool -H was run")) {
+                context.getBundle(0).stop(); // only begins to stop
+            }
             return ProgramResult.text("Shutting down corosync\n");
         } catch (BundleException e) {
             throw new CommandFailedException("cannot stop the node: " + e.getMessage());

@@ -31,6 +31,7 @@ import org.quorate.config.plan.Plan;
 import org.quorate.config.plan.Planner;
 import org.quorate.node.NodeHome;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.mode.PassiveMode;
 
 /**
  * Registers the {@link ActiveConfiguration} of the node's file, and who the node is by it. A bad file is told in the log, one line for each
@@ -56,6 +57,12 @@ public final class FileConfiguration {
         this.loading = new Loaded(home, !"corosync".equals(engine), context);
         if (!NodeHome.LOCAL.equals(engine)) {
             load().ifPresent(loaded -> register(context, loaded));
+        }
+        if (identity == null && PassiveMode.NO_ENGINE.equals(engine)) {
+            // The link "local" and the socket pve2 need the node's name, even if the file is invalid.
+            identity = home.name()
+                    .map(name -> context.registerService(NodeIdentity.class, new NodeIdentity(0, name), null))
+                    .orElse(null);
         }
     }
 

@@ -3,7 +3,6 @@ package org.quorate.inventory.service;
 import java.util.List;
 import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Component;
-import org.quorate.node.mode.PassiveMode;
 import org.quorate.pve.formats.BackupJobs;
 import org.quorate.pve.formats.FormatProblem;
 import org.quorate.pve.formats.GuestConfig;
@@ -53,10 +52,9 @@ public final class InventoryFileCheck implements FileCheck {
         return warnings(GuestConfig.parse(path, type, content).problems());
     }
 
-    /** Adds one warning for a file with enabled jobs, because an operator could rely on their backups. Proxmox VE runs them. */
+    /** Adds one warning for a file with enabled jobs, because an operator could rely on their backups. */
     private static List<FileProblem> backup(BackupJobs config) {
         var idle = config.jobs().stream()
-                .filter(_ -> !PassiveMode.isBelowProxmox())
                 .limit(1)
                 .map(job -> FileProblem.warning(
                         job.line(),

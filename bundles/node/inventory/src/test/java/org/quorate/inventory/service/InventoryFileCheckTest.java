@@ -22,16 +22,6 @@ class InventoryFileCheckTest {
     }
 
     @Test
-    void backupJobsAreNoProblemBelowProxmox() {
-        System.setProperty("quorate.proxmox", "true");
-        try {
-            assertThat(check("jobs.cfg", "vzdump: a\n\tall 1\n")).isEmpty();
-        } finally {
-            System.clearProperty("quorate.proxmox");
-        }
-    }
-
-    @Test
     void backupJobsAreReportedBecauseNothingRunsThem() {
         assertThat(check("replication.cfg", "local: 100-0\n\ttarget n2\n")).isEmpty();
         assertThat(check("jobs.cfg", "vzdump: a\n\tall 1\n\nvzdump: b\n\tall 1\n"))

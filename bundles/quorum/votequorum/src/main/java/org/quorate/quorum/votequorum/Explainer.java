@@ -101,7 +101,7 @@ public final class Explainer implements QuorumExplainer {
         if (counted.nodes().isEmpty()) {
             return Reasoning.uncounted(
                     false,
-                    "this node is not in a ring; if the ring was stopped, run 'systemctl start corosync' or ring:start; otherwise see ring:status and the log",
+                    "this node is not in a ring; if the ring was stopped, run 'systemctl restart corosync' or ring:start; otherwise see ring:status and the log",
                     nodes,
                     Optional.of(known));
         }

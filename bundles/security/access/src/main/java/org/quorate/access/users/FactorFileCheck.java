@@ -9,7 +9,6 @@ import java.util.Set;
 import org.osgi.service.component.annotations.Component;
 import org.quorate.access.SecondFactors;
 import org.quorate.access.UserConfig;
-import org.quorate.node.mode.PassiveMode;
 import org.quorate.spi.files.FileCheck;
 import org.quorate.spi.files.FileProblem;
 
@@ -66,7 +65,6 @@ public final class FactorFileCheck implements FileCheck {
             }
             file.user(user).entries().stream()
                     .filter(UserFactors.Entry::isEnabled)
-                    .filter(entry -> !(PassiveMode.isBelowProxmox() && UNSUPPORTED.contains(entry.type())))
                     .flatMap(entry -> problem(entry).stream())
                     .distinct()
                     .forEach(problem -> problems.add(FileProblem.warning(

@@ -9,10 +9,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.access.Realm;
-import org.quorate.health.Severity;
-import org.quorate.node.mode.PassiveMode;
 import org.quorate.pve.formats.DomainsConfig;
-import org.quorate.pve.formats.FormatProblem;
 import org.quorate.pve.formats.SecretFile;
 import org.quorate.spi.access.RealmPasswords;
 import org.quorate.spi.files.FileCheck;
@@ -40,18 +37,6 @@ public final class RealmsCheck implements FileCheck {
 
     @Override
     public List<FileProblem> check(String path, byte[] content) {
-        if (!path.equals(Realm.FILE)) {
-            return SecretFile.check(content);
-        }
-        var config = DomainsConfig.parse(content);
-        var problems = config.check(pluginTypes);
-        if (!PassiveMode.isBelowProxmox()) {
-            return problems;
-        }
-        // Proxmox VE supports more realm types and keys, so only errors and invalid lines are reported.
-        var invalid = config.problems().stream().map(FormatProblem::asWarning).toList();
-        return problems.stream()
-                .filter(problem -> problem.severity() == Severity.CRITICAL || invalid.contains(problem))
-                .toList();
+        return path.equals(Realm.FILE) ? DomainsConfig.parse(content).check(pluginTypes) : SecretFile.check(content);
     }
 }

@@ -116,18 +116,6 @@ class BelowProxmoxTest {
     }
 
     @Test
-    void whatOnlyProxmoxSupportsIsNoProblem() {
-        var realms = new RealmsCheck();
-        assertThat(realms.check("domains.cfg", "openid: sso\n\tclient-id a\n".getBytes(UTF_8)))
-                .isEmpty();
-        assertThat(realms.check("domains.cfg", "pve: pve\n\tTFA type=oath\n".getBytes(UTF_8)))
-                .isNotEmpty();
-        var factors = "{\"users\":{\"ann@pve\":{\"webauthn\":[{}]}}}";
-        assertThat(new FactorFileCheck().check(FactorFile.PATH, factors.getBytes(UTF_8)))
-                .isEmpty();
-    }
-
-    @Test
     void aMachineAccountHasNoStoredPassword() {
         assertThatThrownBy(() -> login("root@pam")).hasMessage("authentication failure");
         assertThatThrownBy(() -> node.setPassword("root@pam", "another")).hasMessageContaining("'passwd'");
