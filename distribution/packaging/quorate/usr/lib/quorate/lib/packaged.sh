@@ -23,7 +23,11 @@ given_home=${QUORATE_HOME:-}
 given_java_options=${QUORATE_JAVA_OPTS:-}
 QUORATE_HOME=/var/lib/quorate
 defaults_error=
-if [ -r "$defaults" ]; then
+refused=/run/quorate-pve/refused # written by quorate-pve when the node has refused its settings
+if [ "$*" = node ] && [ -w $refused ] \
+    && [ "$(cat $refused && rm $refused)" = "$(cat $defaults /etc/corosync/quorate.* 2>/dev/null | cksum)" ]; then
+    given_java_options=-Dquorate.settings.refused=true
+elif [ -r "$defaults" ]; then
     # A separate shell finds the first error, so that it cannot end this one.
     if ! output=$(QUORATE_HOME=$QUORATE_HOME sh -ec '. "$1"' sh "$defaults" 2>&1 >/dev/null); then
         defaults_error=$(printf '%s\n' "${output:-$defaults: a command failed}" | sed -n "s|^sh: \([0-9]*\): $defaults:|$defaults:\1:|; \$p")

@@ -54,6 +54,15 @@ record BundleSettings(HomeDirectories home, Optional<String> json, List<Settings
         return settings;
     }
 
+    /** Like {@link #read}, for a node whose previous start was refused: omits an invalid file. */
+    static BundleSettings afterRefusal(Path distribution, HomeDirectories home, boolean safeMode) {
+        try {
+            return read(distribution, home, safeMode);
+        } catch (StartException _) {
+            return new BundleSettings(home, Optional.empty(), List.of());
+        }
+    }
+
     private static String text(Path file) throws StartException {
         try {
             if (Files.exists(file) && !Files.isRegularFile(file)) {

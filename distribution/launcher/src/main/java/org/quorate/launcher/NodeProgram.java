@@ -11,6 +11,7 @@ import java.util.OptionalInt;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.quorate.config.ClusterMembers;
+import org.quorate.node.mode.PassiveMode;
 
 /** Runs one node in the foreground until it is stopped. */
 public final class NodeProgram {
@@ -78,6 +79,10 @@ public final class NodeProgram {
         var home = request.home();
         try {
             int code = runOnce(distribution, request, mount, host, service);
+            if (Boolean.getBoolean(RESTART) && host.isReleased()) {
+                logger().warning("the node does not restart while pve-cluster is stopped; start that unit");
+                return OptionalInt.of(0);
+            }
             boolean again = Boolean.getBoolean(RESTART)
                     || host.continuesWithoutRing(code)
                     || code != 0 && rollBackJoin(home, List.of());
@@ -121,7 +126,9 @@ public final class NodeProgram {
         if (options.alone() && !proxmox) {
             ConfigurationCheck.neverHadOne(options.home());
         }
-        var settings = BundleSettings.read(distribution, options.home(), options.safeMode());
+        var settings = PassiveMode.omitsRefusedSettings()
+                ? BundleSettings.afterRefusal(distribution, options.home(), options.safeMode())
+                : BundleSettings.read(distribution, options.home(), options.safeMode());
         options.home().create();
         var features = request.selectFeatures(distribution);
         try (HomeLock lock = HomeLock.take(options.home())) {
@@ -144,6 +151,9 @@ public final class NodeProgram {
                         proxmox ? "corosync.conf in the cluster file system" : options.config());
             }
             notices.forEach(log::warning);
+            if (PassiveMode.omitsRefusedSettings()) {
+                log.severe(PassiveMode.REFUSED_SETTINGS + "; correct the error above, and restart quorate");
+            }
             members.map(LoopbackCheck::warnings).orElse(List.of()).forEach(log::warning);
             settings.warnings().forEach(log::warning);
             if (options.safeMode()) {

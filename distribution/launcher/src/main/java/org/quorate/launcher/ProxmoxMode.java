@@ -3,7 +3,9 @@ package org.quorate.launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -49,7 +51,6 @@ final class ProxmoxMode implements AutoCloseable {
         if (!request.dropIn().proxmox()) {
             return options;
         }
-        home.create();
         lock();
         hasRing = false;
         if (options.pinned()) {
@@ -76,9 +77,14 @@ final class ProxmoxMode implements AutoCloseable {
         return options.withEngine(PassiveMode.NO_ENGINE);
     }
 
+    /** Returns whether {@code pve-cluster} is stopped, so that other programs may be changing the database. */
+    synchronized boolean isReleased() {
+        return request.dropIn().proxmox() && lock == null;
+    }
+
     /** Returns whether a node that has stopped with this exit code must start again without its ring. */
     synchronized boolean continuesWithoutRing(int exitCode) {
-        ringRefused = hasRing && exitCode == StartException.CONFIGURATION;
+        ringRefused = hasRing && lock != null && exitCode == StartException.CONFIGURATION;
         return ringRefused;
     }
 
@@ -132,6 +138,17 @@ final class ProxmoxMode implements AutoCloseable {
         var file = home.root().resolve("db").resolve(PmxcfsLock.FILE);
         long deadline = System.nanoTime() + LOCK_TIMEOUT.toNanos();
         try {
+            // Resetting a host often deletes the directories to which the home links.
+            for (var name : List.of("etc", "db", "log")) {
+                var link = home.root().resolve(name);
+                if (Files.isSymbolicLink(link) && Files.notExists(link)) {
+                    Files.createDirectories(
+                            link.resolveSibling(Files.readSymbolicLink(link)),
+                            PosixFilePermissions.asFileAttribute(
+                                    PosixFilePermissions.fromString(name.equals("etc") ? "rwxr-xr-x" : "rwxr-x---")));
+                }
+            }
+            home.create();
             var directory = FileTrees.parent(file).toRealPath();
             System.setProperty(
                     DropIn.RING_STATE_PROPERTY,

@@ -84,6 +84,16 @@ class ProxmoxModeTest {
     }
 
     @Test
+    void deletedDirectoriesOfTheHostAreCreatedAgain() throws Exception {
+        for (var name : List.of("etc", "db", "log")) {
+            Files.delete(home.resolve(name));
+            Files.createSymbolicLink(home.resolve(name), home.resolve("host/" + name));
+        }
+        assertThat(start().alone()).isTrue();
+        assertThat(home.resolve("host/db/.pmxcfs.lockfile")).exists();
+    }
+
+    @Test
     void aDatabaseWithoutConfigurationNeverJoins() throws Exception {
         store("user.cfg", "user:root@pam:1:0:::::");
         Files.writeString(local, configuration(4));
@@ -170,6 +180,7 @@ class ProxmoxModeTest {
         assertThat(LockFile.tryLock(lock)).isEmpty();
         assertThat(steps.test("acquire")).isFalse();
         assertThat(steps.test("release")).isFalse();
+        assertThat(mode.isReleased()).isTrue();
         try (var _ = LockFile.tryLock(lock).orElseThrow()) {
             store("corosync.conf", configuration(1));
         }

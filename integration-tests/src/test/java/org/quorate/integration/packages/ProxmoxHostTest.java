@@ -335,6 +335,30 @@ class ProxmoxHostTest {
 
     @Test
     @Order(15)
+    void invalidSettingsAndAnInvalidConfigurationLeaveTheFilesReadable() {
+        hosts.undisturbed(4, """
+                echo 'QUORATE_OPTIONS="--metrics' >>/etc/default/quorate
+                echo '{' | tee /etc/corosync/quorate.{json,features}
+                sed -i 's/config_version: .*/config_version: 99\\n}/' /etc/corosync/corosync.conf
+                if systemctl restart quorate; then exit 1; fi
+                """);
+        machines.await(4, "systemctl is-active pve-cluster corosync", "^active\nfailed");
+        assertThat(machines.type(4, "cat /etc/pve/founder; ls /etc/pve/local/; pvesh"))
+                .contains("kept", "pve-ssl.pem", "n4");
+        assertThat(machines.attempt(4, "echo text >/etc/pve/refused").exitCode())
+                .isOne();
+        machines.await(4, "quorate doctor", "the previous start was refused");
+        hosts.undisturbed(4, """
+                sed -i '$d' /etc/default/quorate
+                rm /etc/corosync/quorate.{json,features}
+                cp /etc/pve/corosync.conf /etc/corosync
+                systemctl restart corosync
+                """);
+        hosts.awaitVotes(4, 1);
+    }
+
+    @Test
+    @Order(16)
     void aQDeviceIsAddedAndRemoved() {
         machines.type(4, "systemctl start corosync-qnetd");
         hosts.keepingLocks(1, "pvecm qdevice setup 192.168.15.4");
@@ -346,7 +370,7 @@ class ProxmoxHostTest {
     }
 
     @Test
-    @Order(16)
+    @Order(17)
     void aRebootHasNoOrderingCycleAndRestoresTheLocalConfiguration() {
         machines.type(3, "rm /etc/corosync/corosync.conf");
         machines.reboot(3);
@@ -360,7 +384,7 @@ class ProxmoxHostTest {
     }
 
     @Test
-    @Order(17)
+    @Order(18)
     void removalReturnsToTheOriginalsWithAllData() {
         for (int host : HOSTS) {
             hosts.withoutHa(host, REMOVE);
@@ -372,7 +396,7 @@ class ProxmoxHostTest {
     }
 
     @Test
-    @Order(18)
+    @Order(19)
     void aSecondInstallationKeepsWhatTheOriginalsWrote() {
         hosts.withoutHa(1, INSTALL);
         hosts.assertRunsQuorate(1);

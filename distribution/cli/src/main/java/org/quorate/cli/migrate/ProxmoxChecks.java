@@ -63,8 +63,13 @@ record ProxmoxChecks(Machine machine, Plan plan) {
                 return; // a standalone host ignores its local file
             }
             var file = machine.corosyncEtc().resolve("corosync.conf");
-            if (shared.validConfiguration(file).isPresent()
-                    && !Arrays.equals(stored.content(), Files.readAllBytes(file))) {
+            var config = shared.validConfiguration(file);
+            if (config.stream()
+                    .flatMap(valid -> valid.document().sections("totem.interface").stream())
+                    .anyMatch(link -> link.value("knet_transport").orElse("").equals("sctp"))) {
+                plan.error(file + " has a link with knet_transport sctp, which Quorate lacks; change it to udp first");
+            }
+            if (config.isPresent() && !Arrays.equals(stored.content(), Files.readAllBytes(file))) {
                 plan.error(file + " differs from /etc/pve/corosync.conf, so a restart could change the configuration;"
                         + " write the intended one to /etc/pve/corosync.conf, with a higher config_version");
             }

@@ -210,6 +210,30 @@ class ProxmoxScriptsTest {
     }
 
     @Test
+    void aMemberWithoutItsFileSystemDoesNotCount() throws Exception {
+        write(root.resolve("etc/pve/.members"), "  \"c\": { \"id\": 3, \"online\": 0}\n");
+        assertThat(run(1, INSTALL)).contains("1 of the 2 votes");
+    }
+
+    @Test
+    void aRejectedConfigurationIsNotHandedToPmxcfs() throws Exception {
+        run(0, INSTALL);
+        write(root.resolve("etc/pve/corosync.conf"), "invalid");
+        assertThat(run(1, REMOVE)).contains("differs");
+        assertRuns("quorate");
+    }
+
+    @Test
+    void aReleaseThatDoesNotStartIsReplacedWithThePreviousOne() throws Exception {
+        run(0, INSTALL);
+        var current = Files.createSymbolicLink(root.resolve("usr/lib/quorate/current"), Path.of("releases/old"));
+        program("usr/lib/quorate/libexec/releases", "ln -sfn releases/new " + current);
+        program("bin/deb-systemd-invoke", "exit 1");
+        assertThat(run(1, "quorate/postinst configure 1")).contains("did not start");
+        assertThat(Files.readSymbolicLink(current)).isEqualTo(Path.of("releases/old"));
+    }
+
+    @Test
     void onlyAStandaloneHostNeedsNoQuorum() throws Exception {
         write(root.resolve("status"), "Quorate: No");
         assertThat(run(1, ACCEPT + INSTALL)).contains("not quorate");

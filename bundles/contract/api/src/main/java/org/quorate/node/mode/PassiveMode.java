@@ -7,6 +7,10 @@ public final class PassiveMode {
     /** The engine of a cluster member below Proxmox VE whose ring cannot start. Its files are read-only. */
     public static final String NO_ENGINE = "none";
 
+    /** Describes the state of {@link #omitsRefusedSettings}. */
+    public static final String REFUSED_SETTINGS = "the previous start was refused, so the node runs without"
+            + " /etc/default/quorate, and without quorate.json and quorate.features if they are invalid";
+
     private PassiveMode() {}
 
     /** Returns whether the node runs with the option. */
@@ -17,6 +21,11 @@ public final class PassiveMode {
     /** Returns whether the node runs with {@code --proxmox}, which implies this mode: the other daemons are those of Proxmox VE. */
     public static boolean isBelowProxmox() {
         return Boolean.getBoolean("quorate.proxmox");
+    }
+
+    /** Returns whether {@code quorate-pve} has started the node again after invalid settings, so that the host keeps its files. */
+    public static boolean omitsRefusedSettings() {
+        return Boolean.getBoolean("quorate.settings.refused");
     }
 
     /** Returns the directory of the ring ID and the tracked votes: corosync's below Proxmox VE, and otherwise the given one. */

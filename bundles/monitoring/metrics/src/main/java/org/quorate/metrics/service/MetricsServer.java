@@ -27,6 +27,7 @@ import org.quorate.node.FatalErrors;
 import org.quorate.node.demand.Demands;
 import org.quorate.node.demand.OnDemand;
 import org.quorate.node.demand.Subsystem;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.spi.metrics.MetricSource;
 
 /** Serves the endpoints on the address of {@code --metrics}. It requires no cluster service, so it responds when those have failed. */
@@ -68,7 +69,7 @@ public final class MetricsServer {
             errors.stopNode(
                     "--metrics " + listen + ": cannot listen: " + e.getMessage()
                             + "; choose a free port and an address of this machine",
-                    1);
+                    PassiveMode.isBelowProxmox() ? 2 : 1); // after 2, quorate-pve starts the node without the option
         }
     }
 

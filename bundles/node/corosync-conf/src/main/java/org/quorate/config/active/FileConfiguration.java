@@ -276,7 +276,9 @@ public final class FileConfiguration {
             try {
                 var cluster = ClusterConfig.parse(text, name, loading.transports());
                 var written = staged != null ? staged : beforeTrial != null ? beforeTrial.cluster() : cluster();
-                if (!cluster.isNewerThan(written)) {
+                // A rollout that a restart of the file system has interrupted offers its text again.
+                boolean resumed = staged != null && staged.document().text().equals(text);
+                if (!resumed && !cluster.isNewerThan(written)) {
                     textProblems = ignored(cluster, written);
                     return false;
                 }

@@ -10,6 +10,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.spi.health.HealthCheck;
 
 /** Reports the launcher's warnings about {@code etc/quorate.json}, as the file was when the node started. */
@@ -28,6 +29,12 @@ public final class LocalSettingsCheck implements HealthCheck {
 
     @Override
     public List<Finding> check() {
+        if (PassiveMode.omitsRefusedSettings()) {
+            return List.of(Finding.ofNode(
+                    Severity.WARNING,
+                    PassiveMode.REFUSED_SETTINGS,
+                    "correct the error that 'journalctl -u quorate' shows, and run 'systemctl restart quorate'"));
+        }
         return findings(Objects.requireNonNullElse(context.getProperty(WARNINGS), ""), this::isUsedByPlugin);
     }
 

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.quorate.node.mode.PassiveMode;
 
 /**
  * Decides which features a node runs.
@@ -32,8 +33,7 @@ public record FeatureSelection(
     public static FeatureSelection read(Path distribution, Path home, List<String> requested, List<String> options)
             throws FeatureException {
         var index = FeatureIndex.read(distribution);
-        var selection = new FeatureSelection(
-                index, requested, options, FeatureFile.in(home).read(index));
+        var selection = new FeatureSelection(index, requested, options, overrides(home, index));
         for (var name : requested) {
             try {
                 if (!name.equals(DEFAULT)) {
@@ -46,9 +46,22 @@ public record FeatureSelection(
         return selection;
     }
 
+    private static Map<String, Boolean> overrides(Path home, FeatureIndex index) throws FeatureException {
+        try {
+            return FeatureFile.in(home).read(index);
+        } catch (FeatureException e) {
+            if (PassiveMode.omitsRefusedSettings()) {
+                return Map.of();
+            }
+            throw e;
+        }
+    }
+
     /** Reads the selection of a running node, whose launcher has set the {@link #frameworkProperties}. */
     static FeatureSelection read(Path distribution, Path home, Function<String, @Nullable String> properties)
             throws FeatureException {
+        // The commands rewrite the file, so they must refuse an invalid one even if the start has omitted it.
+        var _ = FeatureFile.in(home).read(FeatureIndex.read(distribution));
         return read(
                 distribution,
                 home,
