@@ -59,7 +59,7 @@ final class ProxmoxMode implements AutoCloseable {
         if (!new PmxcfsRules(home, request.name(), report).apply()) {
             return options.standalone();
         }
-        var reason = "see the preceding error";
+        var reason = "the previous start failed with an error that is in the log";
         try {
             if (!ringRefused) {
                 var member = options.withEngine(NodeRequest.TOTEM);
@@ -72,6 +72,7 @@ final class ProxmoxMode implements AutoCloseable {
             reason = String.join("; ", e.lines());
         }
         ringRefused = false;
+        System.setProperty(PassiveMode.RING_PROBLEM, reason);
         report.accept("the ring is not started, so the cluster file system is read-only: " + reason
                 + "; after correcting that, run 'systemctl restart corosync'");
         return options.withEngine(PassiveMode.NO_ENGINE);

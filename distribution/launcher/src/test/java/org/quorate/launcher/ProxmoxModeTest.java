@@ -57,6 +57,7 @@ class ProxmoxModeTest {
     @AfterEach
     void unlock() {
         mode.close();
+        System.clearProperty(PassiveMode.RING_PROBLEM);
         System.clearProperty(DropIn.RING_STATE_PROPERTY);
     }
 

@@ -124,6 +124,7 @@ class ProxmoxHostTest {
                 systemctl daemon-reload
                 """.formatted(INSTALL));
         assertThat(machines.type(1, "cat output")).contains("corosync and pmxcfs run again");
+        assertThat(machines.attempt(1, "quorate node").output()).contains("quorate-pve is not active");
         hosts.assertRunsOriginals(1);
         hosts.undisturbed(1, REMOVE);
     }
@@ -340,14 +341,16 @@ class ProxmoxHostTest {
                 echo 'QUORATE_OPTIONS="--metrics' >>/etc/default/quorate
                 echo '{' | tee /etc/corosync/quorate.{json,features}
                 sed -i 's/config_version: .*/config_version: 99\\n}/' /etc/corosync/corosync.conf
-                if systemctl restart quorate; then exit 1; fi
                 """);
+        machines.await(4, "quorate doctor", "the ring may not start again");
+        machines.reboot(4);
+        machines.type(4, "pgrep -f '^guest '");
         machines.await(4, "systemctl is-active pve-cluster corosync", "^active\nfailed");
         assertThat(machines.type(4, "cat /etc/pve/founder; ls /etc/pve/local/; pvesh"))
                 .contains("kept", "pve-ssl.pem", "n4");
         assertThat(machines.attempt(4, "echo text >/etc/pve/refused").exitCode())
                 .isOne();
-        machines.await(4, "quorate doctor", "the previous start was refused");
+        machines.await(4, "quorate doctor", "not running: \\S*corosync.conf.*the previous start was refused");
         hosts.undisturbed(4, """
                 sed -i '$d' /etc/default/quorate
                 rm /etc/corosync/quorate.{json,features}

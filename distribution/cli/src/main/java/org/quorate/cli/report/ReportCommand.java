@@ -181,7 +181,8 @@ public final class ReportCommand implements Callable<Integer> {
     private void addAnswer(Archive archive, String command, Answer answer) throws IOException {
         var name = "status/" + command.split(" ", 2)[0].replace(':', '-') + ".txt";
         archive.add(name, answer.output() + answer.errors());
-        if (answer.exitCode() != 0) {
+        // A node lacks the commands of the features that it omits.
+        if (answer.exitCode() != 0 && !answer.errors().startsWith("command not found")) {
             notes.add("'" + command + "' exited with code " + answer.exitCode() + "; see " + name);
         }
     }

@@ -7,6 +7,9 @@ public final class PassiveMode {
     /** The engine of a cluster member below Proxmox VE whose ring cannot start. Its files are read-only. */
     public static final String NO_ENGINE = "none";
 
+    /** The system property with the reason why a node below Proxmox VE has omitted or left its ring. */
+    public static final String RING_PROBLEM = "quorate.ring.problem";
+
     /** Describes the state of {@link #omitsRefusedSettings}. */
     public static final String REFUSED_SETTINGS = "the previous start was refused, so the node runs without"
             + " /etc/default/quorate, and without quorate.json and quorate.features if they are invalid";
@@ -26,6 +29,11 @@ public final class PassiveMode {
     /** Returns whether {@code quorate-pve} has started the node again after invalid settings, so that the host keeps its files. */
     public static boolean omitsRefusedSettings() {
         return Boolean.getBoolean("quorate.settings.refused");
+    }
+
+    /** Returns the name under which an administrator runs Quorate's {@code pvecm}. */
+    public static String pvecm() {
+        return isBelowProxmox() ? "quorate pvecm" : "pvecm";
     }
 
     /** Returns the directory of the ring ID and the tracked votes: corosync's below Proxmox VE, and otherwise the given one. */

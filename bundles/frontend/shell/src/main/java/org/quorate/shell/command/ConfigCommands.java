@@ -20,6 +20,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.ConfigurationTrials;
 import org.quorate.config.SharedConfiguration;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.shell.result.PlanReport;
 import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
@@ -66,7 +67,8 @@ public final class ConfigCommands {
             service.flatMap(ConfigurationTrials::lastOutcome).ifPresent(outcome -> lines.add("last trial: " + outcome));
         } else {
             lines.add(inUse + ", with the unconfirmed changes of version " + Long.toUnsignedString(pending.version()));
-            lines.add("reverts in " + pending.remaining().toSeconds() + " s unless you run 'pvecm config confirm'");
+            lines.add("reverts in " + pending.remaining().toSeconds() + " s unless you run '" + PassiveMode.pvecm()
+                    + " config confirm'");
             pending.objections().forEach(objection -> lines.add("not ready to confirm: " + objection));
         }
         configuration().refused().forEach(problem -> lines.add("not used: " + problem));
@@ -121,8 +123,8 @@ public final class ConfigCommands {
     /** Reports a new trial. The members have loaded the file, but the ring switches later, or not at all. */
     static List<String> trialStarted(String version, String within, List<String> objections) {
         var lines = new ArrayList<String>();
-        lines.add(version + " is loaded on all members; run 'pvecm config confirm' within " + within
-                + ", or they revert");
+        lines.add(version + " is loaded on all members; run '" + PassiveMode.pvecm() + " config confirm' within "
+                + within + ", or they revert");
         objections.forEach(objection -> lines.add("not ready to confirm yet: " + objection));
         lines.add("'pvecm config status' shows whether the change is ready to confirm");
         return lines;

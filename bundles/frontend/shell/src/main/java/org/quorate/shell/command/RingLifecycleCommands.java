@@ -93,6 +93,7 @@ public final class RingLifecycleCommands {
             throw new CommandFailedException(
                     e.getMessage() + "\nthe ring stays stopped; correct the file and start it again");
         }
+        System.clearProperty(PassiveMode.RING_PROBLEM);
         bundles.start(ENGINE_BUNDLE);
         return "this node is joining the ring";
     }

@@ -11,9 +11,10 @@ final class Findings {
 
     /** Reports that a service is not registered. */
     static List<Finding> notRunning(Severity severity, String service, String proxmoxUnit) {
+        var reason = proxmoxUnit.equals("corosync") ? System.getProperty(PassiveMode.RING_PROBLEM) : null;
         return List.of(Finding.ofNode(
                 severity,
-                service + " is not running",
+                service + " is not running" + (reason == null ? "" : ": " + reason),
                 PassiveMode.isBelowProxmox()
                         ? "unless the node is starting, see 'journalctl -u quorate', and run 'systemctl restart "
                                 + proxmoxUnit + "'"

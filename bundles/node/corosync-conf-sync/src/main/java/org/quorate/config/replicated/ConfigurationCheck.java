@@ -6,9 +6,14 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.config.ActiveConfiguration;
+import org.quorate.config.AuthKey;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.ConfigurationException;
 import org.quorate.config.ConfigurationTrials;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
+import org.quorate.node.NodeHome;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.spi.health.HealthCheck;
 
 /** Reports a {@code corosync.conf} that is refused, not yet applied, unconfirmed or has warnings. */
@@ -16,10 +21,15 @@ import org.quorate.spi.health.HealthCheck;
 public final class ConfigurationCheck implements HealthCheck {
     private final ActiveConfiguration configuration;
     private final ConfigurationTrials trials;
+    private final NodeHome home;
 
     /** Called by the component runtime. */
     @Activate
-    public ConfigurationCheck(@Reference ActiveConfiguration configuration, @Reference ConfigurationTrials trials) {
+    public ConfigurationCheck(
+            @Reference ActiveConfiguration configuration,
+            @Reference ConfigurationTrials trials,
+            @Reference NodeHome home) {
+        this.home = home;
         this.configuration = configuration;
         this.trials = trials;
     }
@@ -32,6 +42,9 @@ public final class ConfigurationCheck implements HealthCheck {
                     Severity.WARNING,
                     "configuration not applied: " + problem,
                     "correct corosync.conf, or restart or reload if the change waits for that; see config:status"));
+        }
+        if (PassiveMode.isBelowProxmox()) {
+            findings.addAll(nextStart());
         }
         trials.pending()
                 .ifPresent(pending -> findings.add(Finding.ofCluster(
@@ -48,5 +61,19 @@ public final class ConfigurationCheck implements HealthCheck {
                     "edit corosync.conf, and increase config_version"));
         }
         return findings;
+    }
+
+    /** Checks the local files, which Proxmox VE's procedures edit directly. */
+    private List<Finding> nextStart() {
+        try {
+            AuthKey.read(ClusterConfig.load(home.configFile()), home.configFile())
+                    .ifPresent(AuthKey::clear);
+            return List.of();
+        } catch (ConfigurationException e) {
+            return List.of(Finding.ofNode(
+                    Severity.WARNING,
+                    "the ring may not start again: " + e.problems().getFirst(),
+                    "correct the file, or copy it from another node"));
+        }
     }
 }

@@ -12,6 +12,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.CorosyncConf;
 import org.quorate.config.Problem;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.tree.ClusterLock;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
@@ -172,7 +173,7 @@ final class SharedFile {
         if (configuration.isOnTrial()) {
             throw refused(
                     "cannot be changed while a change awaits confirmation",
-                    "run 'pvecm config confirm' or 'pvecm config revert' first");
+                    "run '%1$s config confirm' or '%1$s config revert' first".formatted(PassiveMode.pvecm()));
         }
         DiskVoters.checkUnchanged(configuration.cluster(), ClusterConfig.of(next));
         hosts.checkKept(presentConfiguration(), ClusterConfig.of(next));

@@ -36,6 +36,7 @@ public final class RingExit {
 
     private static void leave(String reason) {
         LOG.log(Level.WARNING, reason);
+        System.setProperty(PassiveMode.RING_PROBLEM, reason);
         var context = FrameworkUtil.getBundle(RingExit.class).getBundleContext();
         try {
             if (context == null) {
