@@ -367,6 +367,16 @@ class ProxmoxHostTest {
         hosts.keepingLocks(1, "pvecm qdevice setup 192.168.15.4");
         MEMBERS.forEach(host -> hosts.awaitVotes(host, 5));
         machines.await(2, "pvecm qdevice status", "\nQNetd host:\\s+192.168.15.4:5403.*\nState:\\s+Connected");
+        // corosync holds up each new ring until its QDevice has decided, which needs the reports of all members.
+        hosts.withoutHa(3, REMOVE);
+        hosts.keepingLocks(2, "systemctl restart corosync");
+        hosts.awaitVotes(3, 5);
+        hosts.withoutHa(3, INSTALL);
+        hosts.awaitVotes(3, 5);
+        assertThat(machines.type(3, "journalctl -t corosync | grep 'quorum device'"))
+                .contains("waiting for")
+                .doesNotContain("lost contact");
+
         hosts.keepingLocks(1, "pvecm qdevice remove");
         MEMBERS.forEach(host -> hosts.awaitVotes(host, 3));
         machines.await(2, "pvecm status", "Expected votes: +3\n");
@@ -401,8 +411,6 @@ class ProxmoxHostTest {
     @Test
     @Order(19)
     void aSecondInstallationKeepsWhatTheOriginalsWrote() {
-        hosts.withoutHa(1, INSTALL);
-        hosts.assertRunsQuorate(1);
         hosts.undisturbed(4, "echo changed >/etc/pve/founder; " + INSTALL);
         hosts.assertRunsQuorate(4);
         assertThat(machines.type(4, "cat /etc/pve/founder")).isEqualTo("changed\n");

@@ -1,6 +1,8 @@
 package org.quorate.quorum;
 
+import java.util.List;
 import org.osgi.annotation.versioning.ConsumerType;
+import org.quorate.ring.RingId;
 
 /**
  * Receives each new vote tally. Register it as a whiteboard service; it is called once with the current tally when it
@@ -13,4 +15,10 @@ public interface QuorumListener {
      * built-in one may be called on the ring thread.
      */
     void quorumChanged(QuorumStatus status);
+
+    /**
+     * Reports a new ring before its votes are counted. A QDevice client must not wait for the tally, because corosync members delay it
+     * until their device has decided. Called like {@link #quorumChanged}, if this node counts the votes itself. Does nothing by default.
+     */
+    default void ringForming(RingId ring, List<Integer> members) {}
 }

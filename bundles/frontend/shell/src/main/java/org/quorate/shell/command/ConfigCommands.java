@@ -126,7 +126,7 @@ public final class ConfigCommands {
         lines.add(version + " is loaded on all members; run '" + PassiveMode.pvecm() + " config confirm' within "
                 + within + ", or they revert");
         objections.forEach(objection -> lines.add("not ready to confirm yet: " + objection));
-        lines.add("'pvecm config status' shows whether the change is ready to confirm");
+        lines.add("'" + PassiveMode.pvecm() + " config status' shows whether the change is ready to confirm");
         return lines;
     }
 

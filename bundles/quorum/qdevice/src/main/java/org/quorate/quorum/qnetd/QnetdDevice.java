@@ -233,9 +233,7 @@ public final class QnetdDevice {
                         }
                         report.connected(connection.tlsState());
                         problem = "";
-                        if (status != null) {
-                            events.add(new Event.Counted(status));
-                        }
+                        counts.repeat();
                     }
                     case Effect.End(var why, boolean again) -> {
                         tell(server, why);

@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
-import org.quorate.containment.PluginCalls;
 import org.quorate.containment.PluginOrigin;
 import org.quorate.containment.PluginQueue;
 import org.quorate.quorum.QuorumListener;
 import org.quorate.quorum.QuorumStatus;
+import org.quorate.ring.RingId;
 
 /** Notifies the quorum listeners of each vote tally. No listener receives a tally twice or after a newer one. Built-in
  * listeners run on the publishing thread; each listener of a plugin runs on a thread of its own.
@@ -53,13 +53,16 @@ final class QuorumListeners {
                 return;
             }
             lastDelivered = update.number();
+            call(() -> listener.quorumChanged(update.status()), update);
+        }
+
+        synchronized void call(Runnable call, Update latest) {
             if (queue != null) {
-                PluginCalls.Action call = () -> listener.quorumChanged(update.status());
-                queue.submit(call, call);
+                queue.submit(call::run, () -> listener.quorumChanged(latest.status()));
                 return;
             }
             try {
-                listener.quorumChanged(update.status());
+                call.run();
             } catch (RuntimeException e) {
                 LOG.log(
                         Level.ERROR,
@@ -86,6 +89,11 @@ final class QuorumListeners {
         var next = new Update(update.number() + 1, status);
         update = next;
         subscriptions.forEach(subscription -> subscription.tell(next));
+    }
+
+    /** Announces a ring that has no tally yet. Called on the same thread. */
+    void forming(RingId ring, List<Integer> members) {
+        subscriptions.forEach(each -> each.call(() -> each.listener.ringForming(ring, members), update));
     }
 
     void add(QuorumListener listener) {

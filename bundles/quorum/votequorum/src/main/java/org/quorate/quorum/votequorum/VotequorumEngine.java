@@ -307,6 +307,7 @@ public final class VotequorumEngine implements ServiceEngine, Quorum, DeviceVote
     public void syncBegin(RingId newRing, List<Integer> transitional, List<Integer> all) {
         ring = newRing;
         on(new VoteEvent.SyncBegan(transitional, all));
+        listeners.forming(newRing, List.copyOf(all));
     }
 
     @Override
