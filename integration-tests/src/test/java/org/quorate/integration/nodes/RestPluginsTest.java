@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.example.rest.FakeVersion;
 import com.example.rest.FaultyResource;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -110,6 +113,35 @@ class RestPluginsTest {
                 "the route is gone",
                 () -> api.call("GET", "cluster/faulty/null", "").statusCode() == 404);
         Await.match("repoid", () -> get("version"));
+    }
+
+    @Test
+    void noRouteIsServedWithoutAuthenticationWhileTheFileSystemRestarts() throws Exception {
+        var statuses = new HashSet<Integer>();
+        try (var anonymous = new ApiClient(
+                "127.0.0.1:" + shell("rest:port").output().strip(),
+                shell("tree:cat pve-root-ca.pem").output())) {
+            var restarts = new FutureTask<>(() -> {
+                for (int i = 0; i < 4; i++) {
+                    shell("bundle:stop org.quorate.clusterfs; bundle:stop org.quorate.status");
+                    long starts = serverStarts();
+                    shell("bundle:start org.quorate.status; bundle:start org.quorate.clusterfs");
+                    Await.until("the server has restarted", () -> serverStarts() > starts);
+                    Await.match("repoid", () -> get("version"));
+                }
+                return true;
+            });
+            Thread.startVirtualThread(restarts);
+            while (!restarts.isDone()) {
+                try {
+                    statuses.add(anonymous.call("GET", "cluster/status", "").statusCode());
+                } catch (IOException _) {
+                    // The server is restarting.
+                }
+            }
+            restarts.get();
+        }
+        assertThat(statuses).contains(401, 503).doesNotContain(200);
     }
 
     private static long serverStarts() throws Exception {

@@ -1,39 +1,27 @@
 package org.quorate.rest.request;
 
+import static org.quorate.rest.request.UnguardedRefusal.GUARDED;
+
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.PreMatching;
-import jakarta.ws.rs.core.MediaType;
-import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.StreamingOutput;
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
 import java.util.Hashtable;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.InvalidSyntaxException;
-import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.jakartars.whiteboard.JakartarsWhiteboardConstants;
 
 /**
  * Refuses all requests of an application that was built without {@link Guards}. The whiteboard would serve its resources without
  * authentication, for example while the access bundle is updated.
  *
- * <p>The resources of plugins outlive this bundle, so the filter does too: it is registered for the bundle of the Jakarta REST
- * API, and removed only by its successor. It must not use other classes of this bundle, which may be gone.
+ * <p>The filter is never removed or replaced: the resources of plugins outlive this bundle, and the whiteboard omits a filter that is
+ * unregistered while it builds an application. It is therefore registered for the bundle of the Jakarta REST API, and has a class
+ * loader of its own.
  */
-public final class GuardRequirement implements ContainerRequestFilter, Runnable {
-    /** The name of the property that marks a guarded request, and this service. */
-    private static final String GUARDED = "quorate.rest.guarded";
-
-    /** Plain text tells {@code pvesh} that the request can be repeated. */
-    private static final StreamingOutput REFUSAL = out ->
-            out.write("requests cannot be authenticated now; if this lasts, run bundle:diag in the node's shell\n"
-                    .getBytes(StandardCharsets.UTF_8));
-
-    private volatile @Nullable ServiceRegistration<?> registration;
-
+public final class GuardRequirement {
     /** Marks the requests of an application that has its guards. */
     @PreMatching
     static final class Marker implements ContainerRequestFilter {
@@ -43,46 +31,40 @@ public final class GuardRequirement implements ContainerRequestFilter, Runnable 
         }
     }
 
+    private static final class FilterLoader extends ClassLoader {
+        FilterLoader() {
+            super(ContainerRequestFilter.class.getClassLoader());
+        }
+
+        ContainerRequestFilter create() throws IOException, ReflectiveOperationException {
+            var original = UnguardedRefusal.class;
+            try (var in = Objects.requireNonNull(original.getResourceAsStream(original.getSimpleName() + ".class"))) {
+                byte[] code = in.readAllBytes();
+                return defineClass(original.getName(), code, 0, code.length)
+                        .asSubclass(ContainerRequestFilter.class)
+                        .getConstructor()
+                        .newInstance();
+            }
+        }
+    }
+
     private GuardRequirement() {}
 
-    /** Registers the filter, and then removes that of an earlier start. Call it before the server is configured. */
+    /** Registers the filter, unless an earlier start has. Call it before the server is configured. */
     public static void install() {
         var owner = Objects.requireNonNull(
                 FrameworkUtil.getBundle(ContainerRequestFilter.class).getBundleContext(),
                 "the bundle jakarta.ws.rs-api is not active");
         try {
-            var earlier = owner.getAllServiceReferences(null, "(" + GUARDED + "=true)");
-            var filter = new GuardRequirement();
-            filter.registration = owner.registerService(
-                    ContainerRequestFilter.class,
-                    filter,
-                    new Hashtable<>(Map.of(JakartarsWhiteboardConstants.JAKARTA_RS_EXTENSION, true, GUARDED, true)));
-            for (int i = 0; earlier != null && i < earlier.length; i++) {
-                if (owner.getService(earlier[i]) instanceof Runnable removal) {
-                    removal.run();
-                }
+            if (owner.getAllServiceReferences(null, "(" + GUARDED + "=true)") == null) {
+                owner.registerService(
+                        ContainerRequestFilter.class,
+                        new FilterLoader().create(),
+                        new Hashtable<>(
+                                Map.of(JakartarsWhiteboardConstants.JAKARTA_RS_EXTENSION, true, GUARDED, true)));
             }
-        } catch (InvalidSyntaxException e) {
+        } catch (InvalidSyntaxException | IOException | ReflectiveOperationException e) {
             throw new IllegalStateException(e);
-        }
-    }
-
-    @Override
-    public void filter(ContainerRequestContext request) {
-        if (request.getProperty(GUARDED) == null) {
-            request.abortWith(Response.status(Response.Status.SERVICE_UNAVAILABLE)
-                    .type(MediaType.TEXT_PLAIN_TYPE)
-                    .entity(REFUSAL)
-                    .build());
-        }
-    }
-
-    /** Removes this filter. Its successor may have another class loader, so it calls this through an interface of the JDK. */
-    @Override
-    public void run() {
-        var own = registration;
-        if (own != null) {
-            own.unregister();
         }
     }
 }

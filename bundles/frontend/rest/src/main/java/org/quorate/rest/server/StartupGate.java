@@ -15,6 +15,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.servlet.whiteboard.Preprocessor;
+import org.quorate.tree.ClusterTree;
 
 /**
  * Replies with status 503 to API requests until the routes are ready, and while the node stops. Status 404 would tell clients such as Terraform that an object
@@ -24,6 +25,10 @@ import org.osgi.service.servlet.whiteboard.Preprocessor;
 public final class StartupGate implements Preprocessor {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL)
     private volatile @Nullable EndpointActivator routes;
+
+    /** Many routes disappear with the cluster file system, as while {@code pve-cluster} is stopped. */
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL)
+    private volatile @Nullable ClusterTree tree;
 
     private final Bundle framework;
 
@@ -39,7 +44,7 @@ public final class StartupGate implements Preprocessor {
         var current = routes;
         boolean stopping = framework.getState() == Bundle.STOPPING;
         if (!((HttpServletRequest) request).getRequestURI().startsWith("/api2/")
-                || (!stopping && current != null && current.isReady())) {
+                || (!stopping && tree != null && current != null && current.isReady())) {
             chain.doFilter(request, response);
             return;
         }

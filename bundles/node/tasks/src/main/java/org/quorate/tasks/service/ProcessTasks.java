@@ -18,7 +18,6 @@ import org.quorate.access.Caller;
 import org.quorate.node.NodeHome;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.NodeProcess;
-import org.quorate.node.mode.PassiveMode;
 import org.quorate.status.ClusterStatus;
 import org.quorate.tasks.PublishedTask;
 import org.quorate.tasks.Task;
@@ -103,9 +102,6 @@ public final class ProcessTasks implements Tasks {
     }
 
     private void publish() {
-        if (PassiveMode.isBelowProxmox()) {
-            return; // pvestatd owns the key
-        }
         status.put(
                 TaskList.KEY, TaskList.encode(newest().stream().limit(PUBLISHED).toList()));
     }
