@@ -7,20 +7,14 @@ import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import org.quorate.clusterfs.sqlite.TreeFile;
-import org.quorate.clusterfs.tree.Change;
-import org.quorate.clusterfs.tree.Tree;
 import org.quorate.input.LimitedInput;
-import org.quorate.provisioning.home.StandaloneTree;
-import org.quorate.spi.store.StoreException;
-import org.quorate.spi.store.StoredEntry;
+import org.quorate.provisioning.ProvisioningException;
+import org.quorate.provisioning.home.DatabaseHeader;
 import org.quorate.support.DurableFiles;
 
 /**
@@ -31,7 +25,6 @@ import org.quorate.support.DurableFiles;
  * @param report receives a message for each change
  */
 record PmxcfsRules(HomeDirectories home, Optional<String> name, Consumer<String> report) {
-    private static final String CONFIGURATION = "corosync.conf";
     private static final String SQLITE_DIRECTORY = "org.sqlite.tmpdir";
     private static final Pattern VERSION = Pattern.compile("(?m)^\\h*config_version\\h*:\\h*([0-9]{1,20})");
 
@@ -49,13 +42,16 @@ record PmxcfsRules(HomeDirectories home, Optional<String> name, Consumer<String>
             FileTrees.delete(unpacked);
             System.setProperty(
                     SQLITE_DIRECTORY, Files.createDirectories(unpacked).toString());
-            var rows = TreeFile.readTopLevel(database());
-            return rows.isEmpty() ? withoutDatabase() : withDatabase(rows);
-        } catch (StoreException e) {
-            if (e.isDamage() && Files.exists(home.defaultConfig())) {
-                return true; // the node reports the damage, and takes the copy of another member
+            var header = DatabaseHeader.read(database());
+            if (header.damage().isEmpty()) {
+                return header.empty() ? withoutDatabase() : withDatabase(header);
             }
-            throw StartException.environment(Objects.toString(e.getMessage()));
+            if (Files.notExists(home.defaultConfig())) {
+                throw StartException.environment(header.damage().get());
+            }
+            return true; // the node reports the damage, and takes the copy of another member
+        } catch (ProvisioningException e) {
+            throw ProvisioningBridge.translate(e);
         } catch (IOException e) {
             throw StartException.environment(
                     database() + " cannot be prepared: " + IoErrors.describe(e) + "; check space and permissions");
@@ -72,7 +68,7 @@ record PmxcfsRules(HomeDirectories home, Optional<String> name, Consumer<String>
         return home.root().resolve("backup/replaced-database");
     }
 
-    private boolean withoutDatabase() throws IOException, StoreException {
+    private boolean withoutDatabase() throws IOException, ProvisioningException {
         if (Files.exists(home.root().resolve("db/history.db"))) {
             FileTrees.delete(backup());
             report.accept(database() + " is missing or empty; its history is moved to " + backup());
@@ -83,22 +79,14 @@ record PmxcfsRules(HomeDirectories home, Optional<String> name, Consumer<String>
         if (local.length == 0) {
             return false;
         }
-        int now = (int) Instant.now().getEpochSecond();
-        var created =
-                Tree.empty().apply(new Change.Create(CONFIGURATION), 0, now).after();
-        StandaloneTree.copy(
-                created.apply(new Change.Write(CONFIGURATION, 0, local), 0, now).after(), database());
+        DatabaseHeader.create(database(), local);
         report.accept(database() + " is created from " + home.defaultConfig() + ", and receives the cluster's files");
         return true;
     }
 
-    private boolean withDatabase(List<StoredEntry> rows) throws IOException {
-        var shared = rows.stream()
-                .filter(row -> row.name().equals(CONFIGURATION))
-                .map(StoredEntry::data)
-                .findAny();
-        // pmxcfs clears the checksum in row 0 with each change.
-        if (shared.isEmpty() || rows.stream().anyMatch(row -> row.inode() == 0 && row.data().length == 0)) {
+    private boolean withDatabase(DatabaseHeader header) throws IOException {
+        var shared = header.configuration();
+        if (shared.isEmpty() || header.changedByPmxcfs()) {
             setAside(LINEAGE);
         }
         if (shared.isPresent()) {

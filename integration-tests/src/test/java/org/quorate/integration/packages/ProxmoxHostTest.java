@@ -340,23 +340,25 @@ class ProxmoxHostTest {
         hosts.undisturbed(4, """
                 echo 'QUORATE_OPTIONS="--metrics' >>/etc/default/quorate
                 echo '{' | tee /etc/corosync/quorate.{json,features}
+                """);
+        machines.reboot(4);
+        machines.type(4, "pgrep -f '^guest '");
+        machines.await(4, "quorate doctor", "the previous start was refused");
+
+        machines.type(4, """
+                sed -i '$d' /etc/default/quorate
+                rm /etc/corosync/quorate.{json,features}
                 sed -i 's/config_version: .*/config_version: 99\\n}/' /etc/corosync/corosync.conf
                 """);
         machines.await(4, "quorate doctor", "the ring may not start again");
-        machines.reboot(4);
-        machines.type(4, "pgrep -f '^guest '");
+        hosts.undisturbed(4, "systemctl restart quorate");
         machines.await(4, "systemctl is-active pve-cluster corosync", "^active\nfailed");
         assertThat(machines.type(4, "cat /etc/pve/founder; ls /etc/pve/local/; pvesh"))
                 .contains("kept", "pve-ssl.pem", "n4");
         assertThat(machines.attempt(4, "echo text >/etc/pve/refused").exitCode())
                 .isOne();
-        machines.await(4, "quorate doctor", "not running: \\S*corosync.conf.*the previous start was refused");
-        hosts.undisturbed(4, """
-                sed -i '$d' /etc/default/quorate
-                rm /etc/corosync/quorate.{json,features}
-                cp /etc/pve/corosync.conf /etc/corosync
-                systemctl restart corosync
-                """);
+        machines.await(4, "quorate doctor", "not running: \\S*corosync.conf");
+        hosts.undisturbed(4, "cp /etc/pve/corosync.conf /etc/corosync; systemctl restart corosync");
         hosts.awaitVotes(4, 1);
     }
 
