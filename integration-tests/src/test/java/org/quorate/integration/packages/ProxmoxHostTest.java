@@ -381,7 +381,7 @@ class ProxmoxHostTest {
 
         hosts.keepingLocks(1, "pvecm qdevice remove");
         MEMBERS.forEach(host -> hosts.awaitVotes(host, 3));
-        machines.await(2, "pvecm status", "Expected votes: +3\n");
+        MEMBERS.forEach(host -> machines.await(host, "pvecm status", "Expected votes: +3\n.*Quorum: +2"));
     }
 
     @Test

@@ -55,6 +55,12 @@ public final class VoteQuorum {
     /** As they were set last: a message that was on its way when they were may take them back. */
     private int wantedVotes;
 
+    /**
+     * The expected votes that this node has sent but not yet received; 0 if none. A later message with the old value would raise the
+     * quorum of the other members again, permanently.
+     */
+    private int pendingExpected;
+
     private int expectedVotes;
     private int floorVotes;
     private int trackedVotes;
@@ -122,6 +128,7 @@ public final class VoteQuorum {
     private void begin(List<Integer> transitional, List<Integer> members) {
         assert members.contains(rules.localNodeId()) : "a node is a member of its own ring";
         synchronising = true;
+        pendingExpected = 0;
         adopted = false;
         roster.begin(transitional, members);
         survivors.keySet().retainAll(transitional);
@@ -298,7 +305,8 @@ public final class VoteQuorum {
 
     private void tell(List<VoteEffect> effects) {
         toldQuorate = isQuorate();
-        effects.add(new Send(new NodeInfo(rules.localNodeId(), wantedVotes, expectedVotes, flags())));
+        int expected = pendingExpected > 0 ? Math.max(pendingExpected, trackedVotes) : expectedVotes;
+        effects.add(new Send(new NodeInfo(rules.localNodeId(), wantedVotes, expected, flags())));
     }
 
     private void tellAll(List<VoteEffect> effects) {
@@ -347,7 +355,7 @@ public final class VoteQuorum {
             case NodeInfo info when info.nodeId() != sender -> {} // nobody speaks for another node
             case NodeInfo info when sender == rules.localNodeId() -> ownInfo(info, effects);
             case NodeInfo info -> nodeInfo(info);
-            case Reconfigure change -> reconfigure(change);
+            case Reconfigure change -> reconfigure(sender, change);
             case DeviceRegistration(boolean registered, var name) -> deviceRegistration(registered, name);
             case DeviceRenamed(var from, var to) -> deviceName = deviceName.map(name -> name.equals(from) ? to : name);
         }
@@ -384,9 +392,12 @@ public final class VoteQuorum {
         roster.tell(info);
     }
 
-    private void reconfigure(Reconfigure change) {
+    private void reconfigure(int sender, Reconfigure change) {
         switch (change.parameter()) {
             case EXPECTED_VOTES -> {
+                if (sender == rules.localNodeId() && change.value() == pendingExpected) {
+                    pendingExpected = 0;
+                }
                 floorVotes = change.value();
                 agreeOn(Math.max(change.value(), trackedVotes));
             }
@@ -464,7 +475,7 @@ public final class VoteQuorum {
         if (refusal.isPresent()) {
             effects.add(new Refuse(refusal.get()));
         } else {
-            effects.add(new Send(new Reconfigure(rules.localNodeId(), votes, Parameter.EXPECTED_VOTES)));
+            sendExpected(votes, effects);
         }
     }
 
@@ -487,6 +498,11 @@ public final class VoteQuorum {
         }
     }
 
+    private void sendExpected(int votes, List<VoteEffect> effects) {
+        pendingExpected = votes;
+        effects.add(new Send(new Reconfigure(rules.localNodeId(), votes, Parameter.EXPECTED_VOTES)));
+    }
+
     private void change(VoteRules next, List<VoteEffect> effects) {
         var before = rules;
         rules = rules.changedBy(next);
@@ -507,8 +523,7 @@ public final class VoteQuorum {
             effects.add(new Send(new Reconfigure(rules.localNodeId(), wantedVotes, Parameter.NODE_VOTES)));
         }
         if (expected) {
-            effects.add(
-                    new Send(new Reconfigure(rules.localNodeId(), rules.expectedVotes(), Parameter.EXPECTED_VOTES)));
+            sendExpected(rules.expectedVotes(), effects);
         }
         if (!synchronising && roster.isRing()) {
             recount(false, effects);

@@ -88,6 +88,18 @@ class VoteQuorumTest {
     }
 
     @Test
+    void aDeviceThatLeavesAfterItsRemovalDoesNotAnnounceTheOldExpectedVotes() throws UnusableRulesException {
+        var votes = new VoteQuorum(rules(3, "device"), 0);
+        ring(votes, List.of(1), info(2, 5), info(3, 5));
+        votes.on(new VoteEvent.DeviceSaid(DeviceVote.FOR));
+        assertThat(votes.count().highestExpected()).isEqualTo(5);
+        votes.on(new RulesChanged(rules(3)));
+        assertThat(sent(votes.on(new VoteEvent.DeviceSaid(DeviceVote.ABSENT))))
+                .last()
+                .isEqualTo(info(1, 3, QUORATE));
+    }
+
+    @Test
     void aNodeIntroducesItselfAsTheFirst() throws UnusableRulesException {
         var votes = new VoteQuorum(rules(3, "wait_for_all"), 0);
         assertThat(sent(votes.on(new Attached()))).containsExactly(info(1, 3, WAITING_FOR_ALL, FIRST));
