@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.example.rest.FakeVersion;
 import com.example.rest.FaultyResource;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -133,10 +135,13 @@ class RestPluginsTest {
             });
             Thread.startVirtualThread(restarts);
             while (!restarts.isDone()) {
+                var request = new FutureTask<>(
+                        () -> anonymous.call("GET", "cluster/status", "").statusCode());
+                Thread.startVirtualThread(request);
                 try {
-                    statuses.add(anonymous.call("GET", "cluster/status", "").statusCode());
-                } catch (IOException _) {
-                    // The server is restarting.
+                    statuses.add(request.get(5, TimeUnit.SECONDS));
+                } catch (ExecutionException | TimeoutException _) {
+                    request.cancel(true); // a restarting server closes a connection, or leaves it unanswered
                 }
             }
             restarts.get();
