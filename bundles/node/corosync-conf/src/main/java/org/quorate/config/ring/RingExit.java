@@ -29,31 +29,36 @@ public final class RingExit {
     /** Begins to leave the ring, as {@code ring:stop} does. Returns false, and does nothing, unless the node runs below Proxmox VE. */
     public static boolean leaveIfBelowProxmox(String reason) {
         if (PassiveMode.isBelowProxmox() && LEAVING.compareAndSet(false, true)) {
-            Thread.ofPlatform().daemon().name("quorate-ring-exit").start(Supervised.vital(() -> leave(reason)));
+            Thread.ofPlatform().daemon().name("quorate-ring-exit").start(Supervised.vital(() -> Engine.leave(reason)));
         }
         return PassiveMode.isBelowProxmox();
     }
 
-    private static void leave(String reason) {
-        LOG.log(Level.WARNING, reason);
-        System.setProperty(PassiveMode.RING_PROBLEM, reason);
-        var context = FrameworkUtil.getBundle(RingExit.class).getBundleContext();
-        try {
-            if (context == null) {
-                return; // the node is stopping
-            }
-            for (var bundle : context.getBundles()) {
-                if (ENGINE_BUNDLE.equals(bundle.getSymbolicName())) {
-                    bundle.stop();
+    /** A separate class, so that callers can be tested without the OSGi framework. */
+    private static final class Engine {
+        private Engine() {}
+
+        static void leave(String reason) {
+            LOG.log(Level.WARNING, reason);
+            System.setProperty(PassiveMode.RING_PROBLEM, reason);
+            var context = FrameworkUtil.getBundle(RingExit.class).getBundleContext();
+            try {
+                if (context == null) {
+                    return; // the node is stopping
                 }
+                for (var bundle : context.getBundles()) {
+                    if (ENGINE_BUNDLE.equals(bundle.getSymbolicName())) {
+                        bundle.stop();
+                    }
+                }
+                LOG.log(
+                        Level.WARNING,
+                        "this node has left the ring, and its files are read-only; to rejoin, run 'systemctl restart corosync'");
+            } catch (BundleException e) {
+                throw new IllegalStateException("the ring cannot be stopped", e);
+            } finally {
+                LEAVING.set(false);
             }
-            LOG.log(
-                    Level.WARNING,
-                    "this node has left the ring, and its files are read-only; to rejoin, run 'systemctl restart corosync'");
-        } catch (BundleException e) {
-            throw new IllegalStateException("the ring cannot be stopped", e);
-        } finally {
-            LEAVING.set(false);
         }
     }
 }
