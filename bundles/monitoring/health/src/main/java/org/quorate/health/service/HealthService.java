@@ -124,7 +124,10 @@ public final class HealthService implements Health {
     }
 
     void removeCheck(Map<String, ?> properties) {
-        checks.remove(id(properties));
+        var removed = checks.remove(id(properties));
+        if (removed != null) {
+            removed.unregister();
+        }
     }
 
     private static Object id(Map<String, ?> properties) {

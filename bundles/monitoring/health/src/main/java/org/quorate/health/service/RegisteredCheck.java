@@ -56,6 +56,7 @@ final class RegisteredCheck {
     /** Stays set while an abandoned call of a plugin has not returned. */
     private volatile boolean calling;
 
+    private volatile boolean unregistered;
     private volatile @Nullable Run last;
 
     RegisteredCheck(HealthCheck check, PluginOrigin origin, Map<String, ?> properties, LongSupplier nanos) {
@@ -100,6 +101,11 @@ final class RegisteredCheck {
         }
     }
 
+    /** Ends the calls. A call that is under way may fail because its bundle has stopped, which is not reported. */
+    void unregister() {
+        unregistered = true;
+    }
+
     private void run() {
         try {
             var findings = origin.builtIn()
@@ -123,8 +129,13 @@ final class RegisteredCheck {
     private @Nullable List<Finding> call() {
         calling = true;
         try {
-            var findings = check.check();
+            var findings = unregistered ? List.<Finding>of() : check.check();
             return findings == null ? null : bounded(findings);
+        } catch (RuntimeException | LinkageError e) {
+            if (unregistered) {
+                return List.of();
+            }
+            throw e;
         } finally {
             calling = false;
         }

@@ -84,6 +84,29 @@ class RegisteredCheckTest {
     }
 
     @Test
+    void aCheckWhoseBundleStopsDuringARunHasNotFailed() {
+        for (var origin : List.of(BUILT_IN, plugin("stopping"))) {
+            var check = new CompletableFuture<RegisteredCheck>();
+            check.complete(register(origin, () -> {
+                check.join().unregister();
+                throw new IllegalStateException("Invalid BundleContext.");
+            }));
+            assertThat(run(check.join()).findings()).isEmpty();
+        }
+        assertThat(PluginFaults.last("com.example.stopping")).isEmpty();
+    }
+
+    @Test
+    void aQueuedRunDoesNotCallAnUnregisteredCheck() {
+        var check = register(BUILT_IN, () -> List.of(FULL));
+        var queued = new ArrayList<Runnable>();
+        check.startIfDue(queued::add);
+        check.unregister();
+        queued.getFirst().run();
+        assertThat(check.result().findings()).isEmpty();
+    }
+
+    @Test
     @SuppressWarnings("NullAway")
     void nullIsAFaultOfThePlugin() {
         assertThat(run(register(plugin("null"), () -> null))
