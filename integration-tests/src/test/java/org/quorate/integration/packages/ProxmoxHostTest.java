@@ -295,6 +295,25 @@ class ProxmoxHostTest {
 
     @Test
     @Order(13)
+    void aHostThatIsExpelledFromTheRingKeepsItsFilesAndCanRejoin() {
+        machines.type(4, STOP_HA);
+        assertOnlyLeavesTheRing(1, "corosync-cfgtool -k 4");
+        rejoin();
+        assertOnlyLeavesTheRing(4, "corosync-cfgtool -H");
+        rejoin();
+        assertOnlyLeavesTheRing(1, "cp /etc/pve/corosync.conf four.conf; pvecm delnode n4");
+        machines.type(1, """
+                sed -i 's/config_version: .*/config_version: 20/' four.conf
+                cp four.conf /etc/pve/corosync.conf
+                cp four.conf /share
+                """);
+        MEMBERS.forEach(host -> machines.await(host, "pvecm status", "Expected votes: +4\n"));
+        machines.type(4, "cp /share/four.conf /etc/corosync/corosync.conf");
+        rejoin();
+    }
+
+    @Test
+    @Order(14)
     void aNodeIsSeparatedWithTheOriginalPmxcfs() {
         hosts.undisturbed(4, STOP_HA + """
 
@@ -317,7 +336,7 @@ class ProxmoxHostTest {
     }
 
     @Test
-    @Order(14)
+    @Order(15)
     void aHostWithoutADatabaseStartsEmptyAndCreatesACluster() {
         hosts.undisturbed(4, """
                 systemctl stop pve-cluster
@@ -335,7 +354,7 @@ class ProxmoxHostTest {
     }
 
     @Test
-    @Order(15)
+    @Order(16)
     void invalidSettingsAndAnInvalidConfigurationLeaveTheFilesReadable() {
         hosts.undisturbed(4, """
                 echo 'QUORATE_OPTIONS="--metrics' >>/etc/default/quorate
@@ -363,7 +382,7 @@ class ProxmoxHostTest {
     }
 
     @Test
-    @Order(16)
+    @Order(17)
     void aQDeviceIsAddedAndRemoved() {
         machines.type(4, "systemctl start corosync-qnetd");
         hosts.keepingLocks(1, "pvecm qdevice setup 192.168.15.4");
@@ -385,7 +404,7 @@ class ProxmoxHostTest {
     }
 
     @Test
-    @Order(17)
+    @Order(18)
     void aRebootHasNoOrderingCycleAndRestoresTheLocalConfiguration() {
         machines.type(3, "rm /etc/corosync/corosync.conf");
         machines.reboot(3);
@@ -399,7 +418,7 @@ class ProxmoxHostTest {
     }
 
     @Test
-    @Order(18)
+    @Order(19)
     void removalReturnsToTheOriginalsWithAllData() {
         for (int host : HOSTS) {
             hosts.withoutHa(host, REMOVE);
@@ -411,11 +430,31 @@ class ProxmoxHostTest {
     }
 
     @Test
-    @Order(19)
+    @Order(20)
     void aSecondInstallationKeepsWhatTheOriginalsWrote() {
         hosts.undisturbed(4, "echo changed >/etc/pve/founder; " + INSTALL);
         hosts.assertRunsQuorate(4);
         assertThat(machines.type(4, "cat /etc/pve/founder")).isEqualTo("changed\n");
+    }
+
+    /** Runs a script on a host, after which n4 must serve its files read-only, from the same process. */
+    private void assertOnlyLeavesTheRing(int host, String script) {
+        var exits = "journalctl -u quorate | grep -c 'left the ring, and its files are read-only' || true";
+        int earlier = Integer.parseInt(machines.type(4, exits).strip());
+        var process = machines.type(4, "pgrep -ox quorate");
+        hosts.undisturbed(host, script);
+        machines.await(4, exits, "^(?!" + earlier + "\n)\\d+\n");
+        hosts.awaitVotes(1, 3);
+        machines.await(4, "cat /etc/pve/nodes/n1/qemu-server/101.conf; pvesh", "name: guest.*\"quorate\": 0");
+        assertThat(machines.attempt(4, "echo text >/etc/pve/refused").exitCode())
+                .isOne();
+        assertThat(machines.type(4, "pgrep -ox quorate")).isEqualTo(process);
+    }
+
+    private void rejoin() {
+        hosts.undisturbed(4, "systemctl restart corosync");
+        hosts.awaitVotes(4, 4);
+        hosts.awaitSuccess(4, "echo text >/etc/pve/rejoined");
     }
 
     private void assertRefused(String installation, String reason) {
