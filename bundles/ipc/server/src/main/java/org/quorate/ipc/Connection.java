@@ -18,6 +18,8 @@ final class Connection implements IpcClient {
     private final Poller poller;
     private final EventBacklog backlog;
     private volatile boolean stopped;
+    private volatile boolean draining;
+    private boolean replied;
     private volatile @Nullable String reason;
     private @Nullable Exchange exchange;
 
@@ -65,7 +67,7 @@ final class Connection implements IpcClient {
             try {
                 accepted = true;
                 handshake.accept(established.rings());
-                established.run(session, poller, () -> stopped);
+                established.run(session, poller, () -> stopped || (draining && replied));
             } finally {
                 session.close();
             }
@@ -77,6 +79,12 @@ final class Connection implements IpcClient {
                     + "); check the free space there");
             handshake.refuse(Libc.ENOMEM);
         }
+    }
+
+    /** Ends the connection as soon as it has sent one reply. Can be called from any thread. */
+    void stopAfterFirstReply() {
+        draining = true;
+        poller.wake();
     }
 
     /** Ends the connection, from any thread. */
@@ -95,6 +103,10 @@ final class Connection implements IpcClient {
         assert message.capacity() <= Messages.MAX_BYTES;
         try {
             Objects.requireNonNull(exchange).reply(message);
+            replied = true;
+            if (draining) {
+                poller.wake();
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }

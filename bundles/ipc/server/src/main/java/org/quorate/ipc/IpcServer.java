@@ -25,13 +25,14 @@ public final class IpcServer implements AutoCloseable {
      * @param directory where the rings are created
      * @param connections the maximum; a quarter of them is reserved for root
      * @param backlogBytes the maximum size of one client's unread events
+     * @param firstCall how long after connecting a client can make its first call, although the server closes
      */
-    record Limits(Path directory, int connections, long backlogBytes) {
+    record Limits(Path directory, int connections, long backlogBytes, Duration firstCall) {
         static final Limits DEFAULT =
-                new Limits(Path.of("/dev/shm"), 256, Runtime.getRuntime().maxMemory() / 8);
+                new Limits(Path.of("/dev/shm"), 256, Runtime.getRuntime().maxMemory() / 8, Duration.ofSeconds(1));
     }
 
-    private record Running(Thread thread, int pid, boolean refused) {}
+    private record Running(Thread thread, int pid, boolean refused, long acceptedNanos) {}
 
     private final String name;
     private final IpcService service;
@@ -118,7 +119,7 @@ public final class IpcServer implements AutoCloseable {
                             connections.remove(connection);
                         }
                     }));
-            connections.put(connection, new Running(thread, credentials.pid(), errno != 0));
+            connections.put(connection, new Running(thread, credentials.pid(), errno != 0, System.nanoTime()));
             thread.start();
             started = true;
         } finally {
@@ -177,6 +178,11 @@ public final class IpcServer implements AutoCloseable {
         try (poller;
                 socket) {
             acceptor.join(STOP_TIMEOUT);
+            // Proxmox VE repeats a failed call only once, so the first call of a new connection must not fail.
+            connections.keySet().forEach(Connection::stopAfterFirstReply);
+            for (var running : connections.values()) {
+                running.thread().join(limits.firstCall().minusNanos(System.nanoTime() - running.acceptedNanos()));
+            }
             connections.keySet().forEach(Connection::stop);
             for (var running : connections.values()) {
                 running.thread().join(Duration.ofNanos(deadline - System.nanoTime()));

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.UUID;
@@ -90,7 +91,7 @@ class IpcServerTest {
 
     @BeforeEach
     void start() throws IOException {
-        server = IpcServer.start(name, service, new IpcServer.Limits(directory, 4, 8 << 20));
+        server = IpcServer.start(name, service, new IpcServer.Limits(directory, 4, 8 << 20, Duration.ZERO));
     }
 
     @AfterEach
@@ -278,6 +279,24 @@ class IpcServerTest {
         }
         start();
         assertServes();
+    }
+
+    @Test
+    void aClosingServerAnswersTheFirstCallOfANewConnection() throws Exception {
+        server.close();
+        server = IpcServer.start(name, service, new IpcServer.Limits(directory, 4, 8 << 20, Duration.ofHours(1)));
+        try (var served = connect();
+                var reconnected = connect()) {
+            served.send(ECHO, new byte[] {1});
+            assertThat(served.event()).containsExactly(1);
+            var closer = Thread.startVirtualThread(server::close);
+            served.awaitEnd();
+            reconnected.send(ECHO, new byte[] {2});
+            assertThat(reconnected.event()).containsExactly(2);
+            closer.join();
+            reconnected.awaitEnd();
+        }
+        start();
     }
 
     @Test
