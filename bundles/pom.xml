@@ -14,17 +14,17 @@
   <modules>
     <module>contract/api</module>
     <module>contract/spi</module>
+    <module>lib/corosync-conf</module>
+    <module>lib/pve-formats</module>
+    <module>lib/support</module>
     <module>node/conditions</module>
     <module>node/log-service</module>
-    <module>node/corosync-conf</module>
     <module>node/corosync-conf-sync</module>
     <module>node/inventory</module>
     <module>node/plugins</module>
     <module>node/provisioning</module>
-    <module>node/pve-formats</module>
     <module>node/runtime</module>
     <module>node/settings-sync</module>
-    <module>node/support</module>
     <module>node/tasks</module>
     <module>transport/knet</module>
     <module>transport/links</module>
