@@ -10,9 +10,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
+import org.quorate.support.Native;
 
 /** Sends datagrams to Unix domain sockets, for which the JDK supports only streams. Thread safe. */
 final class UnixDatagrams {
@@ -22,26 +22,18 @@ final class UnixDatagrams {
     private static final int MSG_NOSIGNAL = 0x4000;
     private static final int SOL_SOCKET = 1;
     private static final int SO_SNDTIMEO = 21;
-    private static final int EINTR = 4;
     private static final int MAX_PATH_BYTES = 107;
     private static final long TIMEOUT_SECONDS = 2;
 
     private static final MethodHandle SOCKET =
-            function("socket", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT));
-    private static final MethodHandle SET_OPTION =
-            function("setsockopt", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT));
-    private static final MethodHandle SEND_TO = function(
+            Native.linkWithErrno("socket", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT));
+    private static final MethodHandle SET_OPTION = Native.linkWithErrno(
+            "setsockopt", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT));
+    private static final MethodHandle SEND_TO = Native.linkWithErrno(
             "sendto", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT, ADDRESS, JAVA_INT));
-    private static final MethodHandle CLOSE = function("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
+    private static final MethodHandle CLOSE = Native.linkWithErrno("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
 
     private UnixDatagrams() {}
-
-    @SuppressWarnings("restricted")
-    private static MethodHandle function(String name, FunctionDescriptor signature) {
-        var linker = Linker.nativeLinker();
-        return linker.downcallHandle(
-                linker.defaultLookup().findOrThrow(name), signature, Linker.Option.captureCallState("errno"));
-    }
 
     /**
      * Sends one datagram. Waits up to 2 s for a receiver whose queue is full.
@@ -52,28 +44,17 @@ final class UnixDatagrams {
         try (var arena = Arena.ofConfined()) {
             var target = address(arena, address);
             var data = arena.allocateFrom(JAVA_BYTE, text.getBytes(UTF_8));
-            var errno = arena.allocate(Linker.Option.captureStateLayout());
-            int socket = (int) SOCKET.invokeExact(errno, (int) AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
-            check(socket, errno);
+            var timeout = arena.allocateFrom(JAVA_LONG, TIMEOUT_SECONDS, 0);
+            int socket =
+                    checked((_, errno) -> (int) SOCKET.invokeExact(errno, (int) AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0));
             try {
-                var timeout = arena.allocateFrom(JAVA_LONG, TIMEOUT_SECONDS, 0);
-                check(
-                        (int) SET_OPTION.invokeExact(
-                                errno, socket, SOL_SOCKET, SO_SNDTIMEO, timeout, (int) timeout.byteSize()),
-                        errno);
-                long sent;
-                do {
-                    sent = (long) SEND_TO.invokeExact(
-                            errno, socket, data, data.byteSize(), MSG_NOSIGNAL, target, (int) target.byteSize());
-                } while (sent < 0 && errno.get(JAVA_INT, 0) == EINTR);
-                check(sent, errno);
+                checked((_, errno) -> (int) SET_OPTION.invokeExact(
+                        errno, socket, SOL_SOCKET, SO_SNDTIMEO, timeout, (int) timeout.byteSize()));
+                checked((_, errno) -> (long) SEND_TO.invokeExact(
+                        errno, socket, data, data.byteSize(), MSG_NOSIGNAL, target, (int) target.byteSize()));
             } finally {
-                int _ = (int) CLOSE.invokeExact(errno, socket);
+                Native.call((_, errno) -> (int) CLOSE.invokeExact(errno, socket));
             }
-        } catch (IOException | RuntimeException | Error e) {
-            throw e;
-        } catch (Throwable e) {
-            throw new IOException(e);
         }
     }
 
@@ -92,9 +73,10 @@ final class UnixDatagrams {
         return result;
     }
 
-    private static void check(long result, MemorySegment state) throws IOException {
+    private static int checked(Native.Call call) throws IOException {
+        int result = (int) Native.callRestarting(call);
         if (result < 0) {
-            int errno = state.get(JAVA_INT, 0);
+            int errno = -result;
             throw new IOException(
                     switch (errno) {
                         case 2 -> "the socket does not exist";
@@ -104,5 +86,6 @@ final class UnixDatagrams {
                         default -> "errno " + errno;
                     });
         }
+        return result;
     }
 }

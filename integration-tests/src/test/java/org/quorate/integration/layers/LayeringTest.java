@@ -412,6 +412,34 @@ class LayeringTest {
         }
     }
 
+    @Test
+    void processesAreStartedByPrograms() {
+        checkOnlySupportUses(
+                "java\\.lang\\.(ProcessBuilder\\.<init>|Runtime\\.exec).*",
+                "Programs",
+                "LaunchedProcess"); // the released NodeProcess.pvecm returns a ProcessBuilder
+    }
+
+    @Test
+    void functionsAreLinkedByNative() {
+        checkOnlySupportUses(
+                "java\\.lang\\.foreign\\.Linker\\b.*",
+                "Native",
+                "PamProgram", // runs as a single class file in its own JVM
+                "WatchdogFile"); // self-fencing depends only on the JDK
+    }
+
+    /** Also fails for an exception that is no longer needed. The plugin kit runs outside a node. */
+    private static void checkOnlySupportUses(String target, String replacement, String... exceptions) {
+        var users = ALL.stream()
+                .filter(resideInAnyPackage("org.quorate.support", "org.quorate.plugin.kit..")
+                        .negate())
+                .filter(type -> type.getAccessesFromSelf().stream()
+                        .anyMatch(access -> access.getTarget().getFullName().matches(target)))
+                .map(type -> type.getSimpleName());
+        assertThat(users).as("use org.quorate.support." + replacement).containsExactlyInAnyOrder(exceptions);
+    }
+
     /** The JDK's executors hide failures, and cancel a periodic task after its first one. */
     @Test
     void executorsAreCreatedBySupervised() {

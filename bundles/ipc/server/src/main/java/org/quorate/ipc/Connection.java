@@ -77,7 +77,7 @@ final class Connection implements IpcClient {
             }
             warn("cannot create its rings in " + limits.directory() + " (" + e.getMessage()
                     + "); check the free space there");
-            handshake.refuse(Libc.ENOMEM);
+            handshake.refuse(IpcCall.ENOMEM);
         }
     }
 

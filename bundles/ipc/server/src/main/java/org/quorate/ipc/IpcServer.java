@@ -134,18 +134,18 @@ public final class IpcServer implements AutoCloseable {
         boolean own = client.uid() == SystemAccounts.ownUser();
         if (!(own && client.uid() != 0) && !service.admits(client)) {
             warnings.accept("refused " + client + ": this user and group are not admitted");
-            return Libc.EACCES;
+            return IpcCall.EACCES;
         }
         if (!own && client.uid() != 0 && SystemAccounts.ownUser() != 0) {
             warnings.accept("refused " + client + ": run the node as root to serve other users");
-            return Libc.EACCES;
+            return IpcCall.EACCES;
         }
         int maximum = own || client.uid() == 0 ? limits.connections() : limits.connections() * 3 / 4;
         if (count(false) >= maximum) {
             warnings.accept("refused " + client + ": the limit of " + maximum + " connections is reached");
-            return Libc.EAGAIN;
+            return IpcCall.EAGAIN;
         }
-        return service.isReady() ? 0 : Libc.EAGAIN;
+        return service.isReady() ? 0 : IpcCall.EAGAIN;
     }
 
     /** Returns a message that names the connected clients, or empty if there are none. */

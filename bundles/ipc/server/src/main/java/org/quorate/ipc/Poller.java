@@ -18,7 +18,7 @@ final class Poller implements AutoCloseable {
     private static final int WANTED_OFFSET = 4;
     private static final int FOUND_OFFSET = 6;
 
-    private final int wakeup = Libc.EVENTFD.checked(0, Libc.NONBLOCKING_PRIVATE);
+    private final int wakeup = IpcCall.EVENTFD.checked(0, IpcCall.NONBLOCKING_PRIVATE);
 
     /** Two entries of {@code struct pollfd}, and the counter of the eventfd. */
     private final MemorySegment memory = Arena.ofAuto().allocate(3L * ENTRY_BYTES, Long.BYTES);
@@ -34,11 +34,11 @@ final class Poller implements AutoCloseable {
     boolean await(UnixSocket socket, int wanted, int timeoutMillis) {
         memory.set(JAVA_INT, 0, wanted == NOTHING ? -1 : socket.descriptor());
         memory.set(JAVA_SHORT, WANTED_OFFSET, (short) wanted);
-        if (Libc.POLL.call(memory.address(), 2, timeoutMillis) <= 0) {
+        if (IpcCall.POLL.call(memory.address(), 2, timeoutMillis) <= 0) {
             return false;
         }
         if (memory.get(JAVA_SHORT, ENTRY_BYTES + FOUND_OFFSET) != 0) {
-            Libc.EVENTFD_READ.call(wakeup, memory.address() + 2 * ENTRY_BYTES);
+            IpcCall.EVENTFD_READ.call(wakeup, memory.address() + 2 * ENTRY_BYTES);
         }
         return memory.get(JAVA_SHORT, FOUND_OFFSET) != 0;
     }
@@ -46,7 +46,7 @@ final class Poller implements AutoCloseable {
     /** Ends the current or the next wait. The lock keeps a late call from using a descriptor that was closed and reused. */
     synchronized void wake() {
         if (!closed) {
-            Libc.EVENTFD_WRITE.call(wakeup, 1);
+            IpcCall.EVENTFD_WRITE.call(wakeup, 1);
         }
     }
 
@@ -54,7 +54,7 @@ final class Poller implements AutoCloseable {
     public synchronized void close() {
         if (!closed) {
             closed = true;
-            Libc.CLOSE.call(wakeup);
+            IpcCall.CLOSE.call(wakeup);
         }
     }
 }

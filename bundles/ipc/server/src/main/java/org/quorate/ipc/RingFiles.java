@@ -20,7 +20,8 @@ final class RingFiles implements AutoCloseable {
     static final int READY = 0xA1A1A1A1;
 
     /** The size of the data file, which the client computes in the same way. */
-    static final int BYTES = Math.ceilDiv(Messages.MAX_BYTES + 13, Libc.GETPAGESIZE.call()) * Libc.GETPAGESIZE.call();
+    static final int BYTES =
+            Math.ceilDiv(Messages.MAX_BYTES + 13, IpcCall.GETPAGESIZE.call()) * IpcCall.GETPAGESIZE.call();
 
     private static final int HEADER_BYTES = 8252;
     private static final int WORDS_OFFSET = 8;

@@ -33,7 +33,7 @@ final class SharedWords {
     /** Returns the bytes of a semaphore that processes share, with a count of 0. */
     static MemorySegment semaphore(Arena arena) throws IOException {
         var semaphore = arena.allocate(SEMAPHORE_BYTES, Long.BYTES);
-        Libc.SEM_INIT.checked(semaphore.address(), 1, 0);
+        IpcCall.SEM_INIT.checked(semaphore.address(), 1, 0);
         return semaphore;
     }
 
@@ -44,7 +44,7 @@ final class SharedWords {
             var count = arena.allocate(JAVA_INT);
             if (FUTEX > 0) {
                 add(semaphore.address(), 3);
-                Libc.SEM_GETVALUE.checked(semaphore.address(), count.address());
+                IpcCall.SEM_GETVALUE.checked(semaphore.address(), count.address());
             }
             if (count.get(JAVA_INT, 0) != 3) {
                 throw new IOException(
@@ -75,7 +75,7 @@ final class SharedWords {
 
     private static void apply(long address, int operation, int operand) throws IOException {
         int encoded = (operation << 28) | ((operand & 0xFFF) << 12);
-        if (Libc.SYSCALL.call(FUTEX, address, FUTEX_WAKE_OP, Integer.MAX_VALUE, 0, address, encoded) < 0) {
+        if (IpcCall.SYSCALL.call(FUTEX, address, FUTEX_WAKE_OP, Integer.MAX_VALUE, 0, address, encoded) < 0) {
             throw new IOException("it has truncated the header of a ring");
         }
     }

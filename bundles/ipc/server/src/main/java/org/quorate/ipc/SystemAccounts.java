@@ -18,20 +18,20 @@ public final class SystemAccounts {
 
     /** Returns the effective user of this process. */
     public static int ownUser() {
-        return Libc.GETEUID.call();
+        return IpcCall.GETEUID.call();
     }
 
     /** Returns the ID for a user's name or number; empty if there is no such name. */
     public static OptionalInt user(String name) {
-        return find(Libc.GETPWNAM_R, name);
+        return find(IpcCall.GETPWNAM_R, name);
     }
 
     /** Returns the ID for a group's name or number; empty if there is no such name. */
     public static OptionalInt group(String name) {
-        return find(Libc.GETGRNAM_R, name);
+        return find(IpcCall.GETGRNAM_R, name);
     }
 
-    private static OptionalInt find(Libc lookup, String name) {
+    private static OptionalInt find(IpcCall lookup, String name) {
         if (name.matches("[0-9]{1,10}") && Long.parseLong(name) < 0xFFFFFFFFL) {
             return OptionalInt.of(Integer.parseUnsignedInt(name));
         }

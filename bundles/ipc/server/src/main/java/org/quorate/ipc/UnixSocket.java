@@ -22,7 +22,7 @@ record UnixSocket(int descriptor) implements AutoCloseable {
     private static final int MSG_NOSIGNAL = 0x4000;
 
     static UnixSocket create() throws IOException {
-        return new UnixSocket(Libc.SOCKET.checked(AF_UNIX, SOCK_STREAM | Libc.NONBLOCKING_PRIVATE, 0));
+        return new UnixSocket(IpcCall.SOCKET.checked(AF_UNIX, SOCK_STREAM | IpcCall.NONBLOCKING_PRIVATE, 0));
     }
 
     /** The padding of the address is part of the name. */
@@ -35,20 +35,20 @@ record UnixSocket(int descriptor) implements AutoCloseable {
 
     void listen(String name) throws IOException {
         try (var arena = Arena.ofConfined()) {
-            int result = Libc.BIND.call(descriptor, address(arena, name).address(), ADDRESS_BYTES);
+            int result = IpcCall.BIND.call(descriptor, address(arena, name).address(), ADDRESS_BYTES);
             if (result < 0) {
                 throw new IOException(
-                        result == -Libc.EADDRINUSE
+                        result == -IpcCall.EADDRINUSE
                                 ? "another program owns the socket; find it with 'ss -xlp', stop it, and restart the node"
                                 : "bind failed with errno " + -result);
             }
         }
-        Libc.LISTEN.checked(descriptor, BACKLOG);
+        IpcCall.LISTEN.checked(descriptor, BACKLOG);
     }
 
     /** Returns a waiting connection, if there is one. */
     Optional<UnixSocket> accept() throws IOException {
-        int result = Libc.ACCEPT4.call(descriptor, 0, 0, Libc.NONBLOCKING_PRIVATE);
+        int result = IpcCall.ACCEPT4.call(descriptor, 0, 0, IpcCall.NONBLOCKING_PRIVATE);
         if (result < 0 && !isTemporary(result)) {
             throw new IOException("accept failed with errno " + -result);
         }
@@ -59,7 +59,7 @@ record UnixSocket(int descriptor) implements AutoCloseable {
         try (var arena = Arena.ofConfined()) {
             var ids = arena.allocate(JAVA_INT, 3);
             var size = arena.allocateFrom(JAVA_INT, (int) ids.byteSize());
-            Libc.GETSOCKOPT.checked(descriptor, SOL_SOCKET, SO_PEERCRED, ids.address(), size.address());
+            IpcCall.GETSOCKOPT.checked(descriptor, SOL_SOCKET, SO_PEERCRED, ids.address(), size.address());
             return new Credentials(
                     ids.getAtIndex(JAVA_INT, 0), ids.getAtIndex(JAVA_INT, 1), ids.getAtIndex(JAVA_INT, 2));
         }
@@ -67,13 +67,13 @@ record UnixSocket(int descriptor) implements AutoCloseable {
 
     /** Returns the number of bytes received, or {@link #CLOSED}. */
     int receive(MemorySegment target) {
-        int result = Libc.RECV.call(descriptor, target.address(), target.byteSize(), 0);
+        int result = IpcCall.RECV.call(descriptor, target.address(), target.byteSize(), 0);
         return result == 0 ? CLOSED : count(result);
     }
 
     /** Returns the number of bytes sent, or {@link #CLOSED}. */
     int send(MemorySegment source) {
-        return count(Libc.SEND.call(descriptor, source.address(), source.byteSize(), MSG_NOSIGNAL));
+        return count(IpcCall.SEND.call(descriptor, source.address(), source.byteSize(), MSG_NOSIGNAL));
     }
 
     private static int count(int result) {
@@ -81,11 +81,11 @@ record UnixSocket(int descriptor) implements AutoCloseable {
     }
 
     private static boolean isTemporary(int result) {
-        return result == -Libc.EAGAIN || result == -Libc.EINTR;
+        return result == -IpcCall.EAGAIN || result == -IpcCall.EINTR;
     }
 
     @Override
     public void close() {
-        Libc.CLOSE.call(descriptor);
+        IpcCall.CLOSE.call(descriptor);
     }
 }

@@ -254,7 +254,7 @@ class IpcServerTest {
                 var _ = connect();
                 var _ = connect();
                 var further = new RawClient(name)) {
-            assertThat(further.handshake()).isEqualTo(-Libc.EAGAIN);
+            assertThat(further.handshake()).isEqualTo(-IpcCall.EAGAIN);
         }
     }
 
@@ -262,7 +262,7 @@ class IpcServerTest {
     void aClientMustTryAgainUntilTheServiceIsReady() throws Exception {
         ready = false;
         try (var client = new RawClient(name)) {
-            assertThat(client.handshake()).isEqualTo(-Libc.EAGAIN);
+            assertThat(client.handshake()).isEqualTo(-IpcCall.EAGAIN);
         }
         ready = true;
         assertServes();

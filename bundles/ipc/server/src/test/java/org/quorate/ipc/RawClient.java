@@ -30,7 +30,7 @@ final class RawClient implements AutoCloseable {
     private final int[] positions = new int[3];
 
     RawClient(String name) throws IOException {
-        Libc.CONNECT.checked(
+        IpcCall.CONNECT.checked(
                 socket.descriptor(), UnixSocket.address(arena, name).address(), 110);
     }
 

@@ -1,8 +1,5 @@
 package org.quorate.support;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.File;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
@@ -42,22 +39,16 @@ public final class Systemd {
      * @throws IOException with the output, if the program fails
      */
     public static String run(List<String> command) throws IOException, InterruptedException {
-        var builder =
-                new ProcessBuilder(command).redirectInput(new File("/dev/null")).redirectErrorStream(true);
-        builder.environment().remove("NOTIFY_SOCKET"); // systemd's programs would report their exit in the node's name
-        var process = builder.start();
         try {
-            if (!process.waitFor(TIMEOUT)) {
-                throw new InterruptedIOException(
-                        command.getFirst() + " did not finish within " + TIMEOUT.toSeconds() + " s");
-            }
-            var output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
-            if (process.exitValue() != 0) {
+            var result =
+                    Programs.command(command).inheritEnvironment().mergeErrors().run(TIMEOUT);
+            var output = result.output().strip();
+            if (result.status() != 0) {
                 throw new IOException(command.getFirst() + " failed: " + output.replace("\n", "; "));
             }
             return output;
-        } finally {
-            process.destroyForcibly();
+        } catch (ProgramTimeoutException e) {
+            throw new InterruptedIOException(e.getMessage());
         }
     }
 }

@@ -31,7 +31,7 @@ public final class Workloads {
     private Workloads() {}
 
     /** Starts a program with ordinary priorities, in the node's control group. A node with lower priorities passes those on. */
-    public static Process start(ProcessBuilder builder) throws IOException {
+    static Process start(ProcessBuilder builder) throws IOException {
         return start(builder, List.of());
     }
 
@@ -41,7 +41,7 @@ public final class Workloads {
      *
      * @param slice the parent of the scope, such as {@code machine.slice}
      */
-    public static Process startInScope(ProcessBuilder builder, String name, String slice) throws IOException {
+    static Process startInScope(ProcessBuilder builder, String name, String slice) throws IOException {
         var service = Systemd.service();
         try {
             return start(builder, service.isEmpty() ? List.of() : workingScope(name, slice, service.get()));
@@ -129,9 +129,7 @@ public final class Workloads {
     }
 
     private static Optional<String> locate(String name) {
-        return Stream.of("/usr/bin/" + name, "/bin/" + name)
-                .filter(file -> Files.isExecutable(Path.of(file)))
-                .findFirst();
+        return Programs.find(name, Programs.directories("/usr/bin:/bin")).map(Path::toString);
     }
 
     /** A child inherits the nice value of the thread that starts it. */

@@ -8,7 +8,6 @@ import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
@@ -17,6 +16,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
+import org.quorate.support.Native;
 
 /**
  * What became of datagrams that a socket sent, as ICMP and the kernel say: {@code IP_RECVERR} of {@code ip(7)}, read without
@@ -54,7 +54,9 @@ final class ErrorQueue {
     private static final long CONTROL_AT = 32;
     private static final long CONTROL_LENGTH_AT = 40;
 
-    private static final @Nullable MethodHandle RECVMSG = recvmsg();
+    private static final @Nullable MethodHandle RECVMSG = ADDRESS.byteSize() == Long.BYTES
+            ? Native.link("recvmsg", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_INT))
+            : null;
 
     private final int descriptor;
     private final DatagramListener listener;
@@ -70,19 +72,6 @@ final class ErrorQueue {
         this.listener = listener;
         header.set(ADDRESS, 0, name);
         header.set(ADDRESS, CONTROL_AT, control);
-    }
-
-    @SuppressWarnings("restricted")
-    private static @Nullable MethodHandle recvmsg() {
-        if (ADDRESS.byteSize() != Long.BYTES) {
-            return null;
-        }
-        var linker = Linker.nativeLinker();
-        return linker.defaultLookup()
-                .find("recvmsg")
-                .map(symbol ->
-                        linker.downcallHandle(symbol, FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_INT)))
-                .orElse(null);
     }
 
     /** Whether this system has it in the form that is known here. */
@@ -121,7 +110,7 @@ final class ErrorQueue {
         try {
             return recvmsg != null && (long) recvmsg.invokeExact(descriptor, header, MSG_ERRQUEUE | MSG_DONTWAIT) >= 0;
         } catch (Throwable e) {
-            throw new AssertionError("recvmsg does not throw", e);
+            throw Native.unchecked(e);
         }
     }
 

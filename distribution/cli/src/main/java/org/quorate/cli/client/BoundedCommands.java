@@ -1,7 +1,5 @@
 package org.quorate.cli.client;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,6 +10,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.quorate.cli.client.CommandClient.Answer;
+import org.quorate.support.ProgramTimeoutException;
+import org.quorate.support.Programs;
 
 /** Runs programs and shell commands with a timeout. Every failure is returned as an answer with an exit code other than 0. */
 public final class BoundedCommands {
@@ -27,20 +27,18 @@ public final class BoundedCommands {
 
     /** Runs a program without input, and kills it after the timeout. Its standard error is merged into the output. */
     public static Answer program(List<String> arguments, Duration timeout) {
-        Process process;
         try {
-            process = new ProcessBuilder(arguments).redirectErrorStream(true).start();
+            var result = Programs.command(arguments)
+                    .inheritEnvironment()
+                    .mergeErrors()
+                    .run(timeout);
+            return new Answer(result.status(), result.output(), "");
+        } catch (ProgramTimeoutException _) {
+            return timedOut(timeout);
         } catch (IOException e) {
             return new Answer(1, "", String.valueOf(e.getMessage()));
-        }
-        try {
-            return within(timeout, () -> {
-                process.getOutputStream().close();
-                var output = new String(process.getInputStream().readAllBytes(), UTF_8);
-                return new Answer(process.waitFor(), output, "");
-            });
-        } finally {
-            process.toHandle().destroyForcibly();
+        } catch (InterruptedException _) {
+            return interrupted();
         }
     }
 
@@ -51,15 +49,23 @@ public final class BoundedCommands {
             return task.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException _) {
             task.cancel(true);
-            return new Answer(TIMED_OUT, "", "no result within " + timeout.toSeconds() + " s");
+            return timedOut(timeout);
         } catch (ExecutionException e) {
             return new Answer(
                     1,
                     "",
                     String.valueOf(e.getCause() == null ? e : e.getCause().getMessage()));
         } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return new Answer(1, "", "interrupted");
+            return interrupted();
         }
+    }
+
+    private static Answer timedOut(Duration timeout) {
+        return new Answer(TIMED_OUT, "", "no result within " + timeout.toSeconds() + " s");
+    }
+
+    private static Answer interrupted() {
+        Thread.currentThread().interrupt();
+        return new Answer(1, "", "interrupted");
     }
 }

@@ -152,7 +152,7 @@ class TreeMountTest {
     private static boolean awaitsEvent() {
         return Thread.getAllStackTraces().values().stream()
                 .flatMap(Stream::of)
-                .anyMatch(frame -> frame.toString().contains("Libc.await("));
+                .anyMatch(frame -> frame.toString().contains("MountCalls.await("));
     }
 
     /** Takes the steps of a remount one by one, with the guard that the launcher holds in a node. */

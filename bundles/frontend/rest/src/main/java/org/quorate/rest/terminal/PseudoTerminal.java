@@ -1,17 +1,17 @@
 package org.quorate.rest.terminal;
 
-import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.IntSupplier;
-import org.quorate.support.Workloads;
+import org.quorate.support.Programs;
 import org.quorate.terminal.TerminalChannel;
 
 /** A program in a session of its own, with a pseudoterminal as its controlling terminal. */
@@ -35,7 +35,6 @@ final class PseudoTerminal implements TerminalChannel {
                     exec "$@"
                     """, "sh");
 
-    private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
     private static final int READ_BYTES = 8192;
 
     /** The longest time until a blocked thread notices that the channel is closed or the program has exited. */
@@ -59,34 +58,32 @@ final class PseudoTerminal implements TerminalChannel {
 
     /** Starts a command. Of the node's environment, it receives only {@code LANG}. */
     static PseudoTerminal start(List<String> command, int columns, int rows) throws IOException {
-        int master = check(Libc.openMaster(), "open /dev/ptmx");
+        int master = check(TerminalCalls.openMaster(), "open /dev/ptmx");
         try {
-            check(Libc.resize(master, columns, rows), "resize the pseudoterminal");
+            check(TerminalCalls.resize(master, columns, rows), "resize the pseudoterminal");
             var line = new ArrayList<>(LAUNCHER);
-            line.add("/dev/pts/" + check(Libc.unlockSlave(master), "unlock the pseudoterminal"));
+            line.add("/dev/pts/" + check(TerminalCalls.unlockSlave(master), "unlock the pseudoterminal"));
             line.addAll(command);
-            return new PseudoTerminal(master, Workloads.start(builder(line)));
+            return new PseudoTerminal(master, launch(line));
         } catch (IOException | RuntimeException e) {
-            Libc.close(master);
+            TerminalCalls.close(master);
             throw e;
         }
     }
 
-    private static ProcessBuilder builder(List<String> line) {
-        var builder = new ProcessBuilder(line)
-                .directory(new File("/"))
-                .redirectInput(new File("/dev/null"))
-                .redirectOutput(Redirect.DISCARD)
-                .redirectError(Redirect.INHERIT); // only until the launcher has opened the slave
-        var environment = builder.environment();
-        environment.clear();
-        environment.put("PATH", PATH);
-        environment.put("TERM", TERM);
-        environment.put("LANG", Objects.requireNonNullElse(System.getenv("LANG"), "C.UTF-8"));
-        environment.put("HOME", System.getProperty("user.home"));
-        environment.put("USER", System.getProperty("user.name"));
-        environment.put("LOGNAME", System.getProperty("user.name"));
-        return builder;
+    private static Process launch(List<String> line) throws IOException {
+        return Programs.command(line)
+                .inRootDirectory()
+                .output(Redirect.DISCARD)
+                .errors(Redirect.INHERIT) // only until the launcher has opened the slave
+                .environment(Map.of(
+                        "TERM", TERM,
+                        "LANG", Objects.requireNonNullElse(System.getenv("LANG"), "C.UTF-8"),
+                        "HOME", System.getProperty("user.home"),
+                        "USER", System.getProperty("user.name"),
+                        "LOGNAME", System.getProperty("user.name")))
+                .asWorkload()
+                .start();
     }
 
     @Override
@@ -94,8 +91,8 @@ final class PseudoTerminal implements TerminalChannel {
         byte[] buffer = new byte[READ_BYTES];
         while (true) {
             boolean exited = !process.isAlive(); // a background job may keep the slave open
-            int count = whenReady(Libc.POLLIN, () -> Libc.read(master, buffer));
-            if (count != -Libc.EAGAIN || exited) {
+            int count = whenReady(TerminalCalls.POLLIN, () -> TerminalCalls.read(master, buffer));
+            if (count != -TerminalCalls.EAGAIN || exited) {
                 return Arrays.copyOf(buffer, Math.max(0, count)); // EIO: the last process has closed the slave
             }
         }
@@ -105,8 +102,8 @@ final class PseudoTerminal implements TerminalChannel {
     public void write(byte[] input) throws IOException {
         for (int written = 0; written < input.length; ) {
             int offset = written;
-            int count = whenReady(Libc.POLLOUT, () -> Libc.write(master, input, offset));
-            if (count == -Libc.EAGAIN && process.isAlive()) {
+            int count = whenReady(TerminalCalls.POLLOUT, () -> TerminalCalls.write(master, input, offset));
+            if (count == -TerminalCalls.EAGAIN && process.isAlive()) {
                 continue;
             }
             written += check(count, "write to the pseudoterminal");
@@ -115,7 +112,7 @@ final class PseudoTerminal implements TerminalChannel {
 
     @Override
     public void resize(int columns, int rows) throws IOException {
-        check(whileOpen(() -> Libc.resize(master, columns, rows)), "resize the pseudoterminal");
+        check(whileOpen(() -> TerminalCalls.resize(master, columns, rows)), "resize the pseudoterminal");
     }
 
     /** Hangs up, which detached jobs survive. If the program itself does not exit, kills it and its descendants. */
@@ -125,7 +122,7 @@ final class PseudoTerminal implements TerminalChannel {
         try {
             if (!closed) {
                 closed = true;
-                Libc.close(master);
+                TerminalCalls.close(master);
             }
         } finally {
             descriptor.writeLock().unlock();
@@ -149,7 +146,7 @@ final class PseudoTerminal implements TerminalChannel {
 
     private int whenReady(short event, IntSupplier call) throws IOException {
         return whileOpen(() -> {
-            Libc.poll(master, event, POLL_MILLIS);
+            TerminalCalls.poll(master, event, POLL_MILLIS);
             return call.getAsInt();
         });
     }

@@ -33,10 +33,10 @@ final class Container {
     private final Path lxcPath;
     private final Path directory;
     private final String cgroup;
-    private final Programs programs;
+    private final HostTools programs;
     private final Cgroups cgroups = Cgroups.ofMachine();
 
-    Container(long id, Path lxcPath, Programs programs) {
+    Container(long id, Path lxcPath, HostTools programs) {
         this.id = id;
         this.lxcPath = lxcPath;
         this.programs = programs;
@@ -88,7 +88,7 @@ final class Container {
                     .map(line -> line.replaceFirst("^.*?:\\d+ - ", ""))
                     .limit(4)
                     .collect(Collectors.joining("\n"));
-            throw errors.isEmpty() ? e : new IOException("LXC reports: " + Programs.oneLine(errors), e);
+            throw errors.isEmpty() ? e : new IOException("LXC reports: " + HostTools.oneLine(errors), e);
         }
         // LXC removes its file before the monitor exits, and so before the volumes are unmounted.
         var pid = KernelFiles.read(pidFile);

@@ -21,7 +21,7 @@ final class ContainerVolumes {
     }
 
     /** Prepares a new volume, whose top directory then belongs to the container's root user. */
-    void initialize(String key, Programs programs, Consumer<String> log) throws IOException, InterruptedException {
+    void initialize(String key, HostTools programs, Consumer<String> log) throws IOException, InterruptedException {
         var volume = volume(key);
         var path = volume.path().toAbsolutePath();
         var ids = settings.idMap();

@@ -28,7 +28,7 @@ import org.quorate.tree.ClusterTree;
 @Component(property = GuestRuntime.TYPE + "=lxc")
 public final class LxcRuntime implements GuestRuntime {
     private final Path lxcPath;
-    private final Programs programs;
+    private final HostTools programs;
 
     /** Optional, so that running containers stay reachable while the cluster file system restarts. */
     @Reference(cardinality = ReferenceCardinality.OPTIONAL)
@@ -40,10 +40,10 @@ public final class LxcRuntime implements GuestRuntime {
     /** Creates the runtime of a node. */
     @Activate
     public LxcRuntime(@Reference NodeHome home) {
-        this(home.run(), new Programs(List.of()));
+        this(home.run(), new HostTools(List.of()));
     }
 
-    LxcRuntime(Path run, Programs programs) {
+    LxcRuntime(Path run, HostTools programs) {
         this.lxcPath = realPath(run).resolve("lxc");
         this.programs = programs;
     }

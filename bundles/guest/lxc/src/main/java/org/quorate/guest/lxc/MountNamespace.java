@@ -3,6 +3,7 @@ package org.quorate.guest.lxc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -32,17 +33,18 @@ final class MountNamespace implements AutoCloseable {
     /** Keeps the namespace until its input is closed. */
     private final Process holder;
 
-    private final Programs programs;
+    private final HostTools programs;
 
-    private MountNamespace(Programs host, Process holder) {
+    private MountNamespace(HostTools host, Process holder) {
         this.holder = holder;
         var prefix = new ArrayList<>(host.prefix());
         prefix.addAll(List.of("nsenter", "--mount", "--target", Long.toString(holder.pid()), "--"));
-        programs = new Programs(prefix);
+        programs = new HostTools(prefix);
     }
 
-    static MountNamespace create(Programs host) throws IOException, InterruptedException {
-        var holder = host.builder(List.of("unshare", "--mount", "--propagation", "slave", "--", "cat"))
+    static MountNamespace create(HostTools host) throws IOException, InterruptedException {
+        var holder = host.prepare(List.of("unshare", "--mount", "--propagation", "slave", "--", "cat"))
+                .input(Redirect.PIPE)
                 .start();
         var namespace = new MountNamespace(host, holder);
         try {
@@ -71,7 +73,7 @@ final class MountNamespace implements AutoCloseable {
     }
 
     /** Returns the means to run programs in the namespace. */
-    Programs programs() {
+    HostTools programs() {
         return programs;
     }
 

@@ -25,7 +25,7 @@ final class Prerequisites {
     /** Returns what the machine lacks. Starts no process. */
     static Optional<String> missing() {
         for (var program : PACKAGES) {
-            if (Programs.find(program.getKey()).isEmpty()) {
+            if (HostTools.find(program.getKey()).isEmpty()) {
                 return Optional.of(program.getKey() + " is not installed; install the package " + program.getValue());
             }
         }
@@ -43,7 +43,7 @@ final class Prerequisites {
 
     /** Checks the delegation of IDs, on which LXC insists if {@code newuidmap} is installed. */
     static void checkIds(IdMap ids, MountNamespace namespace) throws IOException {
-        if (Programs.find("newuidmap").isEmpty()) {
+        if (HostTools.find("newuidmap").isEmpty()) {
             return;
         }
         for (var range : ids.ranges()) {
@@ -57,7 +57,8 @@ final class Prerequisites {
     }
 
     /** Checks that the bridges exist, and that none would ignore a VLAN tag. */
-    static void checkBridges(List<NetworkDevice> networks, Programs programs) throws IOException, InterruptedException {
+    static void checkBridges(List<NetworkDevice> networks, HostTools programs)
+            throws IOException, InterruptedException {
         for (var network : networks) {
             if (network.bridge().isEmpty()) {
                 continue;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.lang.ProcessBuilder.Redirect;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ class LxcRuntimeTest {
     static Path shared;
 
     private static Optional<Process> namespaces = Optional.empty();
-    private static Programs host = new Programs(List.of());
+    private static HostTools host = new HostTools(List.of());
 
     @TempDir
     Path directory;
@@ -57,9 +58,9 @@ class LxcRuntimeTest {
     static void createNamespacesAndTemplate() throws Exception {
         assumeTrue(
                 Prerequisites.missing().isEmpty(), () -> Prerequisites.missing().orElseThrow());
-        assumeTrue(Programs.find("busybox").isPresent(), "not installed: busybox-static");
+        assumeTrue(HostTools.find("busybox").isPresent(), "not installed: busybox-static");
         Files.writeString(shared.resolve("subid"), "root:100000:65536\n");
-        var holder = host.builder(List.of("unshare", "--net", "--mount", "sh", "-ec", """
+        var holder = host.prepare(List.of("unshare", "--net", "--mount", "sh", "-ec", """
                 mount -n -t tmpfs tmpfs /run
                 for file in /etc/subuid /etc/subgid; do [ ! -e $file ] || mount -n --bind "$0/subid" $file; done
                 mkdir /run/sys
@@ -79,10 +80,11 @@ class LxcRuntimeTest {
                 echo ready
                 exec cat
                 """, shared.toString()))
+                .input(Redirect.PIPE)
                 .start();
         namespaces = Optional.of(holder);
         assertThat(holder.inputReader().readLine()).isEqualTo("ready");
-        host = new Programs(List.of("nsenter", "--net", "--mount", "--target", Long.toString(holder.pid()), "--"));
+        host = new HostTools(List.of("nsenter", "--net", "--mount", "--target", Long.toString(holder.pid()), "--"));
     }
 
     @AfterAll
@@ -325,7 +327,7 @@ class LxcRuntimeTest {
     }
 
     private String enter(String script) throws Exception {
-        return new Programs(List.of()).run(TIMEOUT, Path.of("/dev/null"), attach(script));
+        return new HostTools(List.of()).run(TIMEOUT, Path.of("/dev/null"), attach(script));
     }
 
     private List<Path> loopDevices() throws IOException {

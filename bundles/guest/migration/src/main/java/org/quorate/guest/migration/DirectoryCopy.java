@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.quorate.storage.Volume;
-import org.quorate.support.Workloads;
+import org.quorate.support.Programs;
 import org.quorate.threads.Supervised;
 
 /** Copies a container's directory volume with GNU tar, which preserves owners, links, devices, holes and extended attributes. */
@@ -69,9 +71,13 @@ final class DirectoryCopy {
             var command = new ArrayList<>(program);
             command.addAll(List.of(arguments));
             label = volume.id() + ": " + program.getFirst();
-            var builder = new ProcessBuilder(command).directory(volume.path().toFile());
-            builder.environment().remove("TAR_OPTIONS");
-            process = Workloads.startInScope(builder, "copy", "system.slice");
+            process = Programs.command(command)
+                    .directory(volume.path())
+                    .inheritEnvironment()
+                    .environment(Map.of("TAR_OPTIONS", ""))
+                    .input(Redirect.PIPE)
+                    .inScope("copy", "system.slice")
+                    .start();
             Thread.ofPlatform().daemon().name("quorate-migration-tar").start(Supervised.logged(this::readErrors));
         }
 

@@ -8,7 +8,6 @@ import java.util.List;
 import org.quorate.guest.qemu.config.Host;
 import org.quorate.guest.qemu.config.VmConfig;
 import org.quorate.storage.Volume;
-import org.quorate.support.Workloads;
 
 /** Runs QEMU's programs for disk images. */
 public final class ImagePrograms {
@@ -32,11 +31,11 @@ public final class ImagePrograms {
                 .add("filename", volume.path().toAbsolutePath().toString())
                 .add("locking", writable ? "auto" : "off");
         var node = json.createObjectBuilder().add("driver", format).add("file", file);
-        var builder = QEMU_NBD.builder(List.of(
+        var call = QEMU_NBD.prepare(List.of(
                 "--socket=" + socket.toAbsolutePath(),
                 "--cache=writeback",
                 writable ? "--discard=unmap" : "--read-only",
                 "json:" + (format.equals("raw") ? node : node.addNull("backing")).build()));
-        return Workloads.startInScope(builder, "copy", "system.slice");
+        return call.inScope("copy", "system.slice").start();
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.guest.qemu;
 
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,7 +78,7 @@ final class KvmProbe {
         try {
             Files.write(disk, image);
             var process = Program.QEMU
-                    .builder(List.of(
+                    .prepare(List.of(
                             "-nodefaults",
                             "-no-user-config",
                             "-no-reboot",
@@ -92,7 +93,7 @@ final class KvmProbe {
                             "-drive",
                             "if=virtio,format=raw,file.filename="
                                     + disk.toString().replace(",", ",,")))
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .output(Redirect.DISCARD)
                     .start();
             try {
                 return exits(process) && process.exitValue() == BOOTED;

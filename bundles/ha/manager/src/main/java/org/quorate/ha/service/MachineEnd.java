@@ -1,11 +1,10 @@
 package org.quorate.ha.service;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.quorate.support.Programs;
 
 /** Whether the process ends since its machine does, as systemd knows it. */
 enum MachineEnd {
@@ -27,21 +26,13 @@ enum MachineEnd {
             "reboot.target",
             "kexec.target",
             "soft-reboot.target");
-    private static final long PATIENCE_SECONDS = 5;
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /** Asks systemd what it is about to start; without it, machines go on. */
     static MachineEnd now() {
         try {
-            var process = new ProcessBuilder(COMMAND)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            try {
-                return process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)
-                        ? of(new String(process.getInputStream().readAllBytes(), UTF_8))
-                        : NONE;
-            } finally {
-                process.destroyForcibly();
-            }
+            return of(
+                    Programs.command(COMMAND).inheritEnvironment().run(TIMEOUT).output());
         } catch (IOException e) {
             return NONE;
         } catch (InterruptedException e) {

@@ -2,12 +2,12 @@ package org.quorate.ha.service;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import org.quorate.support.Programs;
 
 /** Runs the program that loads the driver of a missing watchdog device. Thread safe. */
 final class WatchdogDriver {
@@ -47,9 +47,9 @@ final class WatchdogDriver {
             boolean first = beganNanos == null;
             if (process == null && (beganNanos == null || System.nanoTime() - beganNanos > RETRY_NANOS)) {
                 beganNanos = System.nanoTime();
-                process = new ProcessBuilder(program.toString(), device.toString())
-                        .redirectInput(new File("/dev/null"))
-                        .redirectErrorStream(true)
+                process = Programs.command(program.toString(), device.toString())
+                        .inheritEnvironment()
+                        .mergeErrors()
                         .start();
             }
             var running = process;

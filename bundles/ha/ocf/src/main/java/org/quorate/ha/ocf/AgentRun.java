@@ -2,18 +2,18 @@ package org.quorate.ha.ocf;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.quorate.spi.ha.ResourceAnswer.Failed;
 import org.quorate.spi.ha.ResourceAnswer.Remedy;
-import org.quorate.support.Workloads;
+import org.quorate.support.ProgramCall;
+import org.quorate.support.ProgramTimeoutException;
+import org.quorate.support.Programs;
 
 /**
  * The result of an action.
@@ -51,49 +51,24 @@ record AgentRun(int status, String reason) {
             Path program, Action action, String service, Map<String, String> environment, Path log, Duration timeout)
             throws IOException, InterruptedException {
         Files.write(log, new byte[0]);
-        var builder = builder(program, action.word(), environment)
-                .redirectOutput(Redirect.appendTo(log.toFile()))
-                .redirectErrorStream(true);
-        int status = await(
-                action.leavesProcesses()
-                        ? Workloads.startInScope(builder, service, "system.slice")
-                        : Workloads.start(builder),
-                timeout);
-        return new AgentRun(
-                status,
-                status == TIMED_OUT
-                        ? "no answer in " + Math.round(timeout.toMillis() / 1000.0) + " s"
-                        : reason(log, status));
-    }
-
-    static ProcessBuilder builder(Path program, String action, Map<String, String> environment) {
-        var builder = new ProcessBuilder(program.toString(), action)
-                .directory(new File("/")) // a service would keep that of the node busy
-                .redirectInput(new File("/dev/null"));
-        builder.environment().clear();
-        builder.environment().putAll(environment);
-        return builder;
-    }
-
-    /** Returns the exit status or {@link #TIMED_OUT}. The process does not outlive the call. */
-    static int await(Process process, Duration timeout) throws InterruptedException {
-        var children = new ArrayList<ProcessHandle>();
+        var call = prepare(program, action.word(), environment)
+                .output(Redirect.appendTo(log.toFile()))
+                .mergeErrors();
         try {
-            if (process.waitFor(timeout)) {
-                return process.exitValue();
-            }
-            children.addAll(process.descendants().toList()); // unknown once the agent has exited
-            process.destroy();
-            children.forEach(ProcessHandle::destroy);
-            process.waitFor(TERM_GRACE);
-            return TIMED_OUT;
-        } finally {
-            if (process.isAlive()) {
-                children.addAll(process.descendants().toList());
-                process.destroyForcibly(); // first, or the agent would continue with its next command
-            }
-            children.forEach(ProcessHandle::destroyForcibly);
+            int status = (action.leavesProcesses() ? call.inScope(service, "system.slice") : call.asWorkload())
+                    .run(timeout)
+                    .status();
+            return new AgentRun(status, reason(log, status));
+        } catch (ProgramTimeoutException _) {
+            return new AgentRun(TIMED_OUT, "no answer in " + Math.round(timeout.toMillis() / 1000.0) + " s");
         }
+    }
+
+    static ProgramCall prepare(Path program, String action, Map<String, String> environment) {
+        return Programs.command(program.toString(), action)
+                .inRootDirectory()
+                .environment(environment)
+                .terminationGrace(TERM_GRACE);
     }
 
     /** Returns whether the action succeeded, or a monitor found the resource running unpromoted. */

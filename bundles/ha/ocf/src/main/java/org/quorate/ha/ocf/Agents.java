@@ -52,7 +52,7 @@ public final class Agents {
     Agents(Path root, Path logs) {
         this.root = root;
         this.logs = logs;
-        this.cache = new MetadataCache(logs);
+        this.cache = new MetadataCache();
     }
 
     /** Returns the deadline for all metadata that one query needs. */

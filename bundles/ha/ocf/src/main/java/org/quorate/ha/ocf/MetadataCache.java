@@ -1,9 +1,6 @@
 package org.quorate.ha.ocf;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +26,6 @@ final class MetadataCache {
     /** A failure may have been caused by load or by a missing library, so it is retried. */
     private static final Duration RETRY_DELAY = Duration.ofMinutes(5);
 
-    private final Path scratch;
     private final Map<Path, Entry> entries = new ConcurrentHashMap<>();
 
     private record Entry(FileTime modified, Deadline retry, Future<Optional<AgentMetadata>> result) {
@@ -38,11 +34,6 @@ final class MetadataCache {
                     result.state() == Future.State.SUCCESS && result.resultNow().isEmpty();
             return modified.equals(now) && !(failed && retry.left().isNegative());
         }
-    }
-
-    /** Keeps temporary files in the given directory. */
-    MetadataCache(Path scratch) {
-        this.scratch = scratch;
     }
 
     /** Returns empty if the agent is missing, its metadata is broken, or the deadline passes. In the last case, reading continues. */
@@ -78,20 +69,10 @@ final class MetadataCache {
         return new Entry(modified, Deadline.after(RETRY_DELAY), task);
     }
 
-    private AgentMetadata read(OcfAgent agent) throws IOException, InterruptedException, XMLStreamException {
-        var output = Files.createTempFile(scratch, "ocf-metadata", ".tmp");
-        try {
-            var builder = AgentRun.builder(agent.program(), "meta-data", agent.environment(agent.type()))
-                    .redirectOutput(output.toFile())
-                    .redirectError(Redirect.DISCARD);
-            if (AgentRun.await(builder.start(), RUN_TIMEOUT) == AgentRun.TIMED_OUT) {
-                throw new IOException("no answer in " + RUN_TIMEOUT.toSeconds() + " s");
-            }
-            try (var in = Files.newInputStream(output)) {
-                return AgentMetadata.parse(new String(in.readNBytes(MAX_BYTES), UTF_8).strip());
-            }
-        } finally {
-            Files.deleteIfExists(output);
-        }
+    private static AgentMetadata read(OcfAgent agent) throws IOException, InterruptedException, XMLStreamException {
+        var result = AgentRun.prepare(agent.program(), "meta-data", agent.environment(agent.type()))
+                .truncateOutput(MAX_BYTES)
+                .run(RUN_TIMEOUT);
+        return AgentMetadata.parse(result.output().strip());
     }
 }

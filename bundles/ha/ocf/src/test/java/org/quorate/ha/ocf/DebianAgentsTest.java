@@ -90,7 +90,7 @@ class DebianAgentsTest {
     @Test
     @Tag("extended")
     void everyShellAgentHasUsableMetadata() throws Exception {
-        var cache = new MetadataCache(folder);
+        var cache = new MetadataCache();
         try (var programs = Files.list(ROOT.resolve("resource.d/heartbeat"))) {
             for (var program : programs.filter(Files::isExecutable).sorted().toList()) {
                 var agent = new OcfAgent(ROOT, "heartbeat", program.toFile().getName());

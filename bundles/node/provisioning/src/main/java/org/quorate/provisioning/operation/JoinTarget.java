@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import org.quorate.input.LimitedInput;
 import org.quorate.provisioning.ProvisioningException;
 import org.quorate.provisioning.home.IoErrors;
+import org.quorate.support.Programs;
 
 /** The member that a joining node contacts.
  *
@@ -23,9 +24,10 @@ record JoinTarget(String address, Optional<String> fingerprint, Optional<String>
     static JoinTarget bySsh(String host) throws ProvisioningException {
         var target = "root@" + host.replaceAll("[\\[\\]]", "");
         try {
-            var process = new ProcessBuilder("ssh", target, "pvecm", "token")
-                    .redirectInput(Redirect.INHERIT)
-                    .redirectError(Redirect.INHERIT)
+            var process = Programs.command("ssh", target, "pvecm", "token")
+                    .inheritEnvironment()
+                    .input(Redirect.INHERIT)
+                    .errors(Redirect.INHERIT)
                     .start();
             var output =
                     INVITATION.matcher(new String(new LimitedInput(process.getInputStream()).readAllBytes(), UTF_8));

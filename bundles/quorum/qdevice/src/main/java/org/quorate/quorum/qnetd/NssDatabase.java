@@ -1,9 +1,6 @@
 package org.quorate.quorum.qnetd;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.ByteArrayInputStream;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +9,9 @@ import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.quorate.support.ProgramExit;
+import org.quorate.support.ProgramTimeoutException;
+import org.quorate.support.Programs;
 
 /** Reads the database that {@code corosync-qdevice-net-certutil} fills, with the programs of NSS. Writes no file. */
 record NssDatabase(Path directory) {
@@ -48,32 +48,23 @@ record NssDatabase(Path directory) {
         return keys;
     }
 
-    /** Returns the output of a program, which must fit into a pipe's buffer. */
+    /** Returns the output of a program. */
     private byte[] run(List<String> command) throws IOException, InterruptedException {
         var line = new ArrayList<>(command);
         line.addAll(List.of("-d", directory.toString()));
-        Process process;
+        ProgramExit result;
         try {
-            process = new ProcessBuilder(line)
-                    .redirectInput(new File("/dev/null"))
-                    .start();
+            result = Programs.command(line).inheritEnvironment().run(TIMEOUT);
+        } catch (ProgramTimeoutException e) {
+            throw new IOException(
+                    command.getFirst() + " did not read " + directory + " within " + TIMEOUT.toSeconds() + " s", e);
         } catch (IOException e) {
             throw new IOException(directory + " cannot be read (" + e.getMessage() + "); install libnss3-tools", e);
         }
-        try {
-            if (!process.waitFor(TIMEOUT)) {
-                throw new IOException(
-                        command.getFirst() + " did not read " + directory + " within " + TIMEOUT.toSeconds() + " s");
-            }
-            if (process.exitValue() != 0) {
-                var reason = new String(process.getErrorStream().readAllBytes(), UTF_8)
-                        .strip()
-                        .replace('\n', ' ');
-                throw new IOException(directory + " cannot be used (" + reason + "); " + Certificates.REMEDY);
-            }
-            return process.getInputStream().readAllBytes();
-        } finally {
-            process.destroyForcibly();
+        if (result.status() != 0) {
+            var reason = result.errors().strip().replace('\n', ' ');
+            throw new IOException(directory + " cannot be used (" + reason + "); " + Certificates.REMEDY);
         }
+        return result.bytes();
     }
 }

@@ -1,22 +1,26 @@
 package org.quorate.access.machine;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 import org.quorate.spi.access.RealmException;
+import org.quorate.support.ProgramCall;
+import org.quorate.support.ProgramExit;
+import org.quorate.support.ProgramTimeoutException;
+import org.quorate.support.Programs;
 
 /**
  * Runs each PAM transaction in a new {@link PamProgram}. Inside the node, a module that crashes or exits would take the node out of its
@@ -24,6 +28,7 @@ import org.quorate.spi.access.RealmException;
  */
 final class PamProcesses {
     private static final int CONCURRENT = 4;
+    private static final int MAX_OUTPUT_BYTES = 64 << 10;
     private static final Pattern RESULT = Pattern.compile("(?m)^" + PamProgram.RESULT + " (\\w+) ?(.*)$");
 
     /** The packaged runtime has its class archive for compact headers. A crash report or core dump would contain the password. */
@@ -66,18 +71,11 @@ final class PamProcesses {
             throw timedOut(user);
         }
         try {
-            var process = start();
-            try {
-                send(process, directory, user, address, password);
-                if (!process.waitFor(deadline - System.nanoTime(), NANOSECONDS)) {
-                    throw timedOut(user);
-                }
-                return result(process);
-            } finally {
-                var children = process.isAlive() ? process.descendants().toList() : List.<ProcessHandle>of();
-                process.destroyForcibly();
-                children.forEach(ProcessHandle::destroyForcibly);
-            }
+            return result(prepare()
+                    .input(request(directory, user, address, password))
+                    .run(Duration.ofNanos(deadline - System.nanoTime())));
+        } catch (ProgramTimeoutException _) {
+            throw timedOut(user);
         } catch (IOException e) {
             throw new RealmException("cannot run the process that calls PAM: " + e.getMessage());
         } finally {
@@ -90,38 +88,31 @@ final class PamProcesses {
                 + " s; check the load of this machine, and the servers that its PAM modules use");
     }
 
-    private Process start() throws IOException {
-        var builder = new ProcessBuilder(System.getProperty("java.home") + "/bin/java")
-                .directory(new File("/"))
-                .redirectErrorStream(true);
-        builder.command().addAll(JVM_OPTIONS);
-        builder.command().addAll(List.of("-cp", classes.toAbsolutePath().toString(), PamProgram.class.getName()));
-        builder.environment().clear();
-        builder.environment().put("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");
-        builder.environment().put("LC_ALL", "C.UTF-8");
-        return builder.start();
+    private ProgramCall prepare() {
+        var command = new ArrayList<>(JVM_OPTIONS);
+        command.addFirst(System.getProperty("java.home") + "/bin/java");
+        command.addAll(List.of("-cp", classes.toAbsolutePath().toString(), PamProgram.class.getName()));
+        return Programs.command(command)
+                .inRootDirectory()
+                .environment(Map.of("PATH", Programs.PACKAGED_PATH, "LC_ALL", "C.UTF-8"))
+                .mergeErrors()
+                .truncateOutput(MAX_OUTPUT_BYTES);
     }
 
-    private static void send(Process process, String... fields) throws IOException {
+    private static byte[] request(String... fields) throws IOException {
         var request = new ByteArrayOutputStream();
         var output = new DataOutputStream(request);
         for (var field : fields) {
             output.writeUTF(field);
         }
-        try (var input = process.getOutputStream()) {
-            request.writeTo(input);
-        } catch (IOException _) {
-            // The process has already exited, and its output gives the reason.
-        }
+        return request.toByteArray();
     }
 
-    private static Optional<String> result(Process process) throws IOException, RealmException {
-        // A program that a module has started may keep the pipe open, so do not wait for its end.
-        var stream = process.getInputStream();
-        var output = new String(stream.readNBytes(stream.available()), UTF_8);
+    private static Optional<String> result(ProgramExit process) throws RealmException {
+        var output = process.output();
         var result = RESULT.matcher(output);
         if (!result.find()) {
-            throw new RealmException(("the process that calls PAM exited with code " + process.exitValue()
+            throw new RealmException(("the process that calls PAM exited with code " + process.status()
                             + " and no result; check the modules of the PAM service " + PamProgram.SERVICE + ". "
                             + output)
                     .strip());

@@ -1,17 +1,16 @@
 package org.quorate.firewall.service;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.input.Excerpt;
+import org.quorate.support.ProgramExit;
+import org.quorate.support.Programs;
 
 /** Runs {@code nft}. Not thread safe. */
 final class Nft implements Kernel {
@@ -27,12 +26,10 @@ final class Nft implements Kernel {
     private final List<String> prefix;
     private boolean bridges;
 
-    private record Result(boolean success, String output) {}
-
     /**
      * Creates an instance.
      *
-     * @param directory receives the script and the output
+     * @param directory receives the script
      * @param prefix a command that runs the program, for example in another namespace; normally empty
      */
     Nft(Path directory, List<String> prefix) {
@@ -56,7 +53,7 @@ final class Nft implements Kernel {
     @Override
     public boolean filtersBridges() throws IOException, InterruptedException {
         bridges = bridges
-                || run(BRIDGE_PROBE, "--check", "-f", input().toString()).success();
+                || run(BRIDGE_PROBE, "--check", "-f", input().toString()).status() == 0;
         return bridges;
     }
 
@@ -64,8 +61,8 @@ final class Nft implements Kernel {
         return directory.resolve("input.nft");
     }
 
-    private static String output(Result result) throws IOException {
-        if (!result.success()) {
+    private static String output(ProgramExit result) throws IOException {
+        if (result.status() != 0) {
             var lines = result.output().lines().limit(2).map(String::strip).collect(Collectors.joining(" "));
             throw new IOException("nft failed: " + Excerpt.of(lines, MAX_MESSAGE_CHARS));
         }
@@ -73,7 +70,7 @@ final class Nft implements Kernel {
     }
 
     /** Passes the script as a file, because nft would commit a part of it if a pipe closed early. */
-    private Result run(String script, String... arguments) throws IOException, InterruptedException {
+    private ProgramExit run(String script, String... arguments) throws IOException, InterruptedException {
         var program = Stream.of("/usr/sbin/nft", "/sbin/nft", "/usr/bin/nft", "/usr/local/sbin/nft")
                 .filter(path -> Files.isExecutable(Path.of(path)))
                 .findFirst()
@@ -82,22 +79,9 @@ final class Nft implements Kernel {
         // An nft that outlived the last node process keeps its own file.
         Files.deleteIfExists(input());
         Files.writeString(input(), script);
-        var output = directory.resolve("output");
         var command = Stream.of(prefix, List.of(program), List.of(arguments))
                 .flatMap(List::stream)
                 .toList();
-        var process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            process.getOutputStream().close();
-            if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-                throw new IOException("nft did not finish within " + TIMEOUT.toSeconds() + " s");
-            }
-            return new Result(process.exitValue() == 0, new String(Files.readAllBytes(output), UTF_8));
-        } finally {
-            process.destroyForcibly();
-        }
+        return Programs.command(command).named("nft").mergeErrors().run(TIMEOUT);
     }
 }

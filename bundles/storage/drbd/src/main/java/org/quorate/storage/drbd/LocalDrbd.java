@@ -20,12 +20,12 @@ final class LocalDrbd {
     private static final Pattern TWO_PRIMARIES = Pattern.compile("\\s--allow-two-primaries(=yes)?(\\s|$)");
 
     private final Path root;
-    private final Programs programs;
+    private final DrbdTools programs;
     private final Set<String> reserved = ConcurrentHashMap.newKeySet();
 
     LocalDrbd(Path root) {
         this.root = root;
-        programs = new Programs(root);
+        programs = new DrbdTools(root);
     }
 
     /** Returns whether the kernel module is loaded and drbd-utils is installed. */

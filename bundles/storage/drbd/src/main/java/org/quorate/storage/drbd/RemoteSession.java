@@ -24,7 +24,7 @@ final class RemoteSession implements Session {
     private static final int RUN = 3;
 
     /** Covers the programs of one request, and the wait for those on the other node. */
-    private static final Duration TIMEOUT = Programs.TIMEOUT.multipliedBy(5);
+    private static final Duration TIMEOUT = DrbdTools.TIMEOUT.multipliedBy(5);
 
     private final PeerConnection connection;
     private final DataInputStream in;

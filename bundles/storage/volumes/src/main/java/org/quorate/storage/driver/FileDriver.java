@@ -30,12 +30,12 @@ public final class FileDriver implements StorageDriver {
     public static final Set<String> TYPES = Set.of("dir", "nfs", "cifs");
 
     private final LocalPaths paths;
-    private final Programs programs;
+    private final StorageTools programs;
     private final Mounts mounts;
     private final NetworkMounts network;
 
     /** Creates the driver. {@code paths} applies to unshared storage. */
-    public FileDriver(LocalPaths paths, Programs programs, Mounts mounts, NetworkMounts.Passwords passwords) {
+    public FileDriver(LocalPaths paths, StorageTools programs, Mounts mounts, NetworkMounts.Passwords passwords) {
         this.paths = paths;
         this.programs = programs;
         this.mounts = mounts;

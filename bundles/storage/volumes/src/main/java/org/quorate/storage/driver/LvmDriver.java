@@ -27,11 +27,11 @@ public final class LvmDriver implements StorageDriver {
     private static final Pattern NAME = Pattern.compile("(?:vm|base)-([1-9][0-9]{0,8})-[A-Za-z0-9_.+-]{1,100}");
     private static final String OWNER_TAG = "pve-vm-";
 
-    private final Programs programs;
+    private final StorageTools programs;
     private final String zeroingTag;
 
     /** Creates the driver of a node. */
-    public LvmDriver(Programs programs, String node) {
+    public LvmDriver(StorageTools programs, String node) {
         this.zeroingTag = NOT_ZEROED + node;
         this.programs = programs;
     }

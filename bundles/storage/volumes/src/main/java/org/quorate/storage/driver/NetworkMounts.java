@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.quorate.spi.storage.StorageSettings;
 import org.quorate.storage.StorageException;
-import org.quorate.storage.driver.Programs.Program;
+import org.quorate.storage.driver.StorageTools.Program;
 
 /** Mounts NFS exports and CIFS shares. */
 public final class NetworkMounts {
@@ -31,13 +31,13 @@ public final class NetworkMounts {
         String read(String storage) throws StorageException;
     }
 
-    private final Programs programs;
+    private final StorageTools programs;
     private final Mounts mounts;
     private final Passwords passwords;
     private final KeyedLocks mounting = new KeyedLocks();
 
     /** Creates the object without mounting anything. */
-    public NetworkMounts(Programs programs, Mounts mounts, Passwords passwords) {
+    public NetworkMounts(StorageTools programs, Mounts mounts, Passwords passwords) {
         this.programs = programs;
         this.mounts = mounts;
         this.passwords = passwords;

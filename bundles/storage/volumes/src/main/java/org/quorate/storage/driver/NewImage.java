@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.quorate.spi.storage.Allocation;
 import org.quorate.spi.storage.StorageSettings;
 import org.quorate.storage.StorageException;
-import org.quorate.storage.driver.Programs.Program;
+import org.quorate.storage.driver.StorageTools.Program;
 
 /**
  * A validated request for a disk image or {@code subvol} directory.
@@ -62,7 +62,7 @@ record NewImage(long guest, Optional<String> file, String format, long bytes) {
     }
 
     /** Creates the image. Never replaces a file, and removes its own after a failure. */
-    void create(Path path, Programs programs) throws IOException, StorageException, InterruptedException {
+    void create(Path path, StorageTools programs) throws IOException, StorageException, InterruptedException {
         if (format.equals("subvol")) {
             Files.createDirectory(path);
         } else {

@@ -8,10 +8,10 @@ import java.util.List;
 import org.quorate.spi.storage.StorageSettings;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.StorageUsage;
-import org.quorate.storage.driver.Programs.Program;
+import org.quorate.storage.driver.StorageTools.Program;
 
 /** Runs LVM's commands on one volume group. Callers pass only validated volume names. */
-record VolumeGroup(String name, Programs programs) {
+record VolumeGroup(String name, StorageTools programs) {
     private static final Program LVM = new Program("lvm", "lvm2");
     private static final Program BLKDISCARD = new Program("blkdiscard", "util-linux", true);
 
@@ -34,7 +34,7 @@ record VolumeGroup(String name, Programs programs) {
         }
     }
 
-    static VolumeGroup of(StorageSettings storage, Programs programs) throws StorageException {
+    static VolumeGroup of(StorageSettings storage, StorageTools programs) throws StorageException {
         return new VolumeGroup(
                 Keys.required(storage, "vgname", "[A-Za-z0-9_+][A-Za-z0-9_.+-]*", "the name of a volume group"),
                 programs);

@@ -38,7 +38,7 @@ import org.quorate.storage.driver.HostPaths;
 import org.quorate.storage.driver.LocalPaths;
 import org.quorate.storage.driver.LvmDriver;
 import org.quorate.storage.driver.Mounts;
-import org.quorate.storage.driver.Programs;
+import org.quorate.storage.driver.StorageTools;
 import org.quorate.storage.service.StorageCalls.Call;
 import org.quorate.tree.ClusterTree;
 
@@ -82,7 +82,7 @@ public final class NodeStorage implements Volumes, Storages {
     @Activate
     public NodeStorage(
             @Reference ClusterTree tree, @Reference NodeIdentity self, @Reference NodeHome home, Config config) {
-        this(tree, self.name(), paths(home.root().toAbsolutePath(), config), Programs.installed(), Mounts.SYSTEM);
+        this(tree, self.name(), paths(home.root().toAbsolutePath(), config), StorageTools.installed(), Mounts.SYSTEM);
     }
 
     private static LocalPaths paths(Path home, Config config) {
@@ -92,7 +92,7 @@ public final class NodeStorage implements Volumes, Storages {
                 : new LocalPaths(root, home.resolve(config.local_path()));
     }
 
-    NodeStorage(ClusterTree tree, String node, LocalPaths paths, Programs programs, Mounts mounts) {
+    NodeStorage(ClusterTree tree, String node, LocalPaths paths, StorageTools programs, Mounts mounts) {
         var files = new Definitions(tree, node);
         definitions = files;
         this.mounts = mounts;

@@ -23,7 +23,7 @@ import org.quorate.storage.Volumes;
 import org.quorate.storage.driver.KeyedLocks;
 import org.quorate.storage.driver.LocalPaths;
 import org.quorate.storage.driver.Mounts;
-import org.quorate.storage.driver.Programs;
+import org.quorate.storage.driver.StorageTools;
 import org.quorate.tree.ClusterLock;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeEntry;
@@ -73,7 +73,7 @@ final class Site {
                 tree,
                 name,
                 LocalPaths.below(directory.resolve(name)),
-                new Programs(path),
+                new StorageTools(path),
                 new Mounts(directory.resolve("mounts"), directory.resolve("fstab")));
     }
 

@@ -26,7 +26,7 @@ public final class FuseDevice implements AutoCloseable {
         if (!System.getProperty("os.name", "").equals("Linux")) {
             throw new MountException("mounting requires Linux");
         }
-        int result = Libc.open(PATH, Libc.O_RDWR | Libc.O_CLOEXEC);
+        int result = MountCalls.open(PATH, MountCalls.O_RDWR | MountCalls.O_CLOEXEC);
         if (result < 0) {
             throw new MountException(
                     switch (-result) {
@@ -48,19 +48,19 @@ public final class FuseDevice implements AutoCloseable {
 
     /** Waits for a request. Answers its length, or a negative errno: -ENODEV when the mount is gone. */
     public int read(NativeBuffer into) {
-        return closed ? -Errno.ENODEV : Libc.read(descriptor, into.segment, into.errno);
+        return closed ? -Errno.ENODEV : MountCalls.read(descriptor, into.segment, into.errno);
     }
 
     /** Whether {@link #read} would answer at once. Does not wait; what was in the buffer is lost. */
     public boolean isReadable(NativeBuffer scratch) {
-        return closed || Libc.isReadable(descriptor, scratch.segment);
+        return closed || MountCalls.isReadable(descriptor, scratch.segment);
     }
 
     /** Writes a reply or a notice. Answers its length or a negative errno. */
     public int write(NativeBuffer from, int length) {
         inUse.readLock().lock();
         try {
-            return closed ? -Errno.ENODEV : Libc.write(descriptor, from.segment, length, from.errno);
+            return closed ? -Errno.ENODEV : MountCalls.write(descriptor, from.segment, length, from.errno);
         } finally {
             inUse.readLock().unlock();
         }
@@ -81,7 +81,7 @@ public final class FuseDevice implements AutoCloseable {
     @Override
     public void close() {
         if (end()) {
-            Libc.close(descriptor);
+            MountCalls.close(descriptor);
         }
     }
 

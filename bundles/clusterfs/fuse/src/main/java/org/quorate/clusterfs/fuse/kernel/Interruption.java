@@ -14,7 +14,7 @@ public final class Interruption {
 
     /** Runs the task, whose reads may end with EINTR meanwhile. */
     public void during(Runnable task) {
-        aimAt(OptionalLong.of(Libc.thread()));
+        aimAt(OptionalLong.of(MountCalls.thread()));
         try {
             task.run();
         } finally {
@@ -24,7 +24,7 @@ public final class Interruption {
 
     /** Is lost on a thread that is only about to wait: to be repeated until it has had its effect. */
     public synchronized void interrupt() {
-        thread.ifPresent(living -> Libc.interrupt(living, SIGNAL));
+        thread.ifPresent(living -> MountCalls.interrupt(living, SIGNAL));
     }
 
     private synchronized void aimAt(OptionalLong next) {

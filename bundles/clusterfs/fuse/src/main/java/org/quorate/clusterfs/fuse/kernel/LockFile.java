@@ -23,20 +23,20 @@ public final class LockFile implements AutoCloseable {
                         Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
                         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))
                 .close();
-        int descriptor = Libc.open(file.toString(), Libc.O_RDWR | Libc.O_CLOEXEC);
+        int descriptor = MountCalls.open(file.toString(), MountCalls.O_RDWR | MountCalls.O_CLOEXEC);
         if (descriptor < 0) {
             throw new IOException(file + " cannot be opened (errno " + -descriptor + ")");
         }
-        if (Libc.Directories.tryLock(descriptor, true)) {
+        if (MountCalls.Directories.tryLock(descriptor, true)) {
             return Optional.of(new LockFile(descriptor));
         }
-        Libc.close(descriptor);
+        MountCalls.close(descriptor);
         return Optional.empty();
     }
 
     /** Releases the lock. Call it once. */
     @Override
     public void close() {
-        Libc.close(descriptor);
+        MountCalls.close(descriptor);
     }
 }

@@ -1,6 +1,5 @@
 package org.quorate.clusterfs.fuse.kernel;
 
-import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.lang.System.Logger;
@@ -9,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import org.quorate.support.Programs;
 
 /**
  * Keeps the directory beneath the mount immutable, so that writes fail, even for root, whenever the mount is missing. The launcher
@@ -49,7 +49,7 @@ public final class MountGuard implements AutoCloseable {
                 engaged = guard.engage();
             } finally {
                 if (!engaged) {
-                    Libc.close(descriptor);
+                    MountCalls.close(descriptor);
                 }
             }
             return engaged ? Optional.of(guard) : Optional.empty();
@@ -67,7 +67,8 @@ public final class MountGuard implements AutoCloseable {
             point.createDirectory();
         }
         int parent = types.stream().allMatch(MountTable::isFuse)
-                ? Libc.Directories.cloneMount(path.resolve("..").normalize().toString())
+                ? MountCalls.Directories.cloneMount(
+                        path.resolve("..").normalize().toString())
                 : -1;
         if (parent < 0) {
             point.detachStale();
@@ -76,12 +77,12 @@ public final class MountGuard implements AutoCloseable {
         try {
             return open(pathOf(parent).resolve(path.getFileName()));
         } finally {
-            Libc.close(parent);
+            MountCalls.close(parent);
         }
     }
 
     private static int open(Path directory) {
-        return Libc.open(directory.toString(), Libc.O_RDONLY | Libc.O_CLOEXEC);
+        return MountCalls.open(directory.toString(), MountCalls.O_RDONLY | MountCalls.O_CLOEXEC);
     }
 
     private static Path pathOf(int descriptor) {
@@ -94,11 +95,11 @@ public final class MountGuard implements AutoCloseable {
         if (mark == MountMark.NONE && !isEmpty(directory) || !lockShared()) {
             return false;
         }
-        if (Libc.Directories.isImmutable(descriptor)) {
+        if (MountCalls.Directories.isImmutable(descriptor)) {
             ownsFlag = mark == MountMark.GUARDED; // otherwise the administrator has set it
         } else {
             MountMark.GUARDED.writeTo(directory);
-            int result = Libc.Directories.setImmutable(descriptor, true);
+            int result = MountCalls.Directories.setImmutable(descriptor, true);
             ownsFlag = result >= 0;
             if (!ownsFlag) {
                 MountMark.RELEASED.writeTo(directory);
@@ -119,7 +120,7 @@ public final class MountGuard implements AutoCloseable {
     /** Waits up to a second, because the flag of the previous node may just be being cleared. */
     private boolean lockShared() {
         for (int attempt = 0; attempt < LOCK_ATTEMPTS; attempt++) {
-            if (Libc.Directories.tryLock(descriptor, false)) {
+            if (MountCalls.Directories.tryLock(descriptor, false)) {
                 return true;
             }
             LockSupport.parkNanos(LOCK_PAUSE_NANOS);
@@ -137,11 +138,11 @@ public final class MountGuard implements AutoCloseable {
     private void clearFlagAfterCrash(Path directory) {
         try {
             var inThisProcess = Path.of("/proc/self").toRealPath().resolve("fd").resolve(directory.getFileName());
-            new ProcessBuilder("setsid", "-f", "flock", "-x", ".", "chattr", "-i", ".")
-                    .directory(inThisProcess.toFile())
-                    .redirectInput(new File("/dev/null"))
-                    .redirectOutput(Redirect.DISCARD)
-                    .redirectError(Redirect.DISCARD)
+            Programs.command("setsid", "-f", "flock", "-x", ".", "chattr", "-i", ".")
+                    .inheritEnvironment()
+                    .directory(inThisProcess)
+                    .output(Redirect.DISCARD)
+                    .errors(Redirect.DISCARD)
                     .start();
         } catch (IOException failure) {
             LOG.log(
@@ -156,10 +157,10 @@ public final class MountGuard implements AutoCloseable {
     @Override
     public void close() {
         if (ownsFlag
-                && Libc.Directories.tryLock(descriptor, true)
-                && Libc.Directories.setImmutable(descriptor, false) >= 0) {
+                && MountCalls.Directories.tryLock(descriptor, true)
+                && MountCalls.Directories.setImmutable(descriptor, false) >= 0) {
             MountMark.RELEASED.writeTo(pathOf(descriptor));
         }
-        Libc.close(descriptor);
+        MountCalls.close(descriptor);
     }
 }

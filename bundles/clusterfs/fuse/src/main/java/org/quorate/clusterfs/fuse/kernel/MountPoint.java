@@ -78,7 +78,8 @@ public final class MountPoint {
     public void mount(FuseDevice device, int maxReadBytes) throws MountException {
         String options = "fd=%d,rootmode=40000,user_id=0,group_id=0,default_permissions,allow_other,max_read=%d"
                 .formatted(device.descriptor(), maxReadBytes);
-        int result = Libc.mount(SOURCE, path.toString(), TYPE, Libc.MS_NOSUID | Libc.MS_NODEV, options);
+        int result =
+                MountCalls.mount(SOURCE, path.toString(), TYPE, MountCalls.MS_NOSUID | MountCalls.MS_NODEV, options);
         if (result < 0) {
             throw new MountException(
                     switch (-result) {
@@ -137,7 +138,8 @@ public final class MountPoint {
                 throw new MountException(
                         path + " is already mounted by " + owner + "; stop it or choose another directory");
             }
-            if (layer == MAX_STALE || Libc.umount(path.toString(), Libc.MNT_DETACH | Libc.UMOUNT_NOFOLLOW) < 0) {
+            if (layer == MAX_STALE
+                    || MountCalls.umount(path.toString(), MountCalls.MNT_DETACH | MountCalls.UMOUNT_NOFOLLOW) < 0) {
                 throw new MountException(path + " has a stale mount that cannot be detached; try umount -l " + path);
             }
         }
@@ -145,9 +147,9 @@ public final class MountPoint {
 
     /** Opening a directory is never answered from a cache: it reaches the server, or shows that there is none. */
     private boolean served() {
-        int descriptor = Libc.open(path.toString(), Libc.O_RDONLY | Libc.O_CLOEXEC);
+        int descriptor = MountCalls.open(path.toString(), MountCalls.O_RDONLY | MountCalls.O_CLOEXEC);
         if (descriptor >= 0) {
-            Libc.close(descriptor);
+            MountCalls.close(descriptor);
         }
         return descriptor != -Errno.ENOTCONN && descriptor != -Errno.ECONNABORTED;
     }

@@ -14,18 +14,18 @@ public final class MountWatch implements AutoCloseable {
     public void await() {
         if (table < 0 || wakeup < 0) {
             open();
-        } else if (Libc.await(wakeup, table)) {
+        } else if (MountCalls.await(wakeup, table)) {
             try (var arena = Arena.ofConfined()) {
                 var counter = new NativeBuffer(arena, Long.BYTES);
-                Libc.read(wakeup, counter.segment, counter.errno);
+                MountCalls.read(wakeup, counter.segment, counter.errno);
             }
         }
     }
 
     private synchronized void open() {
         close();
-        table = Libc.open(MountTable.SOURCE.toString(), Libc.O_RDONLY | Libc.O_CLOEXEC);
-        wakeup = Libc.eventfd();
+        table = MountCalls.open(MountTable.SOURCE.toString(), MountCalls.O_RDONLY | MountCalls.O_CLOEXEC);
+        wakeup = MountCalls.eventfd();
     }
 
     /** Ends the current or the next wait. */
@@ -34,7 +34,7 @@ public final class MountWatch implements AutoCloseable {
             try (var arena = Arena.ofConfined()) {
                 var increment = new NativeBuffer(arena, Long.BYTES);
                 increment.bytes().putLong(0, 1);
-                Libc.write(wakeup, increment.segment, Long.BYTES, increment.errno);
+                MountCalls.write(wakeup, increment.segment, Long.BYTES, increment.errno);
             }
         }
     }
@@ -43,7 +43,7 @@ public final class MountWatch implements AutoCloseable {
     public synchronized void close() {
         for (int descriptor : new int[] {table, wakeup}) {
             if (descriptor >= 0) {
-                Libc.close(descriptor);
+                MountCalls.close(descriptor);
             }
         }
         table = -1;

@@ -4,6 +4,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import org.quorate.support.Native;
 
 /**
  * Memory outside the heap that system calls can use, seen as a buffer in the byte order of the machine. Used by one
@@ -17,7 +18,7 @@ public final class NativeBuffer {
     /** With so many bytes. */
     public NativeBuffer(Arena arena, int size) {
         this.segment = arena.allocate(size, Long.BYTES);
-        this.errno = arena.allocate(Libc.ERRNO);
+        this.errno = arena.allocate(Native.ERRNO);
         this.bytes = segment.asByteBuffer().order(ByteOrder.nativeOrder());
     }
 

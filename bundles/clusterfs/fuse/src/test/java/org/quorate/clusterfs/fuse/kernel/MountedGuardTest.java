@@ -50,7 +50,7 @@ class MountedGuardTest {
     void theDeadMountOfPmxcfsIsDetachedAndTheDirectoryIsProtectedBeforeThat() throws Exception {
         try (var device = FuseDevice.open()) {
             String options = "fd=" + device.descriptor() + ",rootmode=40000,user_id=0,group_id=0,allow_other";
-            assertThat(Libc.mount("/dev/fuse", directory.toString(), "fuse", 0, options))
+            assertThat(MountCalls.mount("/dev/fuse", directory.toString(), "fuse", 0, options))
                     .isZero();
         }
         try (var _ = protect()) {

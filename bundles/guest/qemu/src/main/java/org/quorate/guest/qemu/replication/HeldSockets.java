@@ -9,13 +9,13 @@ import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.quorate.guest.qemu.Qmp;
+import org.quorate.support.Native;
 
 /**
  * Gives QEMU a duplicate of the client's end of each connection to its own NBD server. QEMU 7.2 aborts when a client leaves the export of a
@@ -30,9 +30,9 @@ final class HeldSockets {
     static final int MAX_REPLY_BYTES = 128 << 10;
 
     private static final MethodHandle GETPEERNAME =
-            function("getpeername", FunctionDescriptor.of(JAVA_INT, JAVA_INT, ADDRESS, ADDRESS));
+            Native.link("getpeername", FunctionDescriptor.of(JAVA_INT, JAVA_INT, ADDRESS, ADDRESS));
     private static final MethodHandle SENDMSG =
-            function("sendmsg", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_INT));
+            Native.link("sendmsg", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_INT));
     private static final short AF_UNIX = 1;
     private static final int SOCKADDR_UN_BYTES = 110;
     private static final int SOL_SOCKET = 1;
@@ -99,13 +99,7 @@ final class HeldSockets {
         try {
             return ((Number) function.invokeWithArguments(arguments)).longValue();
         } catch (Throwable e) {
-            throw new AssertionError("a C function does not throw", e);
+            throw Native.unchecked(e);
         }
-    }
-
-    @SuppressWarnings("restricted")
-    private static MethodHandle function(String name, FunctionDescriptor signature) {
-        var linker = Linker.nativeLinker();
-        return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), signature);
     }
 }

@@ -6,6 +6,7 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import org.jspecify.annotations.Nullable;
+import org.quorate.support.Native;
 
 /** A connection to one service of the daemon, which tells what it has to tell by callbacks. */
 final class Connection {
@@ -88,10 +89,10 @@ final class Connection {
             boolean told = dispatch.tried(handle, ONE_NONBLOCKING);
             var thrown = failure;
             if (thrown != null) {
-                throw NativeLibrary.impossible(thrown);
+                throw Native.unchecked(thrown);
             }
             if (!told) {
-                if ((found & ~Libc.POLLIN) != 0) {
+                if ((found & ~PollCalls.POLLIN) != 0) {
                     dispatch.check(CsError.LIBRARY.code()); // hung up, and nothing is left to be read
                 }
                 return;

@@ -4,6 +4,7 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.quorate.support.Native;
 
 /** A function of a library that answers a {@code cs_error_t}. */
 final class Function {
@@ -24,7 +25,7 @@ final class Function {
         try {
             return (int) handle.invokeExact(arguments);
         } catch (Throwable thrown) {
-            throw NativeLibrary.impossible(thrown);
+            throw Native.unchecked(thrown);
         }
     }
 

@@ -15,7 +15,7 @@ public final class LocalDaemon implements Daemon {
 
     /** Not connected. */
     public LocalDaemon() {
-        eventfd = Libc.eventfd();
+        eventfd = PollCalls.eventfd();
         if (eventfd < 0) {
             throw new IllegalStateException("corosync: this process is out of file descriptors; raise its limit");
         }
@@ -31,13 +31,13 @@ public final class LocalDaemon implements Daemon {
     @Override
     public synchronized void wakeup() {
         if (!closed) {
-            Libc.signal(eventfd, one);
+            PollCalls.signal(eventfd, one);
         }
     }
 
     @Override
     public synchronized void close() {
         closed = true;
-        Libc.close(eventfd);
+        PollCalls.close(eventfd);
     }
 }

@@ -125,20 +125,20 @@ final class LocalSession implements DaemonSession {
     @Override
     public void await(int millis) throws CorosyncException {
         var watched = watched();
-        long bytes = (1L + watched.size()) * Libc.POLLFD_BYTES;
+        long bytes = (1L + watched.size()) * PollCalls.POLLFD_BYTES;
         if (pollfds.byteSize() < bytes) {
             pollfds = arena.allocate(2 * bytes, Integer.BYTES);
         }
-        Libc.wanted(pollfds, 0, eventfd);
+        PollCalls.wanted(pollfds, 0, eventfd);
         for (int i = 0; i < watched.size(); i++) {
-            Libc.wanted(pollfds, 1 + i, watched.get(i).descriptor());
+            PollCalls.wanted(pollfds, 1 + i, watched.get(i).descriptor());
         }
-        Libc.poll(pollfds, 1 + watched.size(), millis);
-        if (Libc.found(pollfds, 0) != 0) {
-            Libc.drain(eventfd, drained);
+        PollCalls.poll(pollfds, 1 + watched.size(), millis);
+        if (PollCalls.found(pollfds, 0) != 0) {
+            PollCalls.drain(eventfd, drained);
         }
         for (int i = 0; i < watched.size(); i++) {
-            short found = Libc.found(pollfds, 1 + i);
+            short found = PollCalls.found(pollfds, 1 + i);
             if (found != 0) {
                 watched.get(i).dispatch(found);
             }

@@ -4,16 +4,15 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import org.quorate.support.Native;
 
 /** One of corosync's libraries; it stays loaded. */
 final class NativeLibrary {
-    private static final Linker LINKER = Linker.nativeLinker();
 
     private final String file;
     private final String debianPackage;
@@ -45,13 +44,12 @@ final class NativeLibrary {
     }
 
     /** A function that answers a {@code cs_error_t}. */
-    @SuppressWarnings("restricted")
     Function function(String name, MemoryLayout... arguments) throws CorosyncException {
         var symbol = symbols.find(name)
                 .orElseThrow(() -> new CorosyncException(
                         "the library " + file + " is too old: it lacks " + name,
                         install(debianPackage) + " of corosync 3.1 or newer"));
-        return new Function(name, LINKER.downcallHandle(symbol, FunctionDescriptor.of(JAVA_INT, arguments)));
+        return new Function(name, Native.link(symbol, FunctionDescriptor.of(JAVA_INT, arguments)));
     }
 
     /**
@@ -59,7 +57,6 @@ final class NativeLibrary {
      *
      * @param type of the method, of which C gives each argument as these layouts say
      */
-    @SuppressWarnings("restricted")
     static MemorySegment callback(
             MethodHandles.Lookup lookup,
             Object target,
@@ -69,14 +66,9 @@ final class NativeLibrary {
             MemoryLayout... layouts) {
         try {
             var handle = lookup.findVirtual(target.getClass(), method, type).bindTo(target);
-            return LINKER.upcallStub(handle, FunctionDescriptor.ofVoid(layouts), life);
+            return Native.callback(handle, FunctionDescriptor.ofVoid(layouts), life);
         } catch (ReflectiveOperationException e) {
-            throw impossible(e);
+            throw Native.unchecked(e);
         }
-    }
-
-    /** The calls themselves throw nothing; what comes here is an error of the virtual machine or of this package. */
-    static Error impossible(Throwable thrown) {
-        return thrown instanceof Error error ? error : new AssertionError(thrown);
     }
 }

@@ -37,19 +37,19 @@ class NativeLibraryTest {
     @Test
     void aWaitIsEndedFromAnotherThread() {
         try (var arena = Arena.ofConfined()) {
-            var pollfds = arena.allocate(Libc.POLLFD_BYTES, Integer.BYTES);
-            int eventfd = Libc.eventfd();
-            Libc.wanted(pollfds, 0, eventfd);
-            Libc.poll(pollfds, 1, 0);
-            assertThat(Libc.found(pollfds, 0)).isZero();
+            var pollfds = arena.allocate(PollCalls.POLLFD_BYTES, Integer.BYTES);
+            int eventfd = PollCalls.eventfd();
+            PollCalls.wanted(pollfds, 0, eventfd);
+            PollCalls.poll(pollfds, 1, 0);
+            assertThat(PollCalls.found(pollfds, 0)).isZero();
             var one = Arena.ofAuto().allocateFrom(JAVA_LONG, 1);
-            Thread.ofPlatform().start(() -> Libc.signal(eventfd, one));
-            Libc.poll(pollfds, 1, -1);
-            assertThat(Libc.found(pollfds, 0)).isEqualTo(Libc.POLLIN);
-            Libc.drain(eventfd, arena.allocate(Long.BYTES));
-            Libc.poll(pollfds, 1, 0);
-            assertThat(Libc.found(pollfds, 0)).isZero();
-            Libc.close(eventfd);
+            Thread.ofPlatform().start(() -> PollCalls.signal(eventfd, one));
+            PollCalls.poll(pollfds, 1, -1);
+            assertThat(PollCalls.found(pollfds, 0)).isEqualTo(PollCalls.POLLIN);
+            PollCalls.drain(eventfd, arena.allocate(Long.BYTES));
+            PollCalls.poll(pollfds, 1, 0);
+            assertThat(PollCalls.found(pollfds, 0)).isZero();
+            PollCalls.close(eventfd);
         }
     }
 }

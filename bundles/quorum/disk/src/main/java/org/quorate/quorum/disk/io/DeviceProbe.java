@@ -5,6 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.file.Path;
+import org.quorate.support.Native;
 
 /** Inspects a device without opening it for writing, after which udev would rescan it. The calls may block. */
 public final class DeviceProbe {
@@ -24,32 +25,32 @@ public final class DeviceProbe {
         if (!DirectDevice.isBlockDevice(path)) {
             return false;
         }
-        int descriptor = Libc.open(path.toString(), O_EXCL | Libc.O_CLOEXEC);
+        int descriptor = DiskCalls.open(path.toString(), O_EXCL | DiskCalls.O_CLOEXEC);
         if (descriptor == -EBUSY) {
             return true;
         }
-        Libc.close(opened(descriptor, path));
+        DiskCalls.close(opened(descriptor, path));
         return false;
     }
 
     /** Reads one block. A block device is read past the page cache, which does not show the writes of other nodes. */
     public static byte[] read(Path path, long offset) throws IOException {
-        int flags = Libc.O_CLOEXEC | (DirectDevice.isBlockDevice(path) ? Libc.O_DIRECT : 0);
-        int descriptor = opened(Libc.open(path.toString(), flags), path);
+        int flags = DiskCalls.O_CLOEXEC | (DirectDevice.isBlockDevice(path) ? DiskCalls.O_DIRECT : 0);
+        int descriptor = opened(DiskCalls.open(path.toString(), flags), path);
         try (var arena = Arena.ofConfined()) {
             var buffer = arena.allocate(BLOCK_BYTES, BLOCK_BYTES);
-            if (Libc.read(descriptor, buffer, offset) != BLOCK_BYTES) {
+            if (DiskCalls.read(descriptor, buffer, offset) != BLOCK_BYTES) {
                 throw new IOException("cannot read " + path + " at offset " + offset);
             }
             return buffer.toArray(JAVA_BYTE);
         } finally {
-            Libc.close(descriptor);
+            DiskCalls.close(descriptor);
         }
     }
 
     private static int opened(int descriptor, Path path) throws IOException {
         if (descriptor < 0) {
-            throw new IOException("cannot open " + path + ": " + Libc.describe(descriptor));
+            throw new IOException("cannot open " + path + ": " + Native.describe(descriptor));
         }
         return descriptor;
     }

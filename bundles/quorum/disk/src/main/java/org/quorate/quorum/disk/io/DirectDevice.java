@@ -8,6 +8,7 @@ import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import org.quorate.support.Native;
 
 /**
  * A block device or regular file, opened with {@code O_DIRECT} and {@code O_DSYNC}.
@@ -16,7 +17,7 @@ import java.nio.file.Path;
  * system that holds the device node, which rules out writing one 512-byte sector.
  */
 final class DirectDevice implements BlockDevice {
-    private static final int FLAGS = Libc.O_RDWR | Libc.O_DSYNC | Libc.O_CLOEXEC;
+    private static final int FLAGS = DiskCalls.O_RDWR | DiskCalls.O_DSYNC | DiskCalls.O_CLOEXEC;
     private static final int ALIGNMENT_BYTES = 4096;
     private static final int S_IFMT = 0xF000;
     private static final int S_IFBLK = 0x6000;
@@ -41,19 +42,19 @@ final class DirectDevice implements BlockDevice {
     static DirectDevice open(Path path, int fileSectorBytes) throws IOException {
         var name = path.toString();
         boolean block = isBlockDevice(path);
-        int descriptor = block ? Libc.open(name, FLAGS | Libc.O_DIRECT) : openFile(name, fileSectorBytes);
+        int descriptor = block ? DiskCalls.open(name, FLAGS | DiskCalls.O_DIRECT) : openFile(name, fileSectorBytes);
         check(descriptor, "cannot open " + name);
         try {
-            int sectorBytes = block ? Libc.logicalSectorBytes(descriptor) : fileSectorBytes;
+            int sectorBytes = block ? DiskCalls.logicalSectorBytes(descriptor) : fileSectorBytes;
             check(sectorBytes, "cannot read the sector size of " + name);
             if (sectorBytes != 512 && sectorBytes != 4096) {
                 throw new IOException(name + " has " + sectorBytes + "-byte sectors; use 512 or 4096");
             }
-            long bytes = Libc.sizeBytes(descriptor);
+            long bytes = DiskCalls.sizeBytes(descriptor);
             check(bytes, "cannot read the size of " + name);
             return new DirectDevice(name, descriptor, sectorBytes, bytes / sectorBytes);
         } catch (IOException | RuntimeException failure) {
-            Libc.close(descriptor);
+            DiskCalls.close(descriptor);
             throw failure;
         }
     }
@@ -74,17 +75,17 @@ final class DirectDevice implements BlockDevice {
 
     /** Uses the page cache only if the file system refuses direct I/O of one sector. Network file systems accept it. */
     private static int openFile(String name, int sectorBytes) {
-        int descriptor = Libc.open(name, FLAGS | Libc.O_DIRECT);
+        int descriptor = DiskCalls.open(name, FLAGS | DiskCalls.O_DIRECT);
         if (descriptor >= 0) {
             try (var arena = Arena.ofConfined()) {
                 var probe = arena.allocate(sectorBytes, ALIGNMENT_BYTES);
-                if (Libc.read(descriptor, probe, sectorBytes) != -Libc.EINVAL) return descriptor;
+                if (DiskCalls.read(descriptor, probe, sectorBytes) != -DiskCalls.EINVAL) return descriptor;
             }
-            Libc.close(descriptor);
-        } else if (descriptor != -Libc.EINVAL) {
+            DiskCalls.close(descriptor);
+        } else if (descriptor != -DiskCalls.EINVAL) {
             return descriptor;
         }
-        return Libc.open(name, FLAGS);
+        return DiskCalls.open(name, FLAGS);
     }
 
     @Override
@@ -108,7 +109,7 @@ final class DirectDevice implements BlockDevice {
         acquire(firstSector, count);
         try (var arena = Arena.ofConfined()) {
             var buffer = arena.allocate((long) count * sectorBytes, ALIGNMENT_BYTES);
-            checkTransfer(Libc.read(descriptor, buffer, firstSector * sectorBytes), buffer, "read", firstSector);
+            checkTransfer(DiskCalls.read(descriptor, buffer, firstSector * sectorBytes), buffer, "read", firstSector);
             return buffer.toArray(JAVA_BYTE);
         } finally {
             release();
@@ -123,7 +124,7 @@ final class DirectDevice implements BlockDevice {
         acquire(firstSector, data.length / sectorBytes);
         try (var arena = Arena.ofConfined()) {
             var buffer = arena.allocate(data.length, ALIGNMENT_BYTES).copyFrom(MemorySegment.ofArray(data));
-            checkTransfer(Libc.write(descriptor, buffer, firstSector * sectorBytes), buffer, "write", firstSector);
+            checkTransfer(DiskCalls.write(descriptor, buffer, firstSector * sectorBytes), buffer, "write", firstSector);
         } finally {
             release();
         }
@@ -151,16 +152,16 @@ final class DirectDevice implements BlockDevice {
         synchronized (this) {
             if (--users > 0) return;
         }
-        Libc.close(descriptor);
+        DiskCalls.close(descriptor);
     }
 
     private void checkTransfer(long result, MemorySegment buffer, String verb, long sector) throws IOException {
         if (result == buffer.byteSize()) return;
-        var reason = result < 0 ? Libc.describe(result) : result + " of " + buffer.byteSize() + " bytes transferred";
+        var reason = result < 0 ? Native.describe(result) : result + " of " + buffer.byteSize() + " bytes transferred";
         throw new IOException("cannot %s sector %d of %s: %s".formatted(verb, sector, name, reason));
     }
 
     private static void check(long result, String problem) throws IOException {
-        if (result < 0) throw new IOException(problem + ": " + Libc.describe(result));
+        if (result < 0) throw new IOException(problem + ": " + Native.describe(result));
     }
 }

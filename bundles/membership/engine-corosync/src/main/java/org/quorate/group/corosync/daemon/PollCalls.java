@@ -6,12 +6,12 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 
 import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
+import org.quorate.support.Native;
 
 /** Waiting for several descriptors at once, and one descriptor to end such a wait. */
-final class Libc {
+final class PollCalls {
     /** {@code struct pollfd}: descriptor, what is waited for, what there is. */
     static final int POLLFD_BYTES = 8;
 
@@ -23,15 +23,16 @@ final class Libc {
     private static final int EFD_NONBLOCK = 04000;
 
     private static final MethodHandle POLL =
-            call("poll", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT));
-    private static final MethodHandle EVENTFD = call("eventfd", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
+            Native.link("poll", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT));
+    private static final MethodHandle EVENTFD =
+            Native.link("eventfd", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
     private static final MethodHandle READ =
-            call("read", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG));
+            Native.link("read", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG));
     private static final MethodHandle WRITE =
-            call("write", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG));
-    private static final MethodHandle CLOSE = call("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
+            Native.link("write", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG));
+    private static final MethodHandle CLOSE = Native.link("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
 
-    private Libc() {}
+    private PollCalls() {}
 
     /** Writes one entry of an array for {@link #poll}. */
     static void wanted(MemorySegment pollfds, int index, int descriptor) {
@@ -51,7 +52,7 @@ final class Libc {
         try {
             int _ = (int) POLL.invokeExact(pollfds, (long) count, millis);
         } catch (Throwable thrown) {
-            throw NativeLibrary.impossible(thrown);
+            throw Native.unchecked(thrown);
         }
     }
 
@@ -60,7 +61,7 @@ final class Libc {
         try {
             return (int) EVENTFD.invokeExact(0, EFD_CLOEXEC | EFD_NONBLOCK);
         } catch (Throwable thrown) {
-            throw NativeLibrary.impossible(thrown);
+            throw Native.unchecked(thrown);
         }
     }
 
@@ -68,7 +69,7 @@ final class Libc {
         try {
             long _ = (long) WRITE.invokeExact(eventfd, one, JAVA_LONG.byteSize());
         } catch (Throwable thrown) {
-            throw NativeLibrary.impossible(thrown);
+            throw Native.unchecked(thrown);
         }
     }
 
@@ -77,7 +78,7 @@ final class Libc {
         try {
             long _ = (long) READ.invokeExact(eventfd, into, JAVA_LONG.byteSize());
         } catch (Throwable thrown) {
-            throw NativeLibrary.impossible(thrown);
+            throw Native.unchecked(thrown);
         }
     }
 
@@ -85,13 +86,7 @@ final class Libc {
         try {
             int _ = (int) CLOSE.invokeExact(descriptor);
         } catch (Throwable thrown) {
-            throw NativeLibrary.impossible(thrown);
+            throw Native.unchecked(thrown);
         }
-    }
-
-    @SuppressWarnings("restricted")
-    private static MethodHandle call(String name, FunctionDescriptor type) {
-        var linker = Linker.nativeLinker();
-        return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), type);
     }
 }

@@ -6,16 +6,16 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Locale;
+import org.quorate.support.Native;
 
 /** The functions of the C library that the server calls. All take and return integers or addresses, and need a 64-bit Linux. */
-enum Libc {
+enum IpcCall {
     ACCEPT4,
     BIND,
     CLOSE,
@@ -49,19 +49,14 @@ enum Libc {
     private static final int ARGUMENTS = 7;
 
     /** A function ignores the arguments that it does not declare. */
-    @SuppressWarnings("restricted")
-    private static final MethodHandle CALL = Linker.nativeLinker()
-            .downcallHandle(
-                    FunctionDescriptor.of(
-                            JAVA_INT, Collections.nCopies(ARGUMENTS, JAVA_LONG).toArray(MemoryLayout[]::new)),
-                    Linker.Option.captureCallState("errno"));
+    private static final MethodHandle CALL = Native.linkWithErrno(FunctionDescriptor.of(
+            JAVA_INT, Collections.nCopies(ARGUMENTS, JAVA_LONG).toArray(MemoryLayout[]::new)));
 
     private static final ThreadLocal<MemorySegment> ERRNO =
-            ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(Linker.Option.captureStateLayout()));
+            ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(Native.ERRNO));
 
     @SuppressWarnings("ImmutableEnumChecker")
-    private final MemorySegment address =
-            Linker.nativeLinker().defaultLookup().findOrThrow(name().toLowerCase(Locale.ROOT));
+    private final MemorySegment address = Native.address(name().toLowerCase(Locale.ROOT));
 
     /** Returns the function's result, or the negated errno if that is -1. */
     int call(long... arguments) {
@@ -69,11 +64,9 @@ enum Libc {
         var errno = ERRNO.get();
         try {
             int result = (int) CALL.invokeExact(address, errno, a[0], a[1], a[2], a[3], a[4], a[5], a[6]);
-            return result == -1 ? -errno.get(JAVA_INT, 0) : result;
-        } catch (RuntimeException | Error e) {
-            throw e;
-        } catch (Throwable e) {
-            throw new IllegalStateException(e);
+            return result == -1 ? (int) Native.result(result, errno) : result;
+        } catch (Throwable thrown) {
+            throw Native.unchecked(thrown);
         }
     }
 
