@@ -21,6 +21,7 @@
     <module>node/log-service</module>
     <module>node/corosync-conf-sync</module>
     <module>node/inventory</module>
+    <module>node/operations</module>
     <module>node/plugins</module>
     <module>node/provisioning</module>
     <module>node/runtime</module>
@@ -56,6 +57,7 @@
     <module>storage/drbd</module>
     <module>security/firewall</module>
     <module>node/peers</module>
+    <module>storage/replication-operations</module>
     <module>storage/volumes</module>
     <module>storage/replication</module>
     <module>guest/manager</module>

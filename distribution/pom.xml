@@ -21,6 +21,10 @@
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.storage.replication.operations</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
       <artifactId>org.quorate.support</artifactId>
     </dependency>
     <dependency>
@@ -222,6 +226,10 @@
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.firewall</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.operations</artifactId>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>

@@ -22,7 +22,7 @@ import org.osgi.framework.wiring.FrameworkWiring;
  */
 final class WriteFeatureIndex {
     private static final Pattern ATTRIBUTE = Pattern.compile(";\\s*(\\w+)=(?:\"([^\"]*)\"|([^;]*))");
-    private static final List<String> ATTRIBUTES = List.of("description", "requires", "traits", "libraries", "start");
+    private static final List<String> ATTRIBUTES = List.of("description", "requires", "traits", "libraries", "start", "passive");
     private static final List<String> PHASES = List.of("EARLY", "NORMAL", "LATE");
 
     private final Map<String, Jar> jars = new TreeMap<>();

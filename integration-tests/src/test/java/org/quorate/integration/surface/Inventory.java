@@ -21,8 +21,9 @@ record Inventory(ProbeCluster cluster, String node) {
     private static final String SHORT_NAMES = "short-names.txt";
     private static final Pattern FLAG = Pattern.compile("(?<![\\w-])--?[a-zA-Z][\\w-]*");
 
-    /** The parts of {@code help COMMAND} that name flags: the usage lines, or in 0.1.0 the start of each line of a list. */
-    private static final Pattern FLAG_LIST = Pattern.compile("(?m)^(usage: .*| {7}\\S+:\\S+ .*| {6}-\\S+(, -\\S+)*)");
+    /** The parts of {@code help COMMAND} that name flags: the usage lines, or the start of each line of a list. */
+    private static final Pattern FLAG_LIST =
+            Pattern.compile("(?m)^(usage: .*| {7}\\S+:\\S+ .*| {2}( {4})?-\\S+(, -\\S+)*)");
 
     void addTo(Recording recording) throws IOException, InterruptedException {
         var shell = cluster.shell(node);

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeValues;
 
@@ -13,6 +14,15 @@ public final class NodeFeatures {
     public static final String KEY = "quorate-features";
 
     private NodeFeatures() {}
+
+    /** Returns the message with which every front end reports that a feature is not running on this node. */
+    public static String absence(String feature) {
+        return "the feature " + feature + " is not running on this node; "
+                + PassiveMode.orElse(
+                        NodeStart.isUnderWay()
+                                ? "try again when the node has started"
+                                : "run 'quorate feature enable " + feature + "'");
+    }
 
     /** Returns the names of the online nodes that run without a feature. */
     public static Set<String> membersWithout(ClusterStatus status, String feature) {

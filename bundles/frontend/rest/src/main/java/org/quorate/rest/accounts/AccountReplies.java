@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.quorate.access.Pool;
 import org.quorate.rest.resource.ResourceReply;
-import org.quorate.rest.response.Inline;
-import org.quorate.rest.response.JsonName;
-import org.quorate.rest.response.Numeric;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.Inline;
+import org.quorate.spi.operation.JsonName;
+import org.quorate.spi.operation.Numeric;
+import org.quorate.spi.operation.Reply;
 
 /** The replies of the routes below {@code /access}. Fields that are empty in {@code user.cfg} are omitted. */
 public final class AccountReplies {

@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.access.SecondFactors;
-import org.quorate.rest.response.JsonName;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.JsonName;
+import org.quorate.spi.operation.Reply;
 
 /** The replies below {@code /access/tfa}. */
 public final class FactorReplies {

@@ -32,9 +32,9 @@ import org.quorate.config.Problem;
 import org.quorate.config.SharedConfiguration;
 import org.quorate.pve.formats.Digest;
 import org.quorate.rest.edit.DigestParameter;
-import org.quorate.rest.request.ReadOnly;
 import org.quorate.rest.response.ApiException;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.ReadOnly;
+import org.quorate.spi.operation.Reply;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 

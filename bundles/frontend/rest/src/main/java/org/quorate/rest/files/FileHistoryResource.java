@@ -21,7 +21,7 @@ import org.quorate.history.HistoryException;
 import org.quorate.history.TreeChange;
 import org.quorate.history.TreeHistory;
 import org.quorate.rest.response.ApiException;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.Reply;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 

@@ -7,8 +7,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.pve.formats.Digest;
-import org.quorate.rest.response.Inline;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.Inline;
+import org.quorate.spi.operation.Reply;
 
 /** The replies about files. */
 public final class FileReplies {

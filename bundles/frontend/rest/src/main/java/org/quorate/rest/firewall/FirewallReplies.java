@@ -3,8 +3,8 @@ package org.quorate.rest.firewall;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.rest.response.Inline;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.Inline;
+import org.quorate.spi.operation.Reply;
 
 /** The replies of the firewall's routes. */
 public final class FirewallReplies {

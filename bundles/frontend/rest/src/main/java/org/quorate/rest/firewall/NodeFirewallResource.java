@@ -28,7 +28,7 @@ import org.quorate.rest.edit.DigestParameter;
 import org.quorate.rest.edit.UpdateParameters;
 import org.quorate.rest.request.OpenParameters;
 import org.quorate.rest.response.FeatureServices;
-import org.quorate.rest.response.IndexEntry;
+import org.quorate.spi.operation.IndexEntry;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 import org.quorate.tree.ClusterTree;

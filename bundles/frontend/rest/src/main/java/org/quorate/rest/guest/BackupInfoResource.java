@@ -15,7 +15,7 @@ import org.quorate.access.Caller;
 import org.quorate.inventory.Inventory;
 import org.quorate.pve.formats.BackupJobs;
 import org.quorate.rest.edit.ConfigFiles;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.Reply;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.tree.ClusterTree;
 

@@ -9,8 +9,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.quorate.pve.formats.GuestConfig;
 import org.quorate.pve.formats.GuestSettings;
-import org.quorate.rest.response.Inline;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.Inline;
+import org.quorate.spi.operation.Reply;
 
 /** The replies about a guest. */
 public final class GuestReplies {

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.quorate.rest.response.ApiException;
-import org.quorate.rest.response.Inline;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.Inline;
+import org.quorate.spi.operation.Reply;
 
 /** Lists the disks of this machine with lsblk, and reads their health with smartctl. */
 public final class Disks {

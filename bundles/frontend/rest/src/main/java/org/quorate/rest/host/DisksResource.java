@@ -15,7 +15,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.Caller;
 import org.quorate.rest.response.ApiException;
-import org.quorate.rest.response.IndexEntry;
+import org.quorate.spi.operation.IndexEntry;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 

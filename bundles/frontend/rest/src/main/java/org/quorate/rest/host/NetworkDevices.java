@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.pve.formats.Values;
-import org.quorate.rest.response.Inline;
-import org.quorate.rest.response.JsonName;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.Inline;
+import org.quorate.spi.operation.JsonName;
+import org.quorate.spi.operation.Reply;
 
 /** Merges the configured interfaces with those of the kernel. The configuration takes precedence. */
 public final class NetworkDevices {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.Reply;
 
 /**
  * The SMART data of a disk.

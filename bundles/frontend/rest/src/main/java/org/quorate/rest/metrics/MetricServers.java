@@ -20,8 +20,8 @@ import org.quorate.rest.edit.ConfigFiles;
 import org.quorate.rest.edit.SchemaParameters;
 import org.quorate.rest.edit.UpdateParameters;
 import org.quorate.rest.response.ApiException;
-import org.quorate.rest.response.Inline;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.Inline;
+import org.quorate.spi.operation.Reply;
 
 /** The sections of {@code status.cfg} as the API reads and changes them. Invalid requests cause an {@link ApiException}. */
 public final class MetricServers {

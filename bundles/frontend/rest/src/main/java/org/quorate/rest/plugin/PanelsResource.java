@@ -15,7 +15,7 @@ import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.Caller;
 import org.quorate.panel.Panel;
 import org.quorate.panel.Panels;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.Reply;
 import org.quorate.spi.rest.Allowed;
 
 /** {@code /cluster/panels}: the pages that the plugins of this node add to the web console. */

@@ -29,7 +29,7 @@ import org.quorate.plugin.PluginStatus;
 import org.quorate.plugin.Plugins;
 import org.quorate.rest.request.Upload;
 import org.quorate.rest.response.ApiException;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.Reply;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 import org.quorate.tasks.Tasks;

@@ -6,130 +6,79 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.StreamingOutput;
 import java.lang.reflect.Method;
-import java.lang.reflect.Type;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
-import org.quorate.rest.response.ReplySchema;
-import org.quorate.spi.rest.Allowed;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+import org.quorate.operations.RouteDispatcher;
+import org.quorate.operations.declaration.Declaration;
+import org.quorate.operations.reply.OpenApi;
+import org.quorate.operations.reply.ReplySchema;
+import org.quorate.rest.response.UnwrappedBody;
 
-/** Builds the OpenAPI 3.1 document from the declarations that validate requests and from the return types of the routes. Thread safe. */
+/** Describes the operations and the whiteboard's resources in one OpenAPI document. Thread safe. */
 @Component(service = ApiDocument.class)
 public final class ApiDocument {
-    /** Operations by path and method. */
-    private volatile Map<String, Map<String, Object>> paths = new ConcurrentSkipListMap<>();
+    private record Resource(String verb, String path, Declaration declaration, Method method) {}
 
-    /** Clears the document before all routes are added again. */
+    private final RouteDispatcher routes;
+    private final List<Resource> resources = new CopyOnWriteArrayList<>();
+
+    /** Creates the document. */
+    @Activate
+    public ApiDocument(@Reference RouteDispatcher routes) {
+        this.routes = routes;
+        routes.serverPaths(() -> resources.stream().map(Resource::path).collect(Collectors.toSet()));
+    }
+
+    @Deactivate
+    void close() {
+        routes.serverPaths(Set::of);
+    }
+
+    /** Clears the resources before all are added again. */
     void begin() {
-        paths = new ConcurrentSkipListMap<>();
+        resources.clear();
     }
 
-    /** Adds a route. Ignores the methods that Jersey generates, such as OPTIONS. */
+    /** Adds a resource method. Ignores the methods that Jersey generates, such as OPTIONS. */
     void add(Class<?> resource, Method method, Declaration declaration) {
-        if (!resource.isAnnotationPresent(Path.class)) {
-            return;
-        }
         var path = part(resource.getAnnotation(Path.class)) + part(method.getAnnotation(Path.class));
-        Arrays.stream(method.getAnnotations())
-                .map(annotation -> annotation.annotationType().getAnnotation(HttpMethod.class))
-                .filter(http -> http != null)
-                .forEach(http -> paths.computeIfAbsent(path, _ -> new ConcurrentSkipListMap<>())
-                        .put(
-                                http.value().toLowerCase(Locale.ROOT),
-                                operation(http.value(), path, declaration, resultType(method))));
-    }
-
-    /** A route that produces events resumes its response with a stream. */
-    private static Type resultType(Method method) {
-        var produces = method.getAnnotation(Produces.class);
-        return produces != null && List.of(produces.value()).contains(MediaType.SERVER_SENT_EVENTS)
-                ? StreamingOutput.class
-                : method.getGenericReturnType();
+        for (var annotation : method.getAnnotations()) {
+            var http = annotation.annotationType().getAnnotation(HttpMethod.class);
+            if (http != null && resource.isAnnotationPresent(Path.class)) {
+                resources.add(new Resource(http.value(), path, declaration, method));
+            }
+        }
     }
 
     private static String part(@Nullable Path path) {
         return path == null ? "" : "/" + path.value().replaceAll("^/|/$", "").replaceAll(":[^{}]*}", "}");
     }
 
-    private static Map<String, Object> operation(String method, String path, Declaration declaration, Type returnType) {
-        boolean hasBody = (method.equals("POST") || method.equals("PUT")) && !declaration.upload();
-        var parameters = new ArrayList<Map<String, Object>>();
-        var properties = new TreeMap<String, Object>();
-        var required = new ArrayList<String>();
-        declaration.parameters().forEach((name, rule) -> {
-            boolean inPath = path.contains("{" + name + "}");
-            if (inPath || !hasBody) {
-                parameters.add(Map.of(
-                        "name",
-                        name,
-                        "in",
-                        inPath ? "path" : "query",
-                        "required",
-                        !rule.field().optional(),
-                        "description",
-                        rule.field().value(),
-                        "schema",
-                        rule.schema()));
-            } else {
-                var schema = new TreeMap<>(rule.schema());
-                schema.put("description", rule.field().value());
-                properties.put(name, schema);
-                if (!rule.field().optional()) {
-                    required.add(name);
-                }
-            }
-        });
-        var operation = new TreeMap<String, Object>(Map.of(
-                "description",
-                "Required permission: "
-                        + declaration.allowed().map(ApiDocument::who).orElse("root@pam"),
-                "parameters",
-                parameters,
-                "responses",
-                new TreeMap<>(Map.of("200", ReplySchema.success(returnType), "default", ReplySchema.ERROR))));
-        if (declaration.upload()) {
-            operation.put(
-                    "requestBody", Map.of("required", true, "content", Map.of("application/octet-stream", Map.of())));
+    private static Map<String, Object> success(Method method) {
+        var produces = method.getAnnotation(Produces.class);
+        if (method.getReturnType() == StreamingOutput.class
+                || (produces != null && List.of(produces.value()).contains(MediaType.SERVER_SENT_EVENTS))) {
+            return ReplySchema.STREAM;
         }
-        if (!properties.isEmpty() || (hasBody && declaration.open())) {
-            var schema = Map.of(
-                    "type",
-                    "object",
-                    "properties",
-                    properties,
-                    "required",
-                    required,
-                    "additionalProperties",
-                    declaration.open());
-            operation.put("requestBody", Map.of("content", Map.of(RequestBody.FORM, Map.of("schema", schema))));
-        }
-        return operation;
-    }
-
-    private static String who(Allowed rule) {
-        return switch (rule.value()) {
-            case Allowed.WORLD -> "anyone, without authentication";
-            case Allowed.USERS -> "any authenticated user";
-            default -> rule.value() + " on " + rule.path();
-        };
+        return method.getReturnType() == UnwrappedBody.class
+                ? ReplySchema.DOCUMENT
+                : ReplySchema.success(method.getGenericReturnType());
     }
 
     /** Returns the current document. */
     public Map<String, Object> content() {
-        return Map.of(
-                "openapi",
-                "3.1.0",
-                "info",
-                Map.of("title", "Quorate", "version", "1"),
-                "servers",
-                List.of(Map.of("url", "/api2/json")),
-                "paths",
-                paths);
+        var document = new OpenApi();
+        routes.targets().forEach(target -> document.add(target.route()));
+        resources.forEach(resource ->
+                document.add(resource.verb, resource.path, resource.declaration, "", success(resource.method)));
+        return document.content();
     }
 }

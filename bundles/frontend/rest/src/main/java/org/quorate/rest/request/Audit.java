@@ -6,6 +6,7 @@ import jakarta.ws.rs.container.ContainerResponseFilter;
 import java.util.Set;
 import org.quorate.access.AuditLog;
 import org.quorate.access.Caller;
+import org.quorate.spi.operation.ReadOnly;
 
 /**
  * Reports the caller, method, path and response status of each request to the audit log. Parameters are omitted: they may contain secrets.

@@ -19,6 +19,7 @@ import org.quorate.access.Caller;
 import org.quorate.access.JoinTokens;
 import org.quorate.access.LocalCredentials;
 import org.quorate.node.mode.PassiveMode;
+import org.quorate.operations.Joiner;
 import org.quorate.rest.response.ApiException;
 
 /** Finds out who calls: by the cookie with a ticket, or by a token in the header {@code Authorization}. */

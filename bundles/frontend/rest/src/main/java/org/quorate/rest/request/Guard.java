@@ -7,26 +7,27 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.SecurityContext;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.security.Principal;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import org.quorate.access.Caller;
+import org.quorate.operations.ByJoiner;
+import org.quorate.operations.declaration.Declaration;
 import org.quorate.rest.response.ApiException;
-import org.quorate.spi.rest.Allowed;
 
 /** Stands before one method: lets only those in who may, with parameters that are as they must be. */
 final class Guard implements ContainerRequestFilter {
-    private static final int FORBIDDEN = 403;
-    private static final Set<String> WITH_BODY = Set.of("POST", "PUT");
     private static final String NODE = "node";
 
     private final Declaration declaration;
     private final Callers callers;
     private final NodeProxy proxy;
 
-    Guard(Declaration declaration, Callers callers, NodeProxy proxy) {
+    private final Method method;
+
+    Guard(Method method, Declaration declaration, Callers callers, NodeProxy proxy) {
+        this.method = method;
         this.declaration = declaration;
         this.callers = callers;
         this.proxy = proxy;
@@ -38,20 +39,17 @@ final class Guard implements ContainerRequestFilter {
         if (!declaration.isForWorld()) {
             checkCaller(request, path);
         }
-        var given = new TreeMap<String, List<String>>(request.getUriInfo().getQueryParameters());
-        boolean hasBody = WITH_BODY.contains(request.getMethod()) && !declaration.upload();
-        if (hasBody) {
-            given.putAll(RequestBody.parameters(
-                    request.getMediaType(), request.getEntityStream(), declaration.maxBodyBytes()));
-        }
+        var given = RequestBody.parameters(request, declaration);
+        boolean hasBody = RequestBody.hasParameters(request, declaration);
         given.putAll(path);
-        if (hasBody) {
-            join(given, "delete"); // some clients repeat this parameter for each key
-            declaration.repeated().forEach(name -> join(given, name));
+        if (method.isAnnotationPresent(Repeated.class)) {
+            List.of(method.getAnnotation(Repeated.class).value()).forEach(name -> join(given, name));
         }
         refuse(declaration.errors(given));
         if (declaration.open()) {
-            request.setProperty(OpenParameters.PROPERTY, declaration.undeclared(given));
+            request.setProperty(
+                    OpenParameters.PROPERTY,
+                    OpenParameters.of(declaration.undeclared(given).values()));
         }
         if (declaration.upload()) {
             RequestLimits.allowUpload(request);
@@ -83,24 +81,17 @@ final class Guard implements ContainerRequestFilter {
 
     /** Who calls is known from here on, also if it is refused. */
     private void checkCaller(ContainerRequestContext request, MultivaluedMap<String, String> path) {
-        if (declaration.byJoiner().isPresent() && Callers.isJoiner(request)) {
+        if (method.isAnnotationPresent(ByJoiner.class) && Callers.isJoiner(request)) {
             checkPath(path);
             request.setSecurityContext(new Identified(callers.joiner(
-                    request, path.getFirst(NODE), declaration.byJoiner().get().value())));
+                    request,
+                    path.getFirst(NODE),
+                    method.getAnnotation(ByJoiner.class).value())));
             return;
         }
         var caller = callers.identify(request);
         request.setSecurityContext(new Identified(caller));
-        boolean may = caller.isRoot()
-                || declaration
-                        .allowed()
-                        .filter(rule -> isAllowed(caller, rule, path))
-                        .isPresent();
-        if (!may) {
-            var needed = declaration.allowed().map(rule -> rule.value() + " on " + place(declaration, rule, path));
-            throw new ApiException(
-                    FORBIDDEN, "Permission check failed (" + needed.orElse("only root@pam is allowed") + ")");
-        }
+        declaration.authorize(caller, path);
     }
 
     private static void refuse(Map<String, String> errors) {
@@ -116,22 +107,7 @@ final class Guard implements ContainerRequestFilter {
         refuse(errors);
     }
 
-    private boolean isAllowed(Caller caller, Allowed rule, Map<String, List<String>> path) {
-        return rule.value().equals(Allowed.USERS) || caller.may(rule.value(), place(declaration, rule, path));
-    }
-
-    /** Returns the ACL path. {@code /vms/0100} would miss the entries of guest 100, including {@code NoAccess}. */
-    static String place(Declaration declaration, Allowed rule, Map<String, List<String>> path) {
-        var place = rule.path();
-        for (var parameter : path.entrySet()) {
-            var value = parameter.getValue().getFirst();
-            var declared = declaration.parameters().get(parameter.getKey());
-            place = place.replace("{" + parameter.getKey() + "}", declared == null ? value : declared.canonical(value));
-        }
-        return place;
-    }
-
-    private record Identified(Caller caller) implements SecurityContext {
+    record Identified(Caller caller) implements SecurityContext {
         @Override
         public Principal getUserPrincipal() {
             return caller;

@@ -7,6 +7,7 @@ import jakarta.ws.rs.container.ResourceInfo;
 import jakarta.ws.rs.core.Feature;
 import jakarta.ws.rs.core.FeatureContext;
 import java.time.Duration;
+import org.glassfish.jersey.InjectionManagerProvider;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -15,8 +16,10 @@ import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 import org.quorate.access.AuditLog;
+import org.quorate.operations.RouteDispatcher;
 import org.quorate.rest.plugin.GuardedInvocations;
 import org.quorate.rest.response.ApiException;
+import org.quorate.spi.operation.ReadOnly;
 
 /** Puts a guard before each method of each resource, whoever brings it. */
 @Component(
@@ -46,6 +49,8 @@ public final class Guards implements DynamicFeature, Feature {
     private final Callers callers;
     private final NodeProxy proxy;
     private final ApiDocument document;
+    private final RouteDispatcher routes;
+    private final Config config;
     private final Audit audit;
     private final GuardedInvocations invocations;
 
@@ -68,7 +73,10 @@ public final class Guards implements DynamicFeature, Feature {
             @Reference NodeProxy proxy,
             @Reference ApiDocument document,
             @Reference AuditLog auditLog,
+            @Reference RouteDispatcher routes,
             Config config) {
+        this.routes = routes;
+        this.config = config;
         this.callers = callers;
         this.proxy = proxy;
         this.document = document;
@@ -81,6 +89,11 @@ public final class Guards implements DynamicFeature, Feature {
     public boolean configure(FeatureContext context) {
         document.begin();
         context.register(new GuardRequirement.Marker());
+        // After the other filters, which normalize the request.
+        context.register(
+                new OperationFilter(
+                        routes, callers, proxy, config, InjectionManagerProvider.getInjectionManager(context)),
+                Integer.MAX_VALUE);
         return invocations.configure(context);
     }
 
@@ -88,8 +101,8 @@ public final class Guards implements DynamicFeature, Feature {
     public void configure(ResourceInfo resource, FeatureContext context) {
         var method = resource.getResourceMethod();
         try {
-            var declaration = Declaration.of(method);
-            context.register(new Guard(declaration, callers, proxy));
+            var declaration = ResourceDeclarations.of(method);
+            context.register(new Guard(method, declaration, callers, proxy));
             if (!method.isAnnotationPresent(Unaudited.class)) {
                 context.register(new Audit(audit.audit(), audit.each(), method.isAnnotationPresent(ReadOnly.class)));
             }

@@ -35,8 +35,8 @@ import org.quorate.inventory.ClusterNode;
 import org.quorate.inventory.NodeDirectory;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.mode.PassiveMode;
-import org.quorate.rest.response.ApiException;
 import org.quorate.rest.response.ForwardedBody;
+import org.quorate.spi.operation.OperationException;
 import org.quorate.status.ClusterStatus;
 
 /**
@@ -56,11 +56,6 @@ public final class NodeProxy {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(90);
-
-    /** The status that Proxmox VE returns if it cannot reach the node. */
-    private static final int UNREACHABLE = 595;
-
-    private static final int UNAVAILABLE = 503;
 
     private final NodeIdentity self;
     private final KnownNodes configured;
@@ -104,7 +99,8 @@ public final class NodeProxy {
     Optional<Response> forward(ContainerRequestContext request, String name, byte[] form) {
         var node = remoteNode(name);
         if (node.isPresent() && request.getHeaderString(FORWARDED) != null) {
-            throw new ApiException(UNREACHABLE, "this node is " + self.name() + ", not " + name);
+            throw new OperationException(
+                    OperationException.Kind.UNREACHABLE, "this node is " + self.name() + ", not " + name);
         }
         return node.map(target -> send(request, target, form));
     }
@@ -119,29 +115,30 @@ public final class NodeProxy {
     Optional<ClusterNode> remoteNode(String name) {
         var nodes = directory;
         if (nodes != null) {
-            var node = nodes.find(name).orElseThrow(() -> ApiException.notFound("node '" + name + "'"));
+            var node = nodes.find(name).orElseThrow(() -> OperationException.notFound("node '" + name + "'"));
             return node.local() ? Optional.empty() : Optional.of(node);
         }
         if (self.name().equals(name)) {
             return Optional.empty();
         }
-        throw new ApiException(
-                UNAVAILABLE,
+        throw new OperationException(
+                OperationException.Kind.UNAVAILABLE,
                 "cannot look up node " + name + "; start the bundle org.quorate.inventory on " + self.name());
     }
 
     private Response send(ContainerRequestContext request, ClusterNode node, byte[] form) {
         var published = status.value(node.nodeId(), ADDRESS_KEY)
                 .map(value -> new String(value, UTF_8))
-                .orElseThrow(() -> new ApiException(
-                        UNREACHABLE,
+                .orElseThrow(() -> new OperationException(
+                        OperationException.Kind.UNREACHABLE,
                         node.name() + " is offline or has no REST API"
                                 + (PassiveMode.isBelowProxmox()
                                         ? "; it needs quorate-pve, and QUORATE_REST=8007 in /etc/default/quorate"
                                         : "")));
         var fingerprint = certificates
                 .fingerprint(node.name())
-                .orElseThrow(() -> new ApiException(UNREACHABLE, node.name() + " has no certificate"));
+                .orElseThrow(() -> new OperationException(
+                        OperationException.Kind.UNREACHABLE, node.name() + " has no certificate"));
         var client = known.compute(node.name(), (_, before) -> current(before, fingerprint))
                 .client();
         var candidates = addresses.of(published, node.address(), links(node));
@@ -158,13 +155,16 @@ public final class NodeProxy {
                 addresses.failed(address); // the node has not received the request, so it can be sent again
             } catch (IOException _) {
                 addresses.failed(address);
-                throw new ApiException(UNREACHABLE, node.name() + " is not responding at " + address);
+                throw new OperationException(
+                        OperationException.Kind.UNREACHABLE, node.name() + " is not responding at " + address);
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
-                throw new ApiException(UNREACHABLE, "this node is shutting down");
+                throw new OperationException(OperationException.Kind.UNREACHABLE, "this node is shutting down");
             }
         }
-        throw new ApiException(UNREACHABLE, node.name() + " is not responding at " + String.join(", ", candidates));
+        throw new OperationException(
+                OperationException.Kind.UNREACHABLE,
+                node.name() + " is not responding at " + String.join(", ", candidates));
     }
 
     private List<String> links(ClusterNode node) {

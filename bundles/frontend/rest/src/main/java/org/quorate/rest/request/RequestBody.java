@@ -7,6 +7,7 @@ import jakarta.json.JsonException;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import jakarta.json.spi.JsonProvider;
+import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.MediaType;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +23,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.input.JsonLimits;
+import org.quorate.operations.declaration.Declaration;
 import org.quorate.rest.response.ApiException;
 
 /** Parameters in the body of a request: a form, or a JSON object with texts, numbers and truth values. */
@@ -33,7 +35,38 @@ final class RequestBody {
     private static final int BAD = 400;
     private static final int OF_OTHER_TYPE = 415;
 
+    /** A character needs at most 9 bytes in a form; the rest is room for the names. */
+    private static final int MAX_BYTES_PER_CHAR = 10;
+
     private RequestBody() {}
+
+    /** Returns the body limit. It is lower without a login, but never too low for the declared parameters. */
+    static int maxBytes(Declaration declaration) {
+        if (!declaration.isForWorld()) {
+            return RequestLimits.MAX_BODY_BYTES;
+        }
+        long declared = declaration.parameters().values().stream()
+                .mapToLong(rule -> (long) rule.field().longest() * MAX_BYTES_PER_CHAR)
+                .sum();
+        return Math.clamp(declared, RequestLimits.MAX_ANONYMOUS_BODY_BYTES, RequestLimits.MAX_BODY_BYTES);
+    }
+
+    static boolean hasParameters(ContainerRequestContext request, Declaration declaration) {
+        return List.of("POST", "PUT").contains(request.getMethod()) && !declaration.upload();
+    }
+
+    /** Reads the parameters of the query and the body. */
+    static Map<String, List<String>> parameters(ContainerRequestContext request, Declaration declaration)
+            throws IOException {
+        var given = new TreeMap<String, List<String>>(request.getUriInfo().getQueryParameters());
+        if (hasParameters(request, declaration)) {
+            given.putAll(parameters(request.getMediaType(), request.getEntityStream(), maxBytes(declaration)));
+            // Some clients repeat this parameter for each key.
+            given.computeIfPresent(
+                    "delete", (_, values) -> values.size() > 1 ? List.of(String.join(",", values)) : values);
+        }
+        return given;
+    }
 
     static Map<String, List<String>> parameters(@Nullable MediaType type, InputStream body, int maxBytes)
             throws IOException {

@@ -21,7 +21,7 @@ import org.quorate.access.Invitation;
 import org.quorate.config.ClusterConfig;
 import org.quorate.provisioning.CreateRequest;
 import org.quorate.provisioning.LeaveRequest;
-import org.quorate.rest.response.IndexEntry;
+import org.quorate.spi.operation.IndexEntry;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 

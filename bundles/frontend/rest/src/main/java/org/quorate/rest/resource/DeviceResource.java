@@ -10,9 +10,9 @@ import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.config.QuorumOptions;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumStatus;
-import org.quorate.rest.response.Inline;
-import org.quorate.rest.response.JsonName;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.Inline;
+import org.quorate.spi.operation.JsonName;
+import org.quorate.spi.operation.Reply;
 import org.quorate.spi.rest.Allowed;
 
 /** {@code /cluster/config/qdevice}: the QDevice, in the terms of {@code corosync-qdevice-tool -s}. */

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import org.quorate.fence.FenceAdministration.DraftDevices;
 import org.quorate.fence.FenceAgentInfo;
 import org.quorate.fence.FenceDevice;
-import org.quorate.rest.response.JsonName;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.JsonName;
+import org.quorate.spi.operation.Reply;
 
 /** The replies of {@link FenceResource} about configured devices and their agents. */
 public final class FenceDeviceReplies {

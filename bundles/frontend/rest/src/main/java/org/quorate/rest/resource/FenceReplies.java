@@ -6,7 +6,7 @@ import org.quorate.fence.FenceChange;
 import org.quorate.fence.FenceLimit;
 import org.quorate.fence.FencePlan;
 import org.quorate.rest.resource.FenceResource.Device;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.Reply;
 
 /** The replies of {@link FenceResource} about staged changes, dry runs and the limit. Durations are in seconds, rounded up. */
 public final class FenceReplies {

@@ -33,8 +33,8 @@ import org.quorate.node.demand.Demands;
 import org.quorate.node.demand.Subsystem;
 import org.quorate.rest.response.ApiException;
 import org.quorate.rest.response.FeatureServices;
-import org.quorate.rest.response.IndexEntry;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.IndexEntry;
+import org.quorate.spi.operation.Reply;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 

@@ -16,7 +16,7 @@ import org.quorate.node.demand.Subsystem;
 import org.quorate.pve.formats.Values;
 import org.quorate.rest.response.ApiException;
 import org.quorate.rest.response.FeatureServices;
-import org.quorate.rest.response.Numeric;
+import org.quorate.spi.operation.Numeric;
 
 /** Gives the HA routes the HA service, which may be absent, and converts its values and refusals. */
 @Component(service = HaAccess.class)

@@ -22,8 +22,8 @@ import org.quorate.ha.HaFile;
 import org.quorate.ha.HaSection;
 import org.quorate.rest.edit.UpdateParameters;
 import org.quorate.rest.response.ApiException;
-import org.quorate.rest.response.Numeric;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.Numeric;
+import org.quorate.spi.operation.Reply;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 

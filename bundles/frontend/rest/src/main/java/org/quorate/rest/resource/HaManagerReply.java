@@ -6,8 +6,8 @@ import java.util.TreeMap;
 import org.quorate.ha.HaNode;
 import org.quorate.ha.HaStatus;
 import org.quorate.ha.ServiceState;
-import org.quorate.rest.response.JsonName;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.JsonName;
+import org.quorate.spi.operation.Reply;
 
 /** {@code /cluster/ha/status/manager_status}: the HA state in the structure of Proxmox VE's status files. */
 public record HaManagerReply(

@@ -36,10 +36,10 @@ import org.quorate.inventory.Inventory;
 import org.quorate.node.NodeIdentity;
 import org.quorate.quorum.Quorum;
 import org.quorate.rest.edit.UpdateParameters;
-import org.quorate.rest.response.Inline;
-import org.quorate.rest.response.JsonName;
-import org.quorate.rest.response.Numeric;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.Inline;
+import org.quorate.spi.operation.JsonName;
+import org.quorate.spi.operation.Numeric;
+import org.quorate.spi.operation.Reply;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 

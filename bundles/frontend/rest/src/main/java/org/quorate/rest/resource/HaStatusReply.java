@@ -6,8 +6,8 @@ import org.quorate.ha.HaActivity;
 import org.quorate.ha.HaNode;
 import org.quorate.ha.HaService;
 import org.quorate.ha.HaStatus;
-import org.quorate.rest.response.JsonName;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.JsonName;
+import org.quorate.spi.operation.Reply;
 
 /** An entry of {@code /cluster/ha/status/current}. */
 public sealed interface HaStatusReply extends Reply {

@@ -9,7 +9,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.health.Health;
 import org.quorate.health.report.HealthReport;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.Reply;
 import org.quorate.spi.rest.Allowed;
 
 /** {@code /cluster/health}: the findings of {@code quorate doctor}. Proxmox VE has no such route. */

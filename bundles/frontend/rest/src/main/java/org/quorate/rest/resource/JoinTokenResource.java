@@ -16,7 +16,7 @@ import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.AccessRefusedException;
 import org.quorate.access.Invitations;
 import org.quorate.rest.response.ApiException;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.Reply;
 import org.quorate.spi.rest.Field;
 
 /** {@code /cluster/config/token}: join tokens, as from {@code pvecm token}. Proxmox VE has no such route. */

@@ -11,10 +11,10 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
-import org.quorate.rest.response.Inline;
-import org.quorate.rest.response.Reply;
 import org.quorate.ring.ClusterLinks;
 import org.quorate.ring.LinkMatrix.Cell;
+import org.quorate.spi.operation.Inline;
+import org.quorate.spi.operation.Reply;
 import org.quorate.spi.rest.Allowed;
 
 /** {@code /cluster/links}: the state of the links between all nodes. Proxmox VE has no such route. */

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.Reply;
 
 /** Measures this machine. Fields have the names that Proxmox VE uses. */
 public final class Machine {

@@ -9,8 +9,8 @@ import java.time.ZoneId;
 import java.util.List;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
-import org.quorate.rest.response.IndexEntry;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.IndexEntry;
+import org.quorate.spi.operation.Reply;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 

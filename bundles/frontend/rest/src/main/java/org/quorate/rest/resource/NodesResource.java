@@ -13,9 +13,9 @@ import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.Caller;
 import org.quorate.access.NodeCertificates;
 import org.quorate.inventory.NodeDirectory;
-import org.quorate.rest.response.Inline;
-import org.quorate.rest.response.JsonName;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.Inline;
+import org.quorate.spi.operation.JsonName;
+import org.quorate.spi.operation.Reply;
 import org.quorate.spi.rest.Allowed;
 
 /** {@code /nodes}. */

@@ -7,8 +7,8 @@ import org.quorate.inventory.Guest;
 import org.quorate.inventory.NodeSummary;
 import org.quorate.inventory.Storage;
 import org.quorate.inventory.Zone;
-import org.quorate.rest.response.Inline;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.Inline;
+import org.quorate.spi.operation.Reply;
 
 /** An entry of {@code /cluster/resources}. */
 public sealed interface ResourceReply extends Reply {

@@ -3,8 +3,8 @@ package org.quorate.rest.resource;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.inventory.ClusterNode;
-import org.quorate.rest.response.JsonName;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.JsonName;
+import org.quorate.spi.operation.Reply;
 import org.quorate.tree.TreeProblem;
 
 /** An entry of {@code /cluster/status}. */

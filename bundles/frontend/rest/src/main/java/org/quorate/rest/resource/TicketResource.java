@@ -21,8 +21,8 @@ import org.quorate.access.Ticket;
 import org.quorate.access.UserConfig;
 import org.quorate.config.KnownNodes;
 import org.quorate.rest.response.ApiException;
-import org.quorate.rest.response.JsonName;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.JsonName;
+import org.quorate.spi.operation.Reply;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 

@@ -20,8 +20,8 @@ import org.quorate.events.EventLog;
 import org.quorate.events.EventQuery;
 import org.quorate.events.Timeline;
 import org.quorate.rest.response.ApiException;
-import org.quorate.rest.response.JsonName;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.JsonName;
+import org.quorate.spi.operation.Reply;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 

@@ -5,7 +5,7 @@ import jakarta.ws.rs.Path;
 import org.osgi.framework.FrameworkUtil;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.Reply;
 import org.quorate.spi.rest.Allowed;
 
 /** {@code /version}. */

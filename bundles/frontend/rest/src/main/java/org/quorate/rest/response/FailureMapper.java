@@ -6,6 +6,7 @@ import jakarta.ws.rs.ext.ExceptionMapper;
 import java.util.Map;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsExtension;
+import org.quorate.spi.operation.OperationException;
 
 /** Maps exceptions to responses. An unexpected exception is logged, and the client receives status 500 without details. */
 @Component(service = ExceptionMapper.class)
@@ -17,6 +18,10 @@ public final class FailureMapper implements ExceptionMapper<Throwable> {
 
     @Override
     public Response toResponse(Throwable failure) {
+        if (failure instanceof OperationException refusal) {
+            return new ApiException(refusal.kind().status(), String.valueOf(refusal.getMessage()), refusal.errors())
+                    .getResponse();
+        }
         if (failure instanceof WebApplicationException known) {
             return known.getResponse();
         }

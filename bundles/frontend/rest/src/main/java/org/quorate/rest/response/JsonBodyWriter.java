@@ -15,6 +15,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsExtension;
+import org.quorate.operations.reply.Replies;
+import org.quorate.spi.operation.Numeric;
+import org.quorate.spi.operation.Reply;
+import org.quorate.spi.operation.StandardJson;
 
 /** Writes response bodies as JSON. */
 @Component(service = MessageBodyWriter.class)
@@ -67,7 +71,7 @@ public final class JsonBodyWriter implements MessageBodyWriter<Record> {
             case null -> JsonValue.NULL;
             case JsonValue ready -> ready;
             case StandardJson(var document) -> json(document, true);
-            case Reply reply -> json(ReplyFields.of(reply), standard);
+            case Reply reply -> json(Replies.plain(reply), standard);
             case Numeric numeric -> json(numeric.value(), standard);
             case Optional<?> optional -> json(optional.orElse(null), standard);
             case Map<?, ?> map -> {

@@ -13,6 +13,9 @@ import org.quorate.input.Excerpt;
 @Component(service = ContainerRequestFilter.class)
 @JakartarsExtension
 public final class UnknownRoutes implements ContainerRequestFilter {
+    /** The property of a request whose path has an operation, but only for another method. */
+    public static final String OTHER_METHOD = "quorate.rest.other-method";
+
     private static final String MATCHED = UnknownRoutes.class.getName();
     private static final int NOT_FOUND = 404;
     private static final int NOT_ALLOWED = 405;
@@ -32,7 +35,10 @@ public final class UnknownRoutes implements ContainerRequestFilter {
     /** Returns the explanation; empty if the request matched a route or failed for another reason. */
     static Optional<Explanation> explain(ContainerRequestContext request, int status) {
         return (status == NOT_FOUND || status == NOT_ALLOWED) && request.getProperty(MATCHED) == null
-                ? Optional.of(explain(request.getMethod(), request.getUriInfo().getPath(false), status))
+                ? Optional.of(explain(
+                        request.getMethod(),
+                        request.getUriInfo().getPath(false),
+                        request.getProperty(OTHER_METHOD) == null ? status : NOT_ALLOWED))
                 : Optional.empty();
     }
 

@@ -10,7 +10,7 @@ import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.node.demand.Demands;
 import org.quorate.node.demand.Subsystem;
 import org.quorate.rest.response.FeatureServices;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.Reply;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.storage.Drbd;
 import org.quorate.storage.DrbdStatus;

@@ -1,9 +1,9 @@
 package org.quorate.rest.task;
 
 import java.util.Optional;
-import org.quorate.rest.response.Inline;
-import org.quorate.rest.response.JsonName;
-import org.quorate.rest.response.Reply;
+import org.quorate.spi.operation.Inline;
+import org.quorate.spi.operation.JsonName;
+import org.quorate.spi.operation.Reply;
 import org.quorate.tasks.Task;
 import org.quorate.tasks.Upid;
 

@@ -24,8 +24,8 @@ import org.quorate.access.Caller;
 import org.quorate.rest.guest.GuestServices;
 import org.quorate.rest.request.Unaudited;
 import org.quorate.rest.response.ApiException;
-import org.quorate.rest.response.Reply;
 import org.quorate.rest.terminal.ByteWindow.OffsetException;
+import org.quorate.spi.operation.Reply;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.quorate.operations.declaration.Declaration;
 import org.quorate.spi.rest.Field;
 
 class DeclarationTest {
@@ -29,7 +30,7 @@ class DeclarationTest {
     private static Declaration declaration(String name) {
         for (var method : Resource.class.getDeclaredMethods()) {
             if (method.getName().equals(name)) {
-                return Declaration.of(method);
+                return ResourceDeclarations.of(method);
             }
         }
         throw new AssertionError(name);

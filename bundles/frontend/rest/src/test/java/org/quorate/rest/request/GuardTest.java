@@ -22,9 +22,9 @@ class GuardTest {
     @CsvSource({"100, /vms/100/007", "0100, /vms/100/007", "000100, /vms/100/007", "x, /vms/x/007"})
     void thePrivilegeIsCheckedOnTheNumberThatTheRouteReceives(String vmid, String expected)
             throws NoSuchMethodException {
-        var declaration = Declaration.of(Routes.class.getMethod("read", long.class, String.class));
+        var declaration = ResourceDeclarations.of(Routes.class.getMethod("read", long.class, String.class));
         var path = Map.of("vmid", List.of(vmid), "name", List.of("007"));
-        assertThat(Guard.place(declaration, declaration.allowed().orElseThrow(), path))
+        assertThat(declaration.aclPath(declaration.allowed().orElseThrow(), path))
                 .isEqualTo(expected);
     }
 }

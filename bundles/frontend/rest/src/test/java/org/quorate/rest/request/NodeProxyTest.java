@@ -14,7 +14,7 @@ import org.quorate.inventory.ClusterNode;
 import org.quorate.inventory.NodeDirectory;
 import org.quorate.inventory.NodeSummary;
 import org.quorate.node.NodeIdentity;
-import org.quorate.rest.response.ApiException;
+import org.quorate.spi.operation.OperationException;
 import org.quorate.status.ClusterStatus;
 
 class NodeProxyTest {
@@ -51,7 +51,7 @@ class NodeProxyTest {
         assertThat(proxy.remoteNode("n1")).isEmpty();
         assertThat(proxy.remoteNode("n2")).contains(REMOTE);
         assertThatThrownBy(() -> proxy.remoteNode("n9"))
-                .isInstanceOf(ApiException.class)
+                .isInstanceOf(OperationException.class)
                 .hasMessage("node 'n9' does not exist");
     }
 

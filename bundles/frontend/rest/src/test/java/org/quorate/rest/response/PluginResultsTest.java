@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.quorate.operations.reply.Replies;
+import org.quorate.operations.reply.ReplySchema;
 import org.quorate.ring.RingId;
 
 class PluginResultsTest {
@@ -16,16 +18,16 @@ class PluginResultsTest {
     @Test
     void recordsBecomeMapsUnlessTheyDeclareTheirText() {
         var rack = new Rack(4, Optional.empty(), List.of(new Rack(1, Optional.of("a"), List.of())));
-        assertThat(PluginResults.plain(rack))
+        assertThat(Replies.plain(rack))
                 .isEqualTo(Map.of("units", 4, "inner", List.of(Map.of("units", 1, "label", "a", "inner", List.of()))));
-        assertThat(PluginResults.plain(List.of(new RingId(1, 16)))).isEqualTo(List.of("1.10"));
+        assertThat(Replies.plain(List.of(new RingId(1, 16)))).isEqualTo(List.of("1.10"));
     }
 
     @Test
     void aResultThatContainsItselfIsRefused() {
         var inner = new ArrayList<Rack>();
         inner.add(new Rack(1, Optional.empty(), inner));
-        assertThatThrownBy(() -> PluginResults.plain(inner)).hasMessageContaining("contains itself");
+        assertThatThrownBy(() -> Replies.plain(inner)).hasMessageContaining("contains itself");
     }
 
     @Test

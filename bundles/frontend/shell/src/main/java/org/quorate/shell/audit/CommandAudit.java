@@ -1,7 +1,5 @@
 package org.quorate.shell.audit;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -11,7 +9,6 @@ import java.util.Map;
 import org.apache.felix.gogo.runtime.CommandProcessorImpl;
 import org.apache.felix.gogo.runtime.CommandProxy;
 import org.apache.felix.service.command.CommandProcessor;
-import org.jspecify.annotations.Nullable;
 import org.osgi.framework.AllServiceListener;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
@@ -22,11 +19,8 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
-import org.quorate.access.AuditLog;
 import org.quorate.containment.PluginOrigin;
+import org.quorate.operations.AuditTrail;
 import org.quorate.shell.command.BundleSource;
 import org.quorate.shell.guard.CommandService;
 import org.quorate.shell.guard.GuardedCommand;
@@ -34,11 +28,10 @@ import org.quorate.shell.guard.GuardedCommands;
 
 /**
  * Puts a {@link GuardedCommand} and an {@link AuditingProxy} in front of the commands of every bundle. For Gogo the proxy is a command of the same name with a higher
- * ranking. While there is no {@link AuditLog}, the records go to the log of this node.
+ * ranking.
  */
 @Component(service = CommandAudit.class, immediate = true)
 public final class CommandAudit {
-    private static final Logger LOG = System.getLogger(CommandAudit.class.getName());
     private static final String PROGRAM = "shell";
 
     /** All commands except the built-ins of the shell language. */
@@ -50,15 +43,12 @@ public final class CommandAudit {
     private final AllServiceListener listener = this::serviceChanged;
     private final Map<ServiceReference<?>, List<GuardedCommand>> proxies = new HashMap<>();
 
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable AuditLog audit;
+    private final AuditTrail audit;
 
     /** Creates the audit for all sessions of the processor. */
     @Activate
-    public CommandAudit(BundleContext context, @Reference CommandProcessor processor) {
+    public CommandAudit(BundleContext context, @Reference CommandProcessor processor, @Reference AuditTrail audit) {
+        this.audit = audit;
         this.context = context;
         this.processor = (CommandProcessorImpl) processor;
     }
@@ -129,11 +119,6 @@ public final class CommandAudit {
     }
 
     private void record(String user, String action, String outcome) {
-        var current = audit;
-        if (current != null) {
-            current.completed(PROGRAM, user, action, outcome);
-        } else {
-            LOG.log(Level.INFO, "audit: {0}: {1}: {2}", user, action.replaceAll("\\p{Cc}", "?"), outcome);
-        }
+        audit.completed(PROGRAM, user, action, outcome);
     }
 }

@@ -12,7 +12,6 @@ import org.apache.felix.service.command.Function;
 import org.apache.felix.service.command.annotations.GogoCommand;
 import org.osgi.service.component.annotations.Component;
 import org.quorate.shell.guard.GuardedCommand;
-import org.quorate.shell.guard.Usage;
 import org.quorate.shell.result.CommandHelp;
 import org.quorate.shell.result.ExitCodes;
 import org.quorate.shell.result.Json;
@@ -52,8 +51,7 @@ public final class SessionCommands {
     public String help(CommandSession session, @Descriptor("command") String command) throws CommandFailedException {
         var name = String.valueOf(command);
         return switch (session.get(name.contains(":") ? name : "*:" + name)) {
-            case GuardedCommand guarded ->
-                (Usage.description(guarded.overloads()) + "\n" + Usage.of(guarded.name(), guarded.overloads())).strip();
+            case GuardedCommand guarded -> (guarded.description() + "\n" + guarded.usage()).strip();
             case Function _ -> "'" + name + "' is part of the shell language; '" + name + " --help' shows its usage";
             case null, default ->
                 throw new CommandFailedException("command not found: " + name + "; 'help' lists the commands");
@@ -77,7 +75,7 @@ public final class SessionCommands {
     private static String description(CommandSession session, String command) {
         return switch (session.get(command)) {
             case GuardedCommand guarded ->
-                Usage.description(guarded.overloads()).lines().findFirst().orElse("");
+                guarded.description().lines().findFirst().orElse("");
             case null -> "";
             default -> ShellBuiltins.description(command);
         };

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.apache.felix.gogo.runtime.CommandProxy;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Function;
@@ -19,6 +20,7 @@ import org.apache.felix.service.command.Job;
 import org.jspecify.annotations.Nullable;
 import org.quorate.containment.PluginCalls;
 import org.quorate.containment.PluginFaults;
+import org.quorate.operations.declaration.CommandSyntax;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.threads.Supervised;
 
@@ -72,6 +74,29 @@ public sealed class GuardedCommand extends CommandProxy permits GuardedCommands.
                         : names.contains(method.getName().toLowerCase(Locale.ROOT)))
                 .sorted(Comparator.comparingInt(Method::getParameterCount))
                 .toList();
+    }
+
+    /** Returns the syntax of each operation behind this command; empty if it is a Gogo method. */
+    public List<CommandSyntax> declared() {
+        return command.getClass() == CommandProxy.class && command.getTarget() instanceof DeclaredCommand declared
+                ? declared.dispatcher().syntax(name())
+                : List.of();
+    }
+
+    /** Returns the descriptions of the command's variants, one per line. */
+    public String description() {
+        var declared = declared();
+        return declared.isEmpty()
+                ? Usage.description(overloads())
+                : declared.stream().map(CommandSyntax::description).distinct().collect(Collectors.joining("\n"));
+    }
+
+    /** Returns the usage of all variants. */
+    public String usage() {
+        var declared = declared();
+        return declared.isEmpty()
+                ? Usage.of(name(), overloads())
+                : declared.stream().map(syntax -> syntax.usage(name())).collect(Collectors.joining("\n"));
     }
 
     /** Runs the command as a completion function. Returns its candidates; none if it fails or is overdue. */
@@ -165,8 +190,7 @@ public sealed class GuardedCommand extends CommandProxy permits GuardedCommands.
                 .orElse("");
         if (cause instanceof IllegalArgumentException) {
             var problem = message.isBlank() || message.startsWith("Cannot coerce") ? "" : ": " + message;
-            return new CommandFailedException(
-                    ("wrong arguments for " + name() + problem + "\n" + Usage.of(name(), overloads())).strip());
+            return new CommandFailedException(("wrong arguments for " + name() + problem + "\n" + usage()).strip());
         }
         if (!service.origin().builtIn() && (cause instanceof RuntimeException || cause instanceof Error)) {
             PluginFaults.threw(service.origin(), "command " + name(), cause);

@@ -1,5 +1,6 @@
 package org.quorate.shell.result;
 
+import jakarta.json.JsonValue;
 import jakarta.json.spi.JsonProvider;
 import jakarta.json.stream.JsonGenerator;
 import jakarta.json.stream.JsonGeneratorFactory;
@@ -14,8 +15,11 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.quorate.config.cmap.CmapValue;
+import org.quorate.operations.reply.Replies;
 import org.quorate.quorum.QuorumExplanation;
 import org.quorate.spi.command.ProgramResult;
+import org.quorate.spi.operation.Reply;
+import org.quorate.spi.operation.StandardJson;
 
 /**
  * Writes results as JSON. Records and maps become objects, an absent value becomes {@code null}, and any other object becomes its text. A
@@ -43,6 +47,9 @@ public final class Json {
     private void value(@Nullable Object value) {
         switch (value) {
             case null -> out.writeNull();
+            case Reply reply -> value(Replies.plain(reply));
+            case StandardJson(var document) -> map(document);
+            case JsonValue ready -> out.write(ready);
             case ProgramResult program -> program(program);
             case CmapValue entry -> value(entry.value());
             case QuorumExplanation explanation -> map(explanation.document());

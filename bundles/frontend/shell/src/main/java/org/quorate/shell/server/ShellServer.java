@@ -27,6 +27,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.quorate.node.NodeHome;
 import org.quorate.node.NodeIdentity;
 import org.quorate.shell.audit.CommandAudit;
+import org.quorate.shell.guard.DeclaredCommands;
 import org.quorate.shell.guard.PluginConverters;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.threads.Supervised;
@@ -35,7 +36,10 @@ import org.quorate.threads.Supervised;
 @Component(
         service = {},
         immediate = true,
-        reference = @Reference(name = "audit", service = CommandAudit.class)) // no session starts before the audit
+        reference = { // no session starts before these
+            @Reference(name = "audit", service = CommandAudit.class),
+            @Reference(name = "operations", service = DeclaredCommands.class)
+        })
 public final class ShellServer {
     private static final Logger LOG = System.getLogger(ShellServer.class.getName());
 

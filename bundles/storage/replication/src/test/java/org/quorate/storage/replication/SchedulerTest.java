@@ -9,16 +9,11 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.inventory.Inventory;
-import org.quorate.inventory.NodeDirectory;
 import org.quorate.pve.formats.GuestType;
-import org.quorate.spi.command.CommandFailedException;
-import org.quorate.storage.Replications;
 
 class SchedulerTest {
     private final TestCluster cluster;
@@ -97,30 +92,5 @@ class SchedulerTest {
         cluster.settings.put("scsi0", "tank:vm-100-disk-0");
         assertThat(node.tick().lastTry()).isEmpty();
         assertThat(cluster.files).containsEntry("replication.cfg", job);
-    }
-
-    @Test
-    void commandsEditTheJobAndRefuseBadInput() throws Exception {
-        var commands = new ReplicationCommands(
-                TestCluster.fake(Replications.class, (_, _) -> List.of()),
-                cluster.tree,
-                TestCluster.fake(NodeDirectory.class, (_, _) -> Optional.empty()),
-                TestCluster.fake(Inventory.class, (_, _) -> Optional.empty()));
-        commands.update("100-0 --disable --rate=2.5 -comment a:b".split(" "));
-        var edited = "local: 100-0\n\tsource a\n\ttarget b\n\tcomment a%3Ab\n\tdisable 1\n\trate 2.5\n";
-        for (var line : List.of(
-                "100-0 --schedule 61",
-                "100-0 --target c",
-                "100-0 --delete target",
-                "101-0 --rate 1",
-                "x",
-                "100-0 --rate 1 --digest 0")) {
-            assertThatThrownBy(() -> commands.update(line.split(" ")))
-                    .as(line)
-                    .isInstanceOf(CommandFailedException.class);
-        }
-        assertThat(cluster.files).containsEntry("replication.cfg", edited);
-        commands.update("100-0 --disable 0 --delete rate,comment".split(" "));
-        assertThat(cluster.files).containsEntry("replication.cfg", "local: 100-0\n\tsource a\n\ttarget b\n");
     }
 }

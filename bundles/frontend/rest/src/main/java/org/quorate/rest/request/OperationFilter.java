@@ -1,0 +1,189 @@
+package org.quorate.rest.request;
+
+import jakarta.ws.rs.NameBinding;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerRequestFilter;
+import jakarta.ws.rs.container.PreMatching;
+import jakarta.ws.rs.core.Response;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.glassfish.jersey.internal.inject.InjectionManager;
+import org.glassfish.jersey.internal.inject.Providers;
+import org.glassfish.jersey.model.internal.RankedComparator;
+import org.glassfish.jersey.server.ContainerRequest;
+import org.jspecify.annotations.Nullable;
+import org.quorate.access.Caller;
+import org.quorate.operations.ByJoiner;
+import org.quorate.operations.Request;
+import org.quorate.operations.RouteDispatcher;
+import org.quorate.operations.declaration.Binding;
+import org.quorate.operations.declaration.PathTemplate;
+import org.quorate.operations.declaration.RouteBinding;
+import org.quorate.rest.response.UnknownRoutes;
+import org.quorate.spi.operation.OperationContext;
+import org.quorate.spi.operation.OperationException;
+
+/** Passes requests to their operations. It runs before Jersey matches a resource, because a resource class hides all paths below its own. */
+@PreMatching
+final class OperationFilter implements ContainerRequestFilter {
+    private final RouteDispatcher routes;
+    private final Callers callers;
+    private final NodeProxy proxy;
+    private final Guards.Config config;
+    private final InjectionManager injection;
+    private volatile @Nullable List<ContainerRequestFilter> laterFilters;
+
+    private record Anonymous() implements Caller {
+        @Override
+        public String getName() {
+            return "anonymous";
+        }
+
+        @Override
+        public boolean isRoot() {
+            return false;
+        }
+
+        @Override
+        public boolean may(String privilege, String path) {
+            return false;
+        }
+    }
+
+    private record Client(Caller caller, ContainerRequestContext request) implements OperationContext {
+        @Override
+        public String origin() {
+            return Origin.of(request);
+        }
+
+        @Override
+        public InputStream input() {
+            RequestLimits.allowUpload(request);
+            return request.getEntityStream();
+        }
+    }
+
+    private record Server(
+            String program, boolean logsReads, Duration pluginTimeout, Function<String, Optional<Response>> proxy)
+            implements Request.Server {
+        @Override
+        public Optional<?> forward(String node) {
+            return proxy.apply(node);
+        }
+    }
+
+    OperationFilter(
+            RouteDispatcher routes,
+            Callers callers,
+            NodeProxy proxy,
+            Guards.Config config,
+            InjectionManager injection) {
+        this.routes = routes;
+        this.callers = callers;
+        this.proxy = proxy;
+        this.config = config;
+        this.injection = injection;
+    }
+
+    @Override
+    public void filter(ContainerRequestContext request) throws IOException {
+        var path = PathTemplate.split(request.getUriInfo().getPath(false)).stream()
+                .map(segment -> URLDecoder.decode(segment.replace("+", "%2B"), StandardCharsets.UTF_8))
+                .toList();
+        var target = routes.find(request.getMethod().equals("HEAD") ? "GET" : request.getMethod(), path);
+        if (target.isPresent()) {
+            handle(request, path, target.get());
+        } else if (routes.targets().stream()
+                .anyMatch(other -> other.route().path().match(path).isPresent())) {
+            request.setProperty(UnknownRoutes.OTHER_METHOD, true);
+        }
+    }
+
+    private void handle(ContainerRequestContext request, List<String> path, RouteDispatcher.Target target)
+            throws IOException {
+        var declaration = target.route().binding().declaration();
+        var caller = declaration.isForWorld() ? new Anonymous() : identify(request, path, target.route());
+        if (isAbortedByPlugin(request)) {
+            return;
+        }
+        var given = RequestBody.parameters(request, declaration);
+        var server = new Server(
+                Audit.PROGRAM,
+                config.log_reads(),
+                Duration.ofSeconds(Math.max(1, config.plugin_timeout_seconds())),
+                node -> {
+                    if (declaration.upload() && proxy.remoteNode(node).isPresent()) {
+                        throw OperationException.invalid(
+                                Binding.NODE, "an upload is not forwarded; send it to " + node);
+                    }
+                    return proxy.forward(
+                            request,
+                            node,
+                            RequestBody.hasParameters(request, declaration) ? RequestBody.form(given) : new byte[0]);
+                });
+        try {
+            var result = routes.call(
+                    target, new Request(new Client(caller, request), request.getMethod(), path, given), server);
+            request.abortWith(
+                    result instanceof Response forwarded
+                            ? forwarded
+                            : Response.ok(result).build());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new OperationException(OperationException.Kind.FAILED, "this node is shutting down");
+        }
+    }
+
+    private Caller identify(ContainerRequestContext request, List<String> path, RouteBinding route) {
+        var step = route.binding().method().getAnnotation(ByJoiner.class);
+        Caller caller;
+        if (step != null && Callers.isJoiner(request)) {
+            var variables = route.path().match(path).orElseThrow();
+            var problem = route.binding().declaration().errors(variables).get(Binding.NODE);
+            if (problem != null) {
+                throw OperationException.invalid(Binding.NODE, problem);
+            }
+            caller = callers.joiner(
+                    request, Objects.requireNonNull(variables.get(Binding.NODE)).getFirst(), step.value());
+        } else {
+            caller = callers.identify(request);
+        }
+        request.setSecurityContext(new Guard.Identified(caller));
+        return caller;
+    }
+
+    /** Runs the filters that Jersey would run after matching, with which a plugin can refuse any request. */
+    private boolean isAbortedByPlugin(ContainerRequestContext request) throws IOException {
+        var filters = laterFilters;
+        if (filters == null) {
+            filters = StreamSupport.stream(
+                            Providers.getAllProviders(
+                                            injection,
+                                            ContainerRequestFilter.class,
+                                            new RankedComparator<ContainerRequestFilter>())
+                                    .spliterator(),
+                            false)
+                    .filter(filter -> Stream.of(filter.getClass().getAnnotations())
+                            .noneMatch(annotation -> annotation instanceof PreMatching
+                                    || annotation.annotationType().isAnnotationPresent(NameBinding.class)))
+                    .toList();
+            laterFilters = filters;
+        }
+        for (var filter : filters) {
+            filter.filter(request);
+            if (((ContainerRequest) request).getAbortResponse() != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,6 +1,0 @@
-package org.quorate.rest.response;
-
-import java.util.Map;
-
-/** A document that other front ends also print. Its booleans stay {@code true} and {@code false}. */
-public record StandardJson(Map<String, Object> document) {}

@@ -1,0 +1,69 @@
+package org.quorate.shell.guard;
+
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import org.apache.felix.service.command.CommandSession;
+import org.apache.felix.service.command.Function;
+import org.jspecify.annotations.Nullable;
+import org.quorate.access.Caller;
+import org.quorate.access.UserConfig;
+import org.quorate.operations.CommandDispatcher;
+import org.quorate.operations.LocalCaller;
+import org.quorate.shell.command.Operator;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.SessionVariables;
+import org.quorate.spi.operation.OperationContext;
+
+/** The Gogo function behind the operations with one noun and verb. */
+public record DeclaredCommand(CommandDispatcher dispatcher, String name) implements Function {
+    private record SessionContext(CommandSession session) implements OperationContext {
+        @Override
+        public Caller caller() {
+            return new LocalCaller(Objects.toString(session.get(SessionVariables.USER), UserConfig.ROOT));
+        }
+
+        @Override
+        public boolean isCommand() {
+            return true;
+        }
+
+        @Override
+        public InputStream input() {
+            return System.in;
+        }
+
+        @Override
+        public InputStream keyboard() {
+            return session.getKeyboard();
+        }
+
+        @Override
+        public void warn(String line) {
+            if (session.get(Operator.VARIABLE) instanceof Operator operator) {
+                operator.warn(line);
+            }
+        }
+
+        @Override
+        public boolean confirm(String question) {
+            return !(session.get(Operator.VARIABLE) instanceof Operator operator) || operator.confirm(question);
+        }
+    }
+
+    @Override
+    public @Nullable Object execute(CommandSession session, List<Object> arguments)
+            throws CommandFailedException, InterruptedException {
+        var texts = new ArrayList<String>();
+        for (var argument : arguments) {
+            switch (argument) {
+                case null -> throw new CommandFailedException(name + ": an argument has no value; check its variable");
+                case Collection<?> list -> list.forEach(element -> texts.add(String.valueOf(element)));
+                default -> texts.add(argument.toString());
+            }
+        }
+        return dispatcher.run(new SessionContext(session), name, texts);
+    }
+}

@@ -1,0 +1,133 @@
+package org.quorate.operations;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.quorate.containment.PluginOrigin;
+import org.quorate.input.Excerpt;
+import org.quorate.operations.declaration.CommandBinding;
+import org.quorate.operations.declaration.CommandSyntax;
+import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.CommandResult;
+import org.quorate.spi.command.Table;
+import org.quorate.spi.operation.OperationContext;
+import org.quorate.spi.operation.OperationException;
+import org.quorate.spi.operation.Subpaths;
+
+/** Parses, validates, calls and audits commands. Their users have every privilege. Thread safe. */
+@Component(service = CommandDispatcher.class)
+public final class CommandDispatcher {
+    private static final int MAX_PROBLEM_CHARS = 1000;
+
+    private record Target(Provider provider, CommandBinding command) {
+        List<String> subcommand() {
+            return command.syntax().subcommand();
+        }
+    }
+
+    private final Providers providers;
+    private final AuditTrail audit;
+
+    /** Creates the dispatcher. */
+    @Activate
+    public CommandDispatcher(@Reference Providers providers, @Reference AuditTrail audit) {
+        this.providers = providers;
+        this.audit = audit;
+    }
+
+    /** Returns the names in the shell, such as {@code user:token}, with the bundle of each. */
+    public Map<String, PluginOrigin> names() {
+        var names = new HashMap<String, PluginOrigin>();
+        for (var provider : providers.all()) {
+            provider.declarations()
+                    .commands()
+                    .forEach(command -> names.putIfAbsent(command.syntax().shellName(), provider.origin()));
+        }
+        return names;
+    }
+
+    /** Returns the commands with this name in the shell. */
+    public List<CommandSyntax> syntax(String name) {
+        return targets(name).stream().map(target -> target.command.syntax()).toList();
+    }
+
+    private List<Target> targets(String name) {
+        return providers.all().stream()
+                .flatMap(provider -> provider.declarations().commands().stream()
+                        .filter(command -> command.syntax().shellName().equals(name))
+                        .map(command -> new Target(provider, command)))
+                .toList();
+    }
+
+    /** Runs a command, and returns its result. */
+    public @Nullable Object run(OperationContext context, String name, List<String> arguments)
+            throws CommandFailedException, InterruptedException {
+        var target = select(name, arguments);
+        var syntax = target.command.syntax();
+        var binding = target.command.binding();
+        var rest = arguments.subList(target.subcommand().size(), arguments.size());
+        if (rest.equals(List.of("--help"))) {
+            return syntax.description() + "\n" + syntax.usage(name);
+        }
+        CommandLine line = null;
+        var usage = "\nusage: " + name.replace(':', ' ') + syntax.synopsis();
+        var outcome = "failed";
+        try {
+            line = new CommandLine(syntax, rest);
+            binding.validate(line.values());
+            usage = "";
+            var result = target.provider.call(binding, context, line.values(), () -> new Subpaths(List.of()));
+            if (!(result instanceof CommandResult own && own.exitCode() == CommandResult.FAILED)) {
+                outcome = "done";
+            }
+            return result;
+        } catch (OperationException e) {
+            throw e.getCause() instanceof CommandFailedException own
+                    ? own
+                    : new CommandFailedException(describe(syntax, e) + usage);
+        } catch (InterruptedException e) {
+            outcome = "interrupted";
+            throw e;
+        } finally {
+            if (!binding.isReadOnly()) {
+                boolean done = outcome.equals("done");
+                audit.completed(
+                        "shell",
+                        context.caller().getName(),
+                        String.join(" ", syntax.words()).replaceFirst(" ", ":")
+                                + (line == null ? " ..." : line.text(parameter -> binding.isRecorded(parameter, done))),
+                        !done && Thread.currentThread().isInterrupted() ? "interrupted" : outcome);
+            }
+        }
+    }
+
+    private Target select(String name, List<String> arguments) throws CommandFailedException {
+        var targets = targets(name);
+        return targets.stream()
+                .filter(target -> Collections.indexOfSubList(arguments, target.subcommand()) == 0)
+                .max(Comparator.comparingInt(target -> target.subcommand().size()))
+                .orElseThrow(() ->
+                        new CommandFailedException(name.replace(':', ' ') + ": expected one of these commands: "
+                                + targets.stream()
+                                        .map(target -> String.join(" ", target.subcommand()))
+                                        .sorted()
+                                        .collect(Collectors.joining(", "))));
+    }
+
+    /** Returns one line for each problem. */
+    private static String describe(CommandSyntax syntax, OperationException refusal) {
+        var problems = refusal.errors().isEmpty()
+                ? String.valueOf(refusal.getMessage()).lines()
+                : refusal.errors().entrySet().stream().map(error -> error.getKey() + ": " + error.getValue());
+        return problems.map(problem -> String.join(" ", syntax.words()) + ": "
+                        + Table.printable(Excerpt.of(problem, MAX_PROBLEM_CHARS)))
+                .collect(Collectors.joining("\n"));
+    }
+}

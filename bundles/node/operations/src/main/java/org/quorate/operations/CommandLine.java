@@ -1,0 +1,131 @@
+package org.quorate.operations;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.quorate.operations.declaration.CommandSyntax;
+import org.quorate.operations.declaration.CommandSyntax.Argument;
+import org.quorate.operations.declaration.Rule;
+import org.quorate.spi.operation.OperationException;
+
+/**
+ * Parses the arguments of a command. An option is {@code --name VALUE}, {@code --name=VALUE} or {@code -name VALUE}, and may be shortened to
+ * a unique prefix unless the command has open parameters. A flag needs no value. Only operands follow {@code --}.
+ */
+public final class CommandLine {
+    private static final Pattern OPTION = Pattern.compile("(?s)(--?([A-Za-z][\\w.-]*))(?:=(.*))?");
+
+    /** One value, with the text that preceded it on the line. */
+    private record Item(String name, String prefix, Optional<String> value) {}
+
+    private final CommandSyntax syntax;
+    private final Deque<String> rest;
+    private final Deque<Argument> operands;
+    private final List<Item> items = new ArrayList<>();
+
+    /**
+     * Parses the arguments that follow the words of the command.
+     *
+     * @throws OperationException for an unknown option, a missing value or a surplus argument
+     */
+    public CommandLine(CommandSyntax syntax, List<String> arguments) {
+        this.syntax = syntax;
+        rest = new ArrayDeque<>(arguments);
+        operands = new ArrayDeque<>(syntax.operands());
+        boolean onlyOperands = false;
+        while (!rest.isEmpty()) {
+            var argument = rest.remove();
+            var option = OPTION.matcher(argument);
+            if (!onlyOperands && argument.equals("--")) {
+                onlyOperands = true;
+            } else if (!onlyOperands
+                    && option.matches()
+                    && (syntax.open() || !syntax.options().isEmpty() || operands.isEmpty())) {
+                option(option.group(1), option.group(2), option.group(3));
+            } else {
+                operand(argument);
+            }
+        }
+    }
+
+    private void option(String typed, String spelling, @Nullable String attached) {
+        var known = find(spelling);
+        if (known.isEmpty() && !syntax.open()) {
+            throw invalid("unknown option " + typed);
+        }
+        var name = known.map(Argument::name).orElse(spelling);
+        if (attached != null) {
+            items.add(new Item(name, typed + "=", Optional.of(attached)));
+        } else if (known.filter(Argument::isFlag).isPresent() && !flagHasValue()) {
+            items.add(new Item(name, typed, Optional.empty()));
+        } else if (rest.isEmpty()) {
+            throw invalid(typed + " needs a value");
+        } else {
+            items.add(new Item(name, typed + " ", Optional.of(rest.remove())));
+        }
+    }
+
+    /** In {@code --yes 1}, the 1 is an operand if a required one would otherwise be missing. */
+    private boolean flagHasValue() {
+        return !rest.isEmpty()
+                && Rule.bool(rest.element()).isPresent()
+                && rest.stream().filter(next -> !OPTION.matcher(next).matches()).count()
+                        > operands.stream().filter(Argument::required).count();
+    }
+
+    private Optional<Argument> find(String spelling) {
+        var longer = syntax.options().stream()
+                .filter(option ->
+                        !syntax.open() && spelling.length() > 1 && option.name().startsWith(spelling))
+                .toList();
+        return syntax.options().stream()
+                .filter(option -> option.names().contains(spelling))
+                .findFirst()
+                .or(() -> longer.size() == 1 ? Optional.of(longer.getFirst()) : Optional.empty());
+    }
+
+    private void operand(String text) {
+        if (operands.isEmpty()) {
+            throw invalid("unexpected argument '" + text + "'");
+        }
+        var operand = operands.element().repeated() ? operands.element() : operands.remove();
+        if (!operand.name().equals(CommandSyntax.PAIRS)) {
+            items.add(new Item(operand.name(), "", Optional.of(text)));
+        } else if (text.indexOf('=') > 0) {
+            var pair = text.split("=", 2);
+            items.add(new Item(pair[0], pair[0] + "=", Optional.of(pair[1])));
+        } else {
+            throw invalid("found '" + text + "', expected KEY=VALUE");
+        }
+    }
+
+    private static OperationException invalid(String problem) {
+        return new OperationException(OperationException.Kind.INVALID, problem);
+    }
+
+    /** Returns the values by parameter name. A flag without a value is 1. */
+    public Map<String, List<String>> values() {
+        var values = new TreeMap<String, List<String>>();
+        items.forEach(item ->
+                values.computeIfAbsent(item.name, _ -> new ArrayList<>()).add(item.value.orElse("1")));
+        return values;
+    }
+
+    /** Returns the arguments as they were typed, each after a space, with only the recorded values. */
+    String text(Predicate<String> recorded) {
+        return items.stream()
+                .map(item -> " " + item.prefix
+                        + item.value
+                                .map(value -> recorded.test(item.name) ? value : "***")
+                                .orElse(""))
+                .collect(Collectors.joining());
+    }
+}

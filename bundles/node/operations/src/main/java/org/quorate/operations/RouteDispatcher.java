@@ -1,0 +1,169 @@
+package org.quorate.operations;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.quorate.containment.PluginCalls;
+import org.quorate.containment.PluginFaultException;
+import org.quorate.input.Excerpt;
+import org.quorate.operations.declaration.Binding;
+import org.quorate.operations.declaration.PathTemplate;
+import org.quorate.operations.declaration.RouteBinding;
+import org.quorate.operations.reply.Replies;
+import org.quorate.spi.command.Table;
+import org.quorate.spi.operation.OperationException;
+import org.quorate.spi.operation.Subpaths;
+
+/** Matches, authorizes, validates, calls and audits requests. Thread safe. */
+@Component(service = RouteDispatcher.class)
+public final class RouteDispatcher {
+    private static final int OK = 200;
+    private static final int MAX_RECORDED_CHARS = 200;
+
+    /** A route and its provider. */
+    public record Target(Provider provider, RouteBinding route) {}
+
+    private record RouteTable(List<Provider> providers, List<Target> targets) {}
+
+    private final Providers providers;
+    private final AuditTrail audit;
+    private volatile RouteTable table = new RouteTable(List.of(), List.of());
+    private volatile Supplier<Set<String>> serverPaths = Set::of;
+
+    /** Creates the dispatcher. */
+    @Activate
+    public RouteDispatcher(@Reference Providers providers, @Reference AuditTrail audit) {
+        this.providers = providers;
+        this.audit = audit;
+    }
+
+    /** Sets the paths that the server handles itself, so that index routes list them. */
+    public void serverPaths(Supplier<Set<String>> paths) {
+        serverPaths = paths;
+    }
+
+    /** Returns all routes, in the order in which they are matched. */
+    public List<Target> targets() {
+        var current = providers.all();
+        var known = table;
+        if (!known.providers.equals(current)) {
+            known = new RouteTable(
+                    current,
+                    current.stream()
+                            .flatMap(provider ->
+                                    provider.declarations().routes().stream().map(route -> new Target(provider, route)))
+                            .sorted(Comparator.comparing((Target target) ->
+                                            !target.provider.origin().builtIn())
+                                    .thenComparing(target -> target.route.path(), PathTemplate.SPECIFIC_FIRST))
+                            .toList());
+            table = known;
+        }
+        return known.targets;
+    }
+
+    /** Returns the route of a request. */
+    public Optional<Target> find(String method, List<String> path) {
+        return targets().stream()
+                .filter(target -> target.route.method().equals(method)
+                        && target.route.path().match(path).isPresent())
+                .findFirst();
+    }
+
+    /**
+     * Handles a request, and returns its result as {@link Replies#plain} does, or the reply of another node.
+     *
+     * @throws OperationException if the request is refused
+     */
+    public @Nullable Object call(Target target, Request request, Request.Server server) throws InterruptedException {
+        var binding = target.route.binding();
+        var given = new TreeMap<>(request.parameters());
+        given.putAll(target.route.path().match(request.path()).orElseThrow());
+        int status = OperationException.Kind.FAILED.status();
+        Optional<?> forwarded = Optional.empty();
+        try {
+            if (!(request.context().caller() instanceof Joiner
+                    && binding.method().isAnnotationPresent(ByJoiner.class))) {
+                binding.authorize(request.context().caller(), given);
+            }
+            binding.validate(given);
+            forwarded = request.node().flatMap(server::forward);
+            var result = forwarded.isPresent() ? forwarded.get() : invoke(target, request, given, server);
+            status = OK;
+            return result;
+        } catch (OperationException e) {
+            status = e.kind().status();
+            throw e;
+        } finally {
+            // The node that handles a request records it. Anonymous callers must not be able to fill the log.
+            if (forwarded.isEmpty() && !binding.declaration().isForWorld()) {
+                record(binding, request, server, status);
+            }
+        }
+    }
+
+    private @Nullable Object invoke(
+            Target target, Request request, Map<String, List<String>> given, Request.Server server)
+            throws InterruptedException {
+        var origin = target.provider.origin();
+        Supplier<Subpaths> subpaths = () -> subpaths(target.route.path());
+        if (origin.builtIn()) {
+            return Replies.plain(target.provider.call(target.route.binding(), request.context(), given, subpaths));
+        }
+        try {
+            return PluginCalls.call(
+                            origin,
+                            target.route.toString(),
+                            server.pluginTimeout(),
+                            OperationException.class,
+                            () -> Optional.ofNullable(Replies.plain(
+                                    target.provider.call(target.route.binding(), request.context(), given, subpaths))))
+                    .orElse(null);
+        } catch (PluginFaultException _) {
+            throw new OperationException(
+                    OperationException.Kind.FAILED, "plugin " + origin.name() + " failed; see the log of this node");
+        }
+    }
+
+    private Subpaths subpaths(PathTemplate parent) {
+        return new Subpaths(Stream.concat(
+                        targets().stream().map(target -> target.route.path()),
+                        serverPaths.get().stream().map(PathTemplate::of))
+                .flatMap(path -> path.childOf(parent).stream())
+                .distinct()
+                .sorted()
+                .toList());
+    }
+
+    private void record(Binding binding, Request request, Request.Server server, int status) {
+        var user = request.context().caller().getName();
+        var action = request.method() + " " + String.join("/", request.path());
+        if (binding.isReadOnly() && !server.logsReads()) {
+            audit.read(server.program(), user, action + ": " + status);
+            return;
+        }
+        var details = new StringJoiner(" ", " (", ")").setEmptyValue("");
+        new TreeMap<>(request.parameters()).forEach((name, values) -> {
+            if (status == OK || binding.declaration().parameters().containsKey(name)) {
+                details.add(name + "="
+                        + (binding.isRecorded(name, status == OK) ? quoted(String.join(",", values)) : "***"));
+            }
+        });
+        audit.completed(server.program(), user, action, status + Table.printable(details.toString()));
+    }
+
+    /** Quotes a value that could be mistaken for further parameters. */
+    private static String quoted(String value) {
+        var text = Excerpt.of(value, MAX_RECORDED_CHARS);
+        return text.matches("[^\\s'()]*") ? text : "'" + text.replace("'", "''") + "'";
+    }
+}

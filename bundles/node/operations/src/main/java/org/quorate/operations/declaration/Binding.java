@@ -1,0 +1,168 @@
+package org.quorate.operations.declaration;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Type;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.quorate.access.Caller;
+import org.quorate.spi.operation.Keys;
+import org.quorate.spi.operation.OperationContext;
+import org.quorate.spi.operation.OperationException;
+import org.quorate.spi.operation.ReadOnly;
+import org.quorate.spi.operation.Route;
+import org.quorate.spi.operation.Secret;
+import org.quorate.spi.operation.Subpaths;
+import org.quorate.spi.rest.Allowed;
+import org.quorate.spi.rest.Field;
+
+/** An operation with the defaults, fixed values and view of one route or command. Immutable. */
+public final class Binding {
+    /** The parameter that names the node of a route below {@link RouteBinding#NODE_PREFIX}. */
+    public static final String NODE = "node";
+
+    private static final Pattern SECRET_NAME = Pattern.compile("(?i)pass|secret|token|keys?$|keyring");
+
+    private record OnNode(@Field("node name") String node) {}
+
+    private final Method method;
+    private final String description;
+    private final Signature signature;
+    private final Optional<View> view;
+    private final Map<String, List<String>> fixed = new HashMap<>();
+    private final Declaration declaration;
+
+    Binding(
+            Method method,
+            String description,
+            Optional<View> view,
+            String[] defaults,
+            String[] constants,
+            boolean onNode) {
+        this.method = method;
+        this.description = description;
+        this.view = view;
+        signature = new Signature(method);
+        var rules = new LinkedHashMap<>(signature.rules);
+        if (onNode) {
+            rules.putIfAbsent(NODE, Rule.of(Signature.fields(OnNode.class).getFirst(), String.class, String.class));
+        }
+        for (var entry : defaults) {
+            var pair = entry.split("=", 2);
+            rules.put(pair[0], declared(rules, pair[0]).withFallback(pair.length > 1 ? pair[1] : ""));
+        }
+        for (var entry : constants) {
+            var pair = entry.split("=", 2);
+            var fallback = declared(rules, pair[0]).fallback();
+            fixed.put(
+                    pair[0],
+                    pair.length > 1 ? List.of(pair[1]) : fallback.stream().toList());
+            rules.remove(pair[0]);
+        }
+        declaration = new Declaration(
+                rules,
+                Optional.ofNullable(method.getAnnotation(Allowed.class)),
+                signature.upload,
+                signature.open.isPresent());
+    }
+
+    static Rule declared(Map<String, Rule> rules, String name) {
+        var rule = rules.get(name);
+        if (rule == null) {
+            throw new IllegalArgumentException("the operation has no parameter " + name);
+        }
+        return rule;
+    }
+
+    /** Returns the method of the operation. */
+    public Method method() {
+        return method;
+    }
+
+    /** Returns the text of {@link Operation}. */
+    public String description() {
+        return description;
+    }
+
+    /** Returns the parameters that a caller can supply, and the access rule. */
+    public Declaration declaration() {
+        return declaration;
+    }
+
+    /** Returns the type of the result, after the view. */
+    public Type resultType() {
+        return view.map(View::method).orElse(method).getGenericReturnType();
+    }
+
+    /** Returns the entries of {@link Keys}. */
+    List<String> keys() {
+        return signature
+                .open
+                .map(open -> open.getAnnotation(Keys.class))
+                .map(keys -> List.of(keys.value()))
+                .orElse(List.of());
+    }
+
+    /** Returns whether the operation changes nothing. */
+    public boolean isReadOnly() {
+        return method.isAnnotationPresent(ReadOnly.class)
+                || Stream.of(method.getAnnotationsByType(Route.class))
+                        .anyMatch(route -> route.value().startsWith("GET "));
+    }
+
+    /** Returns whether the audit log may contain the value of a parameter. An undeclared one in a refused call could be a misspelled password. */
+    public boolean isRecorded(String name, boolean succeeded) {
+        var rule = declaration.parameters().get(name);
+        if (rule != null) {
+            return !rule.secret() && (rule.isFlag() || !name.endsWith("password"));
+        }
+        return succeeded
+                && signature
+                        .open
+                        .filter(open -> !open.isAnnotationPresent(Secret.class))
+                        .isPresent()
+                && !SECRET_NAME.matcher(name).find();
+    }
+
+    /** Refuses a caller that lacks the declared privilege. */
+    public void authorize(Caller caller, Map<String, List<String>> given) {
+        declaration.authorize(caller, completed(given));
+    }
+
+    /** Refuses invalid parameters, all in one exception. */
+    public void validate(Map<String, List<String>> given) {
+        var errors = declaration.errors(given);
+        fixed.keySet().stream()
+                .filter(given::containsKey)
+                .forEach(name -> errors.put(name, "is not a parameter of this call"));
+        if (!errors.isEmpty()) {
+            throw OperationException.invalid(errors);
+        }
+    }
+
+    private Map<String, List<String>> completed(Map<String, List<String>> given) {
+        var values = new HashMap<>(given);
+        values.values().removeIf(List::isEmpty);
+        declaration
+                .parameters()
+                .forEach((name, rule) -> rule.fallback().ifPresent(value -> values.putIfAbsent(name, List.of(value))));
+        values.putAll(fixed);
+        return values;
+    }
+
+    /** Calls the operation with validated parameters, and then the view. */
+    public @Nullable Object invoke(
+            Object provider, OperationContext context, Map<String, List<String>> given, Supplier<Subpaths> subpaths)
+            throws ReflectiveOperationException {
+        var arguments = signature.arguments(
+                new Signature.Input(context, completed(given), declaration.undeclared(given), subpaths));
+        var result = method.invoke(provider, arguments);
+        return view.isPresent() ? view.get().apply(provider, context, arguments, result) : result;
+    }
+}
