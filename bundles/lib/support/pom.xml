@@ -14,4 +14,11 @@
   <properties>
     <baseline.phase>none</baseline.phase>
   </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.api</artifactId>
+    </dependency>
+  </dependencies>
 </project>

@@ -39,5 +39,9 @@
       <artifactId>jakarta.json</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.support</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -8,18 +8,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ClusterMembers.ResolvedNode;
-import org.quorate.group.GroupException;
-import org.quorate.group.GroupListener;
 import org.quorate.group.GroupMember;
-import org.quorate.group.MembershipChange;
-import org.quorate.group.ProcessGroup;
 import org.quorate.group.ProcessGroups;
 import org.quorate.ring.ClusterLinks;
 import org.quorate.ring.ClusterRing;
@@ -29,11 +24,12 @@ import org.quorate.ring.LinkMatrix.Row;
 import org.quorate.ring.LinkMatrix.Telling;
 import org.quorate.ring.LinkStatus;
 import org.quorate.ring.RingStatus;
+import org.quorate.support.group.GroupClient;
 import org.quorate.threads.Supervised;
 
 /** Tells the others of the links of this node, and keeps what they tell of theirs. */
 @Component(immediate = true)
-public final class LinkReports implements ClusterLinks, GroupListener {
+public final class LinkReports extends GroupClient implements ClusterLinks {
     /** Name of the group. */
     static final String GROUP = "quorate.links";
 
@@ -46,7 +42,6 @@ public final class LinkReports implements ClusterLinks, GroupListener {
     private final ScheduledExecutorService looks = Supervised.executor(
             Thread.ofPlatform().daemon().name("quorate-links").factory());
     private final Map<Integer, List<Cell>> reports = new ConcurrentHashMap<>();
-    private final ProcessGroup group;
     private volatile boolean wanted = true;
 
     // Of the thread that looks.
@@ -59,16 +54,18 @@ public final class LinkReports implements ClusterLinks, GroupListener {
             @Reference ProcessGroups groups,
             @Reference ClusterRing ring,
             @Reference ActiveConfiguration configuration) {
+        super(groups, GROUP);
         this.ring = ring;
         this.configuration = configuration;
-        group = groups.join(GROUP, this);
+        join();
         looks.scheduleWithFixedDelay(this::look, LOOK.toMillis(), LOOK.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     @Deactivate
-    void close() {
+    @Override
+    public void close() {
         looks.shutdownNow();
-        group.close();
+        super.close();
     }
 
     // ---- telling
@@ -79,16 +76,12 @@ public final class LinkReports implements ClusterLinks, GroupListener {
         if (!wanted && !Changes.isDue(told, now, ++quietLooks, status.members().size())) {
             return;
         }
-        try {
-            wanted = false;
-            group.send(SEND_WITHIN, ReportCodec.encode(now));
+        wanted = false;
+        if (trySend(SEND_WITHIN, ReportCodec.encode(now))) {
             told = now;
             quietLooks = 0;
-        } catch (GroupException e) {
-            wanted = true; // the ring is being formed: the next look tries again
-            LOG.log(Level.DEBUG, "links: {0}", e.getMessage());
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+        } else {
+            wanted = true; // the next poll tries again
         }
     }
 
@@ -128,19 +121,10 @@ public final class LinkReports implements ClusterLinks, GroupListener {
         }
     }
 
-    /** Who comes knows nothing yet. */
     @Override
-    public void membershipChanged(MembershipChange change) {
-        reports.keySet()
-                .retainAll(change.members().stream().map(GroupMember::nodeId).collect(Collectors.toSet()));
-        wanted |= !change.joined().isEmpty();
-    }
-
-    @Override
-    public void expelled(String reason) {
-        LOG.log(Level.WARNING, "links: stopped reporting to the other nodes: {0}; restart this bundle", reason);
-        reports.clear();
-        looks.shutdownNow();
+    protected void membersChanged(List<Integer> joined, List<Integer> left) {
+        reports.keySet().retainAll(members());
+        wanted |= !joined.isEmpty(); // a new member has no reports yet
     }
 
     // ---- the service

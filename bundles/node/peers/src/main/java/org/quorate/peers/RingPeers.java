@@ -11,14 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -29,10 +25,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.quorate.access.NodeCertificates;
 import org.quorate.config.KnownNodes;
 import org.quorate.group.GroupException;
-import org.quorate.group.GroupListener;
 import org.quorate.group.GroupMember;
-import org.quorate.group.MembershipChange;
-import org.quorate.group.ProcessGroup;
 import org.quorate.group.ProcessGroups;
 import org.quorate.inventory.ClusterNode;
 import org.quorate.inventory.NodeDirectory;
@@ -42,17 +35,17 @@ import org.quorate.peer.Peers;
 import org.quorate.peers.Message.Offer;
 import org.quorate.peers.Message.Refusal;
 import org.quorate.peers.Message.Request;
+import org.quorate.support.group.GroupClient;
+import org.quorate.support.group.Requests;
 import org.quorate.threads.Supervised;
 
 /**
  * Sets up connections through a process group. The ring authenticates the sender of each message, and so the certificate that the message announces.
  */
 @Component(immediate = true, service = Peers.class)
-public final class RingPeers implements Peers, GroupListener {
+public final class RingPeers extends GroupClient implements Peers {
     private static final System.Logger LOG = System.getLogger(RingPeers.class.getName());
     private static final String GROUP = "quorate.peers";
-
-    private static final String LEFT = "it has left the membership";
 
     /** The connect timeout while another address remains to be tried. It covers two lost packets. */
     private static final Duration FALLBACK_TIMEOUT = Duration.ofSeconds(5);
@@ -66,17 +59,13 @@ public final class RingPeers implements Peers, GroupListener {
         }
     }
 
-    private record Call(int nodeId, BlockingQueue<Message> reply) {}
-
-    private final Map<String, Call> calls = new ConcurrentHashMap<>();
+    private final Requests<String, Message> calls = newRequests();
     private final ScheduledThreadPoolExecutor timer =
             Supervised.executor(Thread.ofVirtual().name("quorate-peer-timeouts").factory());
     private final NodeDirectory nodes;
     private final KnownNodes known;
     private final NodeCertificates certificates;
     private final Responder responder;
-    private final ProcessGroup group;
-    private volatile Set<Integer> members = Set.of();
 
     /** Joins the group. */
     @Activate
@@ -85,19 +74,20 @@ public final class RingPeers implements Peers, GroupListener {
             @Reference NodeDirectory nodes,
             @Reference KnownNodes known,
             @Reference NodeCertificates certificates) {
+        super(groups, GROUP);
         this.known = known;
         this.nodes = nodes;
         this.certificates = certificates;
         timer.setRemoveOnCancelPolicy(true);
         responder = new Responder(known, certificates, timer, this::send);
-        group = groups.join(GROUP, this);
+        join();
     }
 
     @Deactivate
-    void close() {
-        group.close();
+    @Override
+    public void close() {
+        super.close();
         responder.close();
-        setMembers(Set.of());
         timer.shutdownNow();
     }
 
@@ -149,7 +139,7 @@ public final class RingPeers implements Peers, GroupListener {
     private ClusterNode member(String node) throws IOException {
         var target = nodes.find(node)
                 .orElseThrow(() -> new IOException("it is not in the cluster; 'pvecm nodes' lists the nodes"));
-        if (!members.contains(target.nodeId())) {
+        if (!members().contains(target.nodeId())) {
             throw new IOException(
                     target.online()
                             ? "it accepts no connections; it must run Quorate 0.2.0 or later"
@@ -183,28 +173,20 @@ public final class RingPeers implements Peers, GroupListener {
     }
 
     private Offer ask(Request request) throws IOException, InterruptedException, UnusableAddressException {
-        if (!members.contains(request.recipient())) {
-            throw new IOException(LEFT);
-        }
-        var call = new Call(request.recipient(), new ArrayBlockingQueue<>(1));
-        calls.put(request.id(), call);
         try {
-            send(request);
-            return switch (call.reply().poll(Handshake.TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-                case Offer offer -> offer;
-                case Refusal refusal -> throw new UnusableAddressException(": " + refusal.reason());
-                case null, default ->
-                    throw new IOException(
-                            "it did not reply within " + Handshake.TIMEOUT.toSeconds() + " s; see its log");
-            };
-        } finally {
-            calls.remove(request.id());
+            var reply = calls.call(request.recipient(), request.id(), Handshake.TIMEOUT, request.encode());
+            if (reply instanceof Refusal refusal) {
+                throw new UnusableAddressException(": " + refusal.reason());
+            }
+            return (Offer) reply;
+        } catch (TimeoutException e) {
+            throw new IOException("it did not reply within " + Handshake.TIMEOUT.toSeconds() + " s; see its log", e);
         }
     }
 
     private void send(Message message) throws IOException, InterruptedException {
         try {
-            group.send(Handshake.TIMEOUT, message.encode());
+            group().send(Handshake.TIMEOUT, message.encode());
         } catch (GroupException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -230,27 +212,8 @@ public final class RingPeers implements Peers, GroupListener {
                         .filter(node -> node.nodeId() == sender)
                         .forEach(caller -> responder.requested(request, caller));
             }
-        } else if (calls.get(message.id()) instanceof Call call && call.nodeId() == sender) {
-            call.reply().offer(message);
+        } else {
+            calls.replied(sender, message.id(), message);
         }
-    }
-
-    @Override
-    public void membershipChanged(MembershipChange change) {
-        setMembers(change.members().stream().map(GroupMember::nodeId).collect(Collectors.toUnmodifiableSet()));
-    }
-
-    @Override
-    public void expelled(String reason) {
-        setMembers(Set.of());
-    }
-
-    private void setMembers(Set<Integer> present) {
-        members = present;
-        calls.forEach((id, call) -> {
-            if (!present.contains(call.nodeId())) {
-                call.reply().offer(new Refusal(0, id, LEFT));
-            }
-        });
     }
 }

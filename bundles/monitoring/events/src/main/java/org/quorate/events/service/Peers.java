@@ -8,11 +8,8 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +17,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -30,12 +26,11 @@ import org.quorate.events.EventQuery;
 import org.quorate.events.store.Selection;
 import org.quorate.events.timeline.EventSource;
 import org.quorate.group.GroupException;
-import org.quorate.group.GroupListener;
 import org.quorate.group.GroupMember;
-import org.quorate.group.MembershipChange;
-import org.quorate.group.ProcessGroup;
 import org.quorate.group.ProcessGroups;
 import org.quorate.quorum.Quorum;
+import org.quorate.support.group.GroupClient;
+import org.quorate.support.group.Requests;
 import org.quorate.threads.Supervised;
 
 /**
@@ -45,7 +40,7 @@ import org.quorate.threads.Supervised;
 @Component(
         service = {},
         immediate = true)
-public final class Peers implements GroupListener {
+public final class Peers extends GroupClient {
     private static final System.Logger LOG = System.getLogger(Peers.class.getName());
     private static final String GROUP = "quorate.events";
     private static final Duration SEND_TIMEOUT = Duration.ofSeconds(2);
@@ -56,9 +51,8 @@ public final class Peers implements GroupListener {
     private final Recorder log;
     private final RingObserver observer;
     private final Quorum quorum;
-    private final ProcessGroup group;
     private final int self;
-    private final Map<Long, Pending> pending = new ConcurrentHashMap<>();
+    private final Requests<Long, PeerMessage> pending = newRequests();
 
     /** Starts at random, so that a late reply to an earlier process is not taken for a new one. */
     private final AtomicLong requests = new AtomicLong(new Random().nextLong());
@@ -66,10 +60,6 @@ public final class Peers implements GroupListener {
     /** Encodes and sends, which may wait for the ring. */
     private final ScheduledThreadPoolExecutor sender = Supervised.executor(
             Thread.ofPlatform().name("quorate-events-peers").daemon().factory());
-
-    private volatile Set<Integer> members = Set.of();
-
-    private record Pending(int nodeId, CompletableFuture<PeerMessage> reply) {}
 
     private interface Io<T> {
         T get() throws IOException;
@@ -83,36 +73,28 @@ public final class Peers implements GroupListener {
             @Reference StopObserver stop,
             @Reference Quorum quorum,
             @Reference ProcessGroups groups) {
+        super(groups, GROUP);
         this.log = log;
         this.observer = observer;
         this.quorum = quorum;
         this.self = log.localId();
         sender.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
-        this.group = groups.join(GROUP, this);
-        stop.onStop(this::announceStop);
+        join();
+        stop.onStop(() -> trySend(Duration.ZERO, new PeerMessage(PeerMessage.STOPPING, 0, 0, new byte[0]).encode()));
         log.setPeers(this);
     }
 
     @Deactivate
-    void close() {
+    @Override
+    public void close() {
         log.setPeers(null);
         sender.shutdownNow();
-        group.close();
-    }
-
-    private void announceStop() {
-        try {
-            group.send(Duration.ZERO, new PeerMessage(PeerMessage.STOPPING, 0, 0, new byte[0]).encode());
-        } catch (GroupException e) {
-            LOG.log(Level.DEBUG, "events: cannot announce the stop: {0}", e.getMessage());
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        super.close();
     }
 
     /** Returns the events of another node. */
     EventSource source(int nodeId, String name) {
-        if (members.contains(nodeId)) {
+        if (members().contains(nodeId)) {
             return new Remote(nodeId, name);
         }
         boolean inRing = quorum.status().nodes().stream().anyMatch(node -> node.nodeId() == nodeId);
@@ -153,10 +135,10 @@ public final class Peers implements GroupListener {
 
         private <T> CompletableFuture<T> ask(int kind, Io<byte[]> body, Function<PeerMessage, Io<T>> parse) {
             long request = requests.incrementAndGet();
-            var reply = new CompletableFuture<PeerMessage>();
-            pending.put(request, new Pending(nodeId, reply));
-            var result = reply.thenCompose(message -> attempt(parse.apply(message)));
-            var _ = result.whenComplete((_, _) -> pending.remove(request));
+            var reply = pending.expect(nodeId, request, Recorder.REPLY_TIMEOUT);
+            var result = reply.thenCompose(message -> message.kind() == PeerMessage.FAILURE
+                    ? CompletableFuture.<T>failedFuture(new IOException(new String(message.body(), UTF_8)))
+                    : attempt(parse.apply(message)));
             send(kind, nodeId, request, body, reply::completeExceptionally);
             return result;
         }
@@ -185,7 +167,7 @@ public final class Peers implements GroupListener {
         }
         sender.execute(() -> {
             try {
-                group.send(SEND_TIMEOUT, new PeerMessage(kind, target, request, body.get()).encode());
+                group().send(SEND_TIMEOUT, new PeerMessage(kind, target, request, body.get()).encode());
             } catch (IOException | GroupException e) {
                 failed.accept(e);
             } catch (InterruptedException _) {
@@ -209,33 +191,20 @@ public final class Peers implements GroupListener {
         switch (message.kind()) {
             case PeerMessage.CLOCK -> reply(PeerMessage.REPLY, from, message, () -> PeerMessage.of(Instant.now()));
             case PeerMessage.SELECT -> select(from, message);
-            case PeerMessage.REPLY, PeerMessage.FAILURE -> {
-                var request = pending.get(message.request());
-                if (request == null || request.nodeId() != from) {
-                    return;
-                }
-                if (message.kind() == PeerMessage.REPLY) {
-                    request.reply().complete(message);
-                } else {
-                    request.reply().completeExceptionally(new IOException(new String(message.body(), UTF_8)));
-                }
-            }
+            case PeerMessage.REPLY, PeerMessage.FAILURE -> pending.replied(from, message.request(), message);
             default -> {}
         }
     }
 
     private void select(int from, PeerMessage request) {
         try {
+            int maxBytes = Math.min(MAX_REPLY_BYTES, group().maxMessageBytes());
             var _ = log.local()
                     .select(request.query())
                     .orTimeout(READ_SECONDS, TimeUnit.SECONDS)
                     .whenComplete((events, failure) -> {
                         if (failure == null) {
-                            reply(
-                                    PeerMessage.REPLY,
-                                    from,
-                                    request,
-                                    () -> PeerMessage.of(events, Math.min(MAX_REPLY_BYTES, group.maxMessageBytes())));
+                            reply(PeerMessage.REPLY, from, request, () -> PeerMessage.of(events, maxBytes));
                         } else {
                             fail(
                                     from,
@@ -245,7 +214,7 @@ public final class Peers implements GroupListener {
                                             : failure.getMessage());
                         }
                     });
-        } catch (IOException e) {
+        } catch (IOException | GroupException e) {
             fail(from, request, "it cannot read the request (" + e + ")");
         }
     }
@@ -256,25 +225,5 @@ public final class Peers implements GroupListener {
 
     private void reply(int kind, int to, PeerMessage request, Io<byte[]> body) {
         send(kind, to, request.request(), body, e -> LOG.log(Level.DEBUG, "events: cannot reply: {0}", e.toString()));
-    }
-
-    @Override
-    public void membershipChanged(MembershipChange change) {
-        members = change.members().stream().map(GroupMember::nodeId).collect(Collectors.toSet());
-        pending.values().stream()
-                .filter(request -> !members.contains(request.nodeId()))
-                .forEach(request ->
-                        request.reply().completeExceptionally(new IOException("it left the ring during the request")));
-    }
-
-    @Override
-    public void expelled(String reason) {
-        log.setPeers(null);
-        if (!log.isNodeStopping()) {
-            LOG.log(
-                    Level.WARNING,
-                    "events: the timeline shows only this node: {0}; restart the bundle org.quorate.events",
-                    reason);
-        }
     }
 }

@@ -47,7 +47,7 @@ public final class Recorder implements EventLog {
     private static final System.Logger LOG = System.getLogger(Recorder.class.getName());
     private static final Duration RETRY = Duration.ofSeconds(5);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
-    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(10);
+    static final Duration REPLY_TIMEOUT = Duration.ofSeconds(10);
 
     /** System property that names the framework whose start was recorded. It outlives an update of this bundle. */
     private static final String RUN = "quorate.events.run";

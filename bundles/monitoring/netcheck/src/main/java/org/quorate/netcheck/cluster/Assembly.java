@@ -6,33 +6,29 @@ import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.group.GroupException;
-import org.quorate.group.GroupListener;
 import org.quorate.group.GroupMember;
-import org.quorate.group.MembershipChange;
-import org.quorate.group.ProcessGroup;
 import org.quorate.group.ProcessGroups;
 import org.quorate.netcheck.CheckException;
+import org.quorate.support.group.GroupClient;
+import org.quorate.support.group.Requests;
 
 /** The members that know of checks, in a group. One round at a time: the first in the order of messages. */
-final class Assembly implements GroupListener, AutoCloseable {
+final class Assembly extends GroupClient {
     static final String NAME = "quorate_netcheck";
 
     private static final Logger LOG = System.getLogger(Assembly.class.getName());
     private static final Duration TO_SAY = Duration.ofSeconds(10);
+    private static final Duration TO_BEGIN = Duration.ofSeconds(20);
 
     private final Consumer<Round> participant;
-    private final ProcessGroup group;
+    private final int self;
 
     /** Those of this node, until their begin has its place in the order. */
-    private final Map<Long, CompletableFuture<Round>> asked = new ConcurrentHashMap<>();
-
-    private volatile List<Integer> members = List.of();
+    private final Requests<Long, Round> asked = newRequests();
 
     /** Of the delivery thread. */
     private @Nullable Round current;
@@ -42,44 +38,33 @@ final class Assembly implements GroupListener, AutoCloseable {
      *
      * @param participant is told of each round on the delivery thread, and returns at once
      */
-    Assembly(ProcessGroups groups, Consumer<Round> participant) {
+    Assembly(ProcessGroups groups, int self, Consumer<Round> participant) {
+        super(groups, NAME);
+        this.self = self;
         this.participant = participant;
-        this.group = groups.join(NAME, this);
+        join();
     }
 
-    int self() {
-        return group.self().nodeId();
-    }
-
-    /** Node ids, this one's as well. */
-    List<Integer> members() {
-        return members;
-    }
-
-    /** Asks for a round; it is there when the order of messages has it. */
-    CompletableFuture<Round> ask(Message.Begin begin) throws CheckException, InterruptedException {
-        var answer = new CompletableFuture<Round>();
-        asked.put(begin.id(), answer);
+    /** Begins a round, and waits until the ring has delivered its first message. */
+    Round ask(Message.Begin begin) throws CheckException, InterruptedException {
         try {
-            say(begin);
-        } catch (CheckException e) {
-            asked.remove(begin.id());
-            throw e;
+            var round = asked.call(self, begin.id(), TO_BEGIN, MessageCodec.encode(begin));
+            if (round.begin().id() != begin.id()) {
+                throw new CheckException("a check started by node " + Integer.toUnsignedString(round.initiator())
+                        + " is in progress; wait for it to finish");
+            }
+            return round;
+        } catch (IOException | TimeoutException _) {
+            throw new CheckException("the ring is not delivering messages; see ring:status");
         }
-        return answer;
     }
 
     void say(Message message) throws CheckException, InterruptedException {
         try {
-            group.send(TO_SAY, MessageCodec.encode(message));
+            group().send(TO_SAY, MessageCodec.encode(message));
         } catch (GroupException e) {
             throw new CheckException("the ring is not accepting messages (" + e.getMessage() + "); see ring:status");
         }
-    }
-
-    @Override
-    public void close() {
-        group.close();
     }
 
     // ---- on the delivery thread
@@ -112,43 +97,29 @@ final class Assembly implements GroupListener, AutoCloseable {
     }
 
     private void begin(int node, Message.Begin begin, @Nullable Round round) {
-        var answer = asked.remove(begin.id());
         if (round != null) {
-            if (answer != null) {
-                answer.completeExceptionally(new CheckException("a check started by node "
-                        + Integer.toUnsignedString(round.initiator())
-                        + " is in progress; wait for it to finish"));
-            }
+            asked.replied(node, begin.id(), round);
             return;
         }
         var next = Round.of(begin, node);
         current = next;
         // A node can leave the group between its selection and this message.
-        begin.nodes().stream().filter(id -> !members.contains(id)).forEach(next::gone);
-        if (begin.nodes().contains(self())) {
+        begin.nodes().stream().filter(id -> !members().contains(id)).forEach(next::gone);
+        if (begin.nodes().contains(self)) {
             participant.accept(next);
         }
-        if (answer != null) {
-            answer.complete(next);
-        }
+        asked.replied(node, begin.id(), next);
     }
 
     @Override
-    public void membershipChanged(MembershipChange change) {
-        members = change.members().stream().map(GroupMember::nodeId).distinct().toList();
+    protected void membersChanged(List<Integer> joined, List<Integer> left) {
         var round = current;
         if (round == null) {
             return;
         }
-        change.left().forEach(left -> round.gone(left.member().nodeId()));
-        if (!members.contains(round.initiator())) {
+        left.forEach(round::gone);
+        if (!members().contains(round.initiator())) {
             current = null;
         }
-    }
-
-    @Override
-    public void expelled(String reason) {
-        members = List.of();
-        LOG.log(Level.WARNING, "netcheck: removed from the group: " + reason);
     }
 }

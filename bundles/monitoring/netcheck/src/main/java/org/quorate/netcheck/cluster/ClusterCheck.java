@@ -35,9 +35,6 @@ import org.quorate.threads.Supervised;
 /** Checks among the members of the ring; on all nodes, so that each takes part when another asks. */
 @Component(service = NetworkCheck.class, immediate = true)
 public final class ClusterCheck implements NetworkCheck {
-    /** A begin that the ring does not deliver within is none. */
-    private static final Duration TO_BEGIN = Duration.ofSeconds(20);
-
     /** Beyond what the plan takes: waiting for silent nodes, the search for sizes, the report. */
     private static final Duration TO_END = Duration.ofSeconds(40);
 
@@ -50,7 +47,7 @@ public final class ClusterCheck implements NetworkCheck {
     @Activate
     public ClusterCheck(@Reference ProcessGroups groups, @Reference ActiveConfiguration configuration) {
         this.configuration = configuration;
-        this.assembly = new Assembly(groups, this::takePart);
+        this.assembly = new Assembly(groups, configuration.members().localNodeId(), this::takePart);
     }
 
     @Deactivate
@@ -87,7 +84,7 @@ public final class ClusterCheck implements NetworkCheck {
         boolean multicast = configuration.cluster().totem().transport().equals("udp");
         var wanted = multicast ? plan.withMulticast() : plan;
         var begin = new Message.Begin(random.nextLong(), key, wanted, taking);
-        var round = await(assembly.ask(begin), TO_BEGIN, "the ring is not delivering messages; see ring:status");
+        var round = assembly.ask(begin);
         try {
             var outcome = await(
                     round.outcome(),

@@ -2,6 +2,7 @@ package org.quorate.conditions.service;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.ScheduledFuture;
@@ -19,8 +20,10 @@ import org.quorate.condition.Leadership;
 import org.quorate.conditions.election.Election;
 import org.quorate.conditions.election.Election.Step;
 import org.quorate.conditions.election.Timing;
+import org.quorate.group.GroupMember;
 import org.quorate.group.ProcessGroups;
 import org.quorate.quorum.Quorum;
+import org.quorate.support.group.GroupClient;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
@@ -41,7 +44,7 @@ public final class LeaderCondition {
             Thread.ofPlatform().name("quorate-leader-lease").daemon().factory());
     private final Quorum quorum;
     private final TermFiles terms;
-    private final Candidates candidates;
+    private final GroupClient candidates;
     private final ConditionPublisher publisher;
 
     private @Nullable Election election;
@@ -58,7 +61,12 @@ public final class LeaderCondition {
             @Reference Quorum quorum) {
         this.quorum = quorum;
         this.terms = new TermFiles(tree);
-        this.candidates = new Candidates(groups);
+        this.candidates = new GroupClient(groups, "quorate-leader") {
+            @Override
+            public void delivered(GroupMember sender, ByteBuffer message) {
+                // The members are the nodes that want to lead. They send nothing.
+            }
+        };
         this.publisher = new ConditionPublisher(
                 context,
                 ClusterSingleton.CONDITION_ID,
@@ -88,7 +96,7 @@ public final class LeaderCondition {
                 }
                 core = election;
                 publish();
-                step = core.polled(start, latest, candidates.nodes(), publisher.isIdle());
+                step = core.polled(start, latest, candidates.members(), publisher.isIdle());
                 publish();
             }
             perform(core, step);
@@ -97,7 +105,11 @@ public final class LeaderCondition {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        candidates.announce(isCandidate());
+        if (isCandidate()) {
+            candidates.join();
+        } else {
+            candidates.leave();
+        }
         pauseIfUnused();
     }
 
@@ -124,7 +136,7 @@ public final class LeaderCondition {
     }
 
     private synchronized void pauseIfUnused() {
-        if (!publisher.hasDemand() && (election == null || !election.needsPolls()) && !candidates.isAnnounced()) {
+        if (!publisher.hasDemand() && (election == null || !election.needsPolls()) && !candidates.isActive()) {
             schedules.forEach(schedule -> schedule.cancel(false));
             schedules = List.of();
         }

@@ -63,9 +63,9 @@ public final class ReplicatedTrials implements ConfigurationTrials {
         this.reload = reload;
         this.tree = tree;
         this.file = new SharedFile(tree, new NodeFolders(tree), hosts, ownWrites, configuration);
-        this.runner = new TrialRunner(configuration, journal);
+        this.runner = new TrialRunner(groups, configuration, journal);
         this.confirmations = new Confirmations(tree);
-        runner.join(groups);
+        runner.join();
     }
 
     @Reference(updated = "changed")

@@ -3,13 +3,12 @@ package org.quorate.config.replicated;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.replicated.trial.Trial;
@@ -17,16 +16,13 @@ import org.quorate.config.replicated.trial.TrialCodec;
 import org.quorate.config.replicated.trial.TrialMessage;
 import org.quorate.config.replicated.trial.TrialState;
 import org.quorate.config.replicated.trial.TrialState.Outcome;
-import org.quorate.group.GroupException;
-import org.quorate.group.GroupListener;
 import org.quorate.group.GroupMember;
-import org.quorate.group.MembershipChange;
-import org.quorate.group.ProcessGroup;
 import org.quorate.group.ProcessGroups;
+import org.quorate.support.group.GroupClient;
 import org.quorate.threads.Supervised;
 
 /** Runs the {@link TrialState} of this node on one thread, which never waits for quorum or the cluster file system. */
-final class TrialRunner implements GroupListener, TrialState.Host, AutoCloseable {
+final class TrialRunner extends GroupClient implements TrialState.Host {
     private static final System.Logger LOG = System.getLogger(TrialRunner.class.getName());
     private static final String GROUP = "quorate.config.trial";
     private static final Duration SEND_TIMEOUT = Duration.ofSeconds(1);
@@ -49,25 +45,15 @@ final class TrialRunner implements GroupListener, TrialState.Host, AutoCloseable
     private final TrialState state;
     private final ScheduledExecutorService worker =
             Supervised.executor(Thread.ofVirtual().name("quorate-trial").factory());
-    private volatile @Nullable ProcessGroup group;
-    private volatile Set<Integer> members = Set.of();
     private volatile Optional<TrialState.Status> status = Optional.empty();
     private volatile Optional<Ending> last = Optional.empty();
 
-    TrialRunner(ActiveConfiguration configuration, TrialJournal journal) {
+    TrialRunner(ProcessGroups groups, ActiveConfiguration configuration, TrialJournal journal) {
+        super(groups, GROUP);
         this.configuration = configuration;
         this.journal = journal;
         var local = configuration.members().local();
         this.state = new TrialState(local.nodeId(), local.name(), this);
-    }
-
-    void join(ProcessGroups groups) {
-        group = groups.join(GROUP, this);
-    }
-
-    /** Returns the nodes that support trials. */
-    Set<Integer> members() {
-        return members;
     }
 
     Optional<TrialState.Status> status() {
@@ -136,17 +122,13 @@ final class TrialRunner implements GroupListener, TrialState.Host, AutoCloseable
     }
 
     @Override
-    public void membershipChanged(MembershipChange change) {
-        var present = change.members().stream().map(GroupMember::nodeId).collect(Collectors.toUnmodifiableSet());
-        var joined =
-                change.joined().stream().map(each -> each.member().nodeId()).collect(Collectors.toSet());
-        members = present;
-        run(() -> state.membersChanged(present, joined));
+    protected void membersChanged(List<Integer> joined, List<Integer> left) {
+        var present = Set.copyOf(members());
+        run(() -> state.membersChanged(present, Set.copyOf(joined)));
     }
 
     @Override
-    public void expelled(String reason) {
-        members = Set.of();
+    protected void lost(List<Integer> before, String reason) {
         abort("this node has left the process group: " + reason);
     }
 
@@ -173,17 +155,10 @@ final class TrialRunner implements GroupListener, TrialState.Host, AutoCloseable
 
     @Override
     public void send(TrialMessage message) {
-        try {
-            if (group != null) {
-                group.send(SEND_TIMEOUT, TrialCodec.encode(message));
-            }
-        } catch (GroupException e) {
+        if (!trySend(SEND_TIMEOUT, TrialCodec.encode(message))) {
             LOG.log(
                     Level.WARNING,
-                    "corosync.conf: cannot notify the other nodes of an unconfirmed change: {0}",
-                    e.getMessage());
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+                    "corosync.conf: cannot notify the other nodes of an unconfirmed change; see ring:status");
         }
     }
 
@@ -204,8 +179,6 @@ final class TrialRunner implements GroupListener, TrialState.Host, AutoCloseable
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        if (group != null) {
-            group.close();
-        }
+        super.close();
     }
 }

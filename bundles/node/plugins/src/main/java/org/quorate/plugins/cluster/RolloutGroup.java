@@ -7,22 +7,18 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.quorate.group.GroupException;
-import org.quorate.group.GroupListener;
 import org.quorate.group.GroupMember;
-import org.quorate.group.MembershipChange;
-import org.quorate.group.ProcessGroup;
 import org.quorate.group.ProcessGroups;
 import org.quorate.plugins.rollout.Report;
+import org.quorate.support.group.GroupClient;
 
-/** Exchanges reports and chunks in a process group, and joins it again after an expulsion. Thread safe. */
-final class RolloutGroup implements GroupListener, Transfers.Sender {
+/** Exchanges reports and chunks in a process group. Thread safe. */
+final class RolloutGroup extends GroupClient implements Transfers.Sender {
     private static final String NAME = "quorate_plugins_v1";
     private static final byte REPORT = 1;
     private static final byte REQUEST = 2;
@@ -41,18 +37,14 @@ final class RolloutGroup implements GroupListener, Transfers.Sender {
         void received(Transfers.ChunkId chunk, byte[] data);
     }
 
-    private final ProcessGroups groups;
     private final Receiver receiver;
     private final Map<Integer, Report> reports = new ConcurrentHashMap<>();
     private final Map<Integer, Report> departed = new ConcurrentHashMap<>();
     private final AtomicBoolean resend = new AtomicBoolean();
-    private volatile @Nullable ProcessGroup group;
-    private volatile boolean expelled;
     private @Nullable Report published;
-    private boolean closed;
 
     RolloutGroup(ProcessGroups groups, Receiver receiver) {
-        this.groups = groups;
+        super(groups, NAME);
         this.receiver = receiver;
     }
 
@@ -68,31 +60,11 @@ final class RolloutGroup implements GroupListener, Transfers.Sender {
 
     /** Sends this node's report if it or the membership has changed, or if the last attempt failed. Returns whether to try again. */
     synchronized boolean publish(Report report) {
-        if (closed) {
-            return false;
-        }
-        if (group == null || expelled) {
-            leave();
-            expelled = false;
-            group = groups.join(NAME, this);
-        }
+        join();
         if (resend.getAndSet(false) || !report.equals(published)) {
             published = send(REPORT, ByteBuffer.allocate(0), JsonFormat.encode(report)) ? report : null;
         }
         return published == null;
-    }
-
-    synchronized void close() {
-        closed = true;
-        leave();
-    }
-
-    private void leave() {
-        var joined = group;
-        group = null;
-        if (joined != null) {
-            joined.close();
-        }
     }
 
     @Override
@@ -116,21 +88,7 @@ final class RolloutGroup implements GroupListener, Transfers.Sender {
     }
 
     private boolean send(byte type, ByteBuffer header, byte[] body) {
-        var joined = group;
-        try {
-            if (joined != null) {
-                joined.send(SEND_TIMEOUT, ByteBuffer.wrap(new byte[] {type}), header, ByteBuffer.wrap(body));
-                return true;
-            }
-        } catch (GroupException e) {
-            LOG.log(
-                    e.reason() == GroupException.Cause.TOO_LARGE ? Level.WARNING : Level.DEBUG,
-                    "plugin rollout: {0}",
-                    e.getMessage());
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
-        return false;
+        return trySend(SEND_TIMEOUT, ByteBuffer.wrap(new byte[] {type}), header, ByteBuffer.wrap(body));
     }
 
     @Override
@@ -169,19 +127,9 @@ final class RolloutGroup implements GroupListener, Transfers.Sender {
     }
 
     @Override
-    public void membershipChanged(MembershipChange change) {
-        var members = change.members().stream().map(GroupMember::nodeId).collect(Collectors.toCollection(HashSet::new));
-        change.left().forEach(left -> members.remove(left.member().nodeId()));
-        retain(members);
-    }
-
-    @Override
-    public void expelled(String reason) {
-        expelled = true;
-        retain(Set.of());
-    }
-
-    private void retain(Set<Integer> members) {
+    protected void membersChanged(List<Integer> joined, List<Integer> left) {
+        var members = new HashSet<>(members());
+        left.forEach(members::remove);
         departed.putAll(reports);
         reports.keySet().retainAll(members);
         departed.keySet().removeAll(members);

@@ -167,7 +167,7 @@ final class DiskWorker {
     }
 
     /** Reads before it writes, so that it never writes to a device that has been put to another use. */
-    private void exchange(BlockDevice disk) throws IOException, InterruptedException {
+    private void exchange(BlockDevice disk) throws IOException {
         read(disk);
         if (stopped) {
             return;

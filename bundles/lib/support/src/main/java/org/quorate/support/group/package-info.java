@@ -1,0 +1,14 @@
+/**
+ * Membership of a process group, and requests to its members.
+ *
+ * <p>Exported for Quorate's own bundles only; not a contract.
+ */
+@Export(substitution = Substitution.NOIMPORT, attribute = "x-internal:=true")
+@Version("1.0.0")
+@NullMarked
+package org.quorate.support.group;
+
+import org.jspecify.annotations.NullMarked;
+import org.osgi.annotation.bundle.Export;
+import org.osgi.annotation.bundle.Export.Substitution;
+import org.osgi.annotation.versioning.Version;
