@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.ha.ServiceState;
+import org.quorate.ha.config.HaTexts;
 import org.quorate.ha.control.Partition;
 import org.quorate.ha.manager.Assignment;
 import org.quorate.ha.manager.Loads;
@@ -68,6 +69,17 @@ final class Cluster {
 
     Machine machine(String name) {
         return Objects.requireNonNull(machines.get(name), name);
+    }
+
+    /** Returns the files for reading. They are the same on all machines. */
+    Store store() {
+        return machine(machines.firstKey()).store;
+    }
+
+    HaTexts texts() {
+        var store = store();
+        return new HaTexts(
+                store.resources().text(), store.rules().text(), store.groups().text(), "", machines.keySet());
     }
 
     Guest guest(String id) {
@@ -144,7 +156,7 @@ final class Cluster {
 
     /** Notes the changes of a plan. */
     void planned(Plan before, Plan next, String master) {
-        if (!master.equals(files.master)) {
+        if (!master.equals(store().master())) {
             clock.note(master, "is the master");
         }
         next.services().forEach((id, now) -> {

@@ -8,7 +8,6 @@ import java.util.TreeMap;
 import org.quorate.ha.ServiceState;
 import org.quorate.ha.config.HaConfig;
 import org.quorate.ha.config.HaProblem;
-import org.quorate.ha.config.HaTexts;
 import org.quorate.ha.manager.Assignment;
 import org.quorate.ha.manager.Loads;
 import org.quorate.tools.JsonOutput;
@@ -27,9 +26,8 @@ record HaSimReport(
         List<String> warnings) {
     static HaSimReport of(Cluster cluster, boolean settled) {
         var files = cluster.files;
-        var config = new HaConfig(new HaTexts(
-                files.resources.text(), files.rules.text(), files.groups.text(), "", cluster.machines.keySet()));
-        var services = new TreeMap<>(files.plan.services());
+        var config = new HaConfig(cluster.texts());
+        var services = new TreeMap<>(cluster.store().plan().services());
         services.keySet().retainAll(config.resources().keySet());
         services.values().removeIf(assignment -> assignment.state() == ServiceState.IGNORED);
         var warnings = new ArrayList<String>();
@@ -60,7 +58,7 @@ record HaSimReport(
                 .sum();
         var load = loads.nodes()
                 .getOrDefault(machine.name, new Loads.Node(machine.hardware.capacity(), Loads.Amount.ZERO));
-        var online = cluster.files.plan.maintenance().contains(machine.name) ? "maintenance" : "online";
+        var online = cluster.store().plan().maintenance().contains(machine.name) ? "maintenance" : "online";
         return List.of(
                 machine.name,
                 cluster.isQuorate(machine.name) ? online : "no quorum",

@@ -2,14 +2,14 @@ package org.quorate.tools.hasim;
 
 import java.util.Optional;
 import org.quorate.ha.control.Departure;
+import org.quorate.simulator.ha.model.HaMachine;
 
 /** A simulated machine and the node's process on it. */
-final class Machine {
+final class Machine extends HaMachine<NodeProcess> {
     private static final long BOOT_SECONDS = 5;
 
-    final String name;
-    final int id;
     final Scenario.Node hardware;
+    final Store store;
 
     boolean connected;
     boolean writesFail;
@@ -19,27 +19,12 @@ final class Machine {
     boolean mayBeMaster;
 
     private final Cluster cluster;
-    private Optional<NodeProcess> process = Optional.empty();
-    private boolean on;
-    private int boot;
 
     Machine(Cluster cluster, String name, int id, Scenario.Node hardware) {
+        super(id, name);
         this.cluster = cluster;
-        this.name = name;
-        this.id = id;
         this.hardware = hardware;
-    }
-
-    Optional<NodeProcess> process() {
-        return process;
-    }
-
-    boolean isOn() {
-        return on;
-    }
-
-    String boot() {
-        return "boot" + boot;
+        this.store = new Store(cluster, this);
     }
 
     /** Boots the machine unless it is running, and connects it. */

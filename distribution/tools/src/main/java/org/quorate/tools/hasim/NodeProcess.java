@@ -4,7 +4,6 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.quorate.ha.control.Controller;
 import org.quorate.ha.control.Departure;
@@ -14,13 +13,11 @@ import org.quorate.ha.control.Settings;
 import org.quorate.ha.manager.Absences;
 import org.quorate.ha.manager.Lease;
 import org.quorate.ha.manager.Loads;
-import org.quorate.ha.manager.Losses;
-import org.quorate.ha.manager.Place;
 import org.quorate.ha.manager.Rebalancer;
-import org.quorate.tree.TreeException;
+import org.quorate.simulator.ha.model.HaProcess;
 
-/** One life of a node's process. It drives the production {@link Controller} as the HA bundle does. */
-final class NodeProcess implements Ports.Host {
+/** A process on an ideal network: writes and changes of the membership take no time. */
+final class NodeProcess extends HaProcess {
     /** The length of a round in the scenario format. */
     static final Duration ROUND = Duration.ofSeconds(20);
 
@@ -35,14 +32,7 @@ final class NodeProcess implements Ports.Host {
 
     private final Cluster cluster;
     private final Machine machine;
-    private Partition partition;
-    private Losses losses = Losses.UNKNOWN;
     private boolean exiting;
-
-    /** A call that the cluster file system may refuse. */
-    private interface Attempt {
-        void run() throws TreeException, InterruptedException;
-    }
 
     /** The device of a simulated machine. {@link #guard} switches the machine off instead. */
     private static final class Watchdog implements Ports.WatchdogDevice {
@@ -62,15 +52,15 @@ final class NodeProcess implements Ports.Host {
     }
 
     NodeProcess(Cluster cluster, Machine machine) {
+        super(machine, cluster.partition(machine));
         this.cluster = cluster;
         this.machine = machine;
-        this.partition = cluster.partition(machine);
         this.controller = new Controller(
-                new Place(machine.name, machine.boot()),
+                place(),
                 SETTINGS,
                 new Ports(
                         this,
-                        new Store(cluster, cluster.files, machine),
+                        machine.store,
                         new Runtimes(cluster, this, machine.name),
                         new PowerSwitches(cluster, machine.name),
                         Optional.of(new Watchdog())));
@@ -79,7 +69,7 @@ final class NodeProcess implements Ports.Host {
     /** Schedules an action that is dropped if this process has ended by then. */
     void after(long seconds, Runnable action) {
         cluster.clock.after(seconds, () -> {
-            if (machine.process().orElse(null) == this) {
+            if (isAlive()) {
                 action.run();
             }
         });
@@ -87,24 +77,24 @@ final class NodeProcess implements Ports.Host {
 
     /** Takes in a new membership. */
     void counted() {
-        partition = cluster.partition(machine);
+        var partition = cluster.partition(machine);
         Set<Integer> members = partition.nodes().stream()
                 .filter(Partition.Node::member)
                 .map(Partition.Node::id)
                 .collect(Collectors.toSet());
-        losses = losses.next(partition.ring(), partition.quorate(), members, nanos());
+        setPartition(partition, members);
     }
 
     void poll() {
         if (!machine.updatesFail) {
-            attempt(controller::poll);
+            onPollingThread(controller::poll);
         }
     }
 
     /** Renews the lease. In the scenario format, a machine whose lease is over is switched off and stays off. */
     void guard() {
-        if (partition.quorate()) {
-            controller.renewLease(nanos(), partition);
+        if (partition().quorate()) {
+            controller.renewLease(nanos(), partition());
         } else if (controller
                 .leaseMargin()
                 .filter(margin -> !margin.isPositive())
@@ -121,7 +111,7 @@ final class NodeProcess implements Ports.Host {
         }
         exiting = true;
         Runnable leave = () -> {
-            attempt(controller::announceExit);
+            onPollingThread(controller::announceExit);
             controller.exit(!controller.beginExit() || departure.isPresent() || !controller.guard());
             next.run();
         };
@@ -139,22 +129,9 @@ final class NodeProcess implements Ports.Host {
         });
     }
 
-    private void await(BooleanSupplier condition, long seconds, Runnable next) {
-        if (seconds == 0 || condition.getAsBoolean()) {
-            next.run();
-        } else {
-            after(1, () -> await(condition, seconds - 1, next));
-        }
-    }
-
-    private static void attempt(Attempt call) {
-        try {
-            call.run();
-        } catch (TreeException _) {
-            // The next poll tries again, as in a node.
-        } catch (InterruptedException e) {
-            throw new AssertionError("a simulated call must not block", e);
-        }
+    @Override
+    protected void nextSecond(Runnable action) {
+        after(1, action);
     }
 
     @Override
@@ -178,16 +155,6 @@ final class NodeProcess implements Ports.Host {
     @Override
     public void wake() {
         cluster.wake();
-    }
-
-    @Override
-    public Partition partition() {
-        return partition;
-    }
-
-    @Override
-    public Duration lostFor(int nodeId) {
-        return losses.of(nodeId, nanos());
     }
 
     @Override

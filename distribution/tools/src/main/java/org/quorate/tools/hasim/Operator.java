@@ -13,10 +13,10 @@ import org.quorate.ha.HaRefusedException;
 import org.quorate.ha.RequestedState;
 import org.quorate.ha.ServiceState;
 import org.quorate.ha.config.HaEdit;
-import org.quorate.ha.config.HaTexts;
 import org.quorate.ha.control.Controller;
 import org.quorate.ha.manager.Loads.Amount;
 import org.quorate.ha.manager.Request;
+import org.quorate.simulator.ha.model.SimulatedStore;
 
 /** Executes commands. A request waits until the master has seen the other commands of its step and the earlier requests. */
 final class Operator {
@@ -170,7 +170,7 @@ final class Operator {
                 .anyMatch(service -> service.id().equals(guest.id)
                         && service.state() != ServiceState.IGNORED
                         && service.requested() != RequestedState.IGNORED);
-        if (managed && !cluster.files.plan.isDisarmed()) {
+        if (managed && !cluster.store().plan().isDisarmed()) {
             throw new HaRefusedException("HA manages " + guest.id + "; set it to ignored, or disarm HA");
         }
         if (!cluster.isQuorate(target)) {
@@ -181,12 +181,11 @@ final class Operator {
 
     private void edit(Edit change) {
         var files = cluster.files;
-        var texts = new HaTexts(
-                files.resources.text(), files.rules.text(), files.groups.text(), "", cluster.machines.keySet());
+        var texts = cluster.texts();
         try {
             var next =
                     change.apply(new HaEdit(HaFile.RESOURCES, texts.resources().getBytes(UTF_8), texts));
-            files.replaceResources(new String(next, UTF_8));
+            files.put(SimulatedStore.RESOURCES, new String(next, UTF_8));
         } catch (HaRefusedException e) {
             clock.note(SOURCE, "refused: " + e.getMessage());
         }
@@ -202,7 +201,7 @@ final class Operator {
 
     private void submit(Controller controller, Request request) throws HaRefusedException {
         controller.check(request);
-        cluster.files.requests.put(Long.toString(++cluster.files.version), request);
+        cluster.files.put(SimulatedStore.REQUESTS + "/" + cluster.files.version, request);
     }
 
     /** Submits the next request that is due, if a master can take it. Returns whether it did. */

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.quorate.ha.control.Ports;
+import org.quorate.simulator.ha.model.SimulatedStore;
 
 /** The fence devices. They always work, and never switch a machine on again. */
 record PowerSwitches(Cluster cluster, String self) implements Ports.Devices {
@@ -23,7 +24,7 @@ record PowerSwitches(Cluster cluster, String self) implements Ports.Devices {
 
     @Override
     public Optional<Ports.Proof> proof(String node) {
-        return Optional.ofNullable(cluster.files.proofs.get(node));
+        return cluster.store().proof(node);
     }
 
     @Override
@@ -32,8 +33,7 @@ record PowerSwitches(Cluster cluster, String self) implements Ports.Devices {
     }
 
     private void prove(String node, Ports.Proof proof) {
-        cluster.files.version++;
-        cluster.files.proofs.put(node, proof);
+        cluster.files.put(SimulatedStore.PROOFS + node, proof);
         cluster.clock.note(self, "has fenced " + node);
     }
 }

@@ -4,37 +4,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.ha.control.HaStore;
-import org.quorate.ha.control.NodeDocument;
-import org.quorate.ha.control.Owner;
 import org.quorate.ha.control.Ports.Proof;
-import org.quorate.ha.manager.Claim;
-import org.quorate.ha.manager.Place;
-import org.quorate.ha.manager.Plan;
 import org.quorate.ha.manager.Request;
+import org.quorate.simulator.ha.model.SimulatedStore;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 
-/** The HA files of one process, at the paths that {@code HaFiles} uses. The methods of {@link HaStore} block; the others do not. */
-final class ClusterFiles implements HaStore {
-    static final String RESOURCES = "ha/resources.cfg";
-    static final String RULES = "ha/rules.cfg";
-
-    private static final String VALID_RULES = "ha/rules.last-valid";
-    private static final String OWNER = "ha/owner";
-    private static final String PLAN = "ha/manager_status";
-    private static final String CLAIMS = "ha/claims";
-    private static final String REQUESTS = "ha/requests";
-    private static final String PROOFS = "ha/fenced/";
-
+/** The HA files of one process, on its replica. The methods of {@link HaStore} block; the others do not. */
+final class ClusterFiles extends SimulatedStore {
     final Writes writes;
 
     private final HaWorld world;
@@ -42,10 +26,6 @@ final class ClusterFiles implements HaStore {
     private final Volume volume;
     private boolean awaitingWrite;
     private Optional<Errno> error = Optional.empty();
-
-    private record ManagerStatus(Plan plan, String master) {}
-
-    private record ClaimFile(Place place, Map<String, String> options) {}
 
     ClusterFiles(HaWorld world, NodeProcess process, Volume volume) {
         this.world = world;
@@ -96,11 +76,26 @@ final class ClusterFiles implements HaStore {
         return volume.tree().find(path) != null;
     }
 
-    private <T> Optional<T> read(String path, Class<T> type) {
-        return world.documents.decode(volume.tree().find(path), type);
+    @Override
+    protected Optional<File> find(String path) {
+        return Optional.ofNullable(volume.tree().find(path)).flatMap(this::decode);
     }
 
-    private void put(String path, Object value) throws TreeException, InterruptedException {
+    @Override
+    protected Stream<File> below(String directory) {
+        return list(directory).stream()
+                .flatMap(entry -> entry.isDirectory() ? below(entry.path()) : decode(entry).stream());
+    }
+
+    private Optional<File> decode(Entry entry) {
+        Optional<Object> content = entry.name().endsWith(".cfg")
+                ? Optional.of(new String(entry.content(), UTF_8))
+                : world.documents.decode(entry);
+        return content.map(value -> new File(entry.path(), value, entry.inode(), entry.version()));
+    }
+
+    @Override
+    protected void put(String path, Object value) throws TreeException, InterruptedException {
         await(done -> writes.put(path, world.documents.encode(value), done));
     }
 
@@ -114,19 +109,10 @@ final class ClusterFiles implements HaStore {
         return entries;
     }
 
-    private TextFile text(String path) {
-        var file = volume.tree().find(path);
-        return file == null
-                ? TextFile.ABSENT
-                : new TextFile(new String(file.content(), UTF_8), file.inode(), file.version());
-    }
-
     @Override
     public void remove(String path) throws TreeException, InterruptedException {
         await(done -> writes.delete(path, done));
     }
-
-    // ---- configuration
 
     @Override
     public boolean areUsed() {
@@ -134,135 +120,12 @@ final class ClusterFiles implements HaStore {
     }
 
     @Override
-    public TextFile resources() {
-        return text(RESOURCES);
-    }
-
-    @Override
-    public TextFile rules() {
-        return text(RULES);
-    }
-
-    @Override
-    public TextFile groups() {
-        return TextFile.ABSENT;
-    }
-
-    @Override
-    public Optional<String> validRules() {
-        return read(VALID_RULES, String.class);
-    }
-
-    @Override
-    public void writeValidRules(String text) throws TreeException, InterruptedException {
-        put(VALID_RULES, text);
-    }
-
-    @Override
-    public Optional<Owner> owner() {
-        return read(OWNER, Owner.class);
-    }
-
-    @Override
-    public void write(Owner owner) throws TreeException, InterruptedException {
-        put(OWNER, owner);
-    }
-
-    @Override
-    public void removeOwner() throws TreeException, InterruptedException {
-        remove(OWNER);
-    }
-
-    // ---- status
-
-    @Override
-    public Plan plan() {
-        return read(PLAN, ManagerStatus.class).map(ManagerStatus::plan).orElse(Plan.NONE);
-    }
-
-    @Override
-    public String master() {
-        return read(PLAN, ManagerStatus.class).map(ManagerStatus::master).orElse("");
-    }
-
-    @Override
-    public void write(Plan plan, String master) throws TreeException, InterruptedException {
-        put(PLAN, new ManagerStatus(plan, master));
-    }
-
-    static String statusPath(String node) {
-        return "nodes/" + node + "/lrm_status";
-    }
-
-    @Override
-    public Optional<NodeDocument> node(String name) {
-        return read(statusPath(name), NodeDocument.class);
-    }
-
-    @Override
-    public void write(String name, NodeDocument node) throws TreeException, InterruptedException {
-        put(statusPath(name), node);
-    }
-
-    @Override
-    public long statusVersion(String node) {
-        var file = volume.tree().find(statusPath(node));
-        return file == null ? 0 : file.version();
-    }
-
-    @Override
     public List<String> nodeDirectories() {
         return list("nodes").stream().map(Entry::name).toList();
     }
 
-    // ---- requests and claims
-
     void ask(Request request, Writes.Done done) {
         writes.put(REQUESTS + "/" + world.unique(), world.documents.encode(request), done);
-    }
-
-    @Override
-    public Map<String, Request> requests() {
-        var requests = new LinkedHashMap<String, Request>();
-        for (var file : list(REQUESTS)) {
-            world.documents.decode(file, Request.class).ifPresent(request -> requests.put(file.path(), request));
-        }
-        return requests;
-    }
-
-    @Override
-    public Map<String, List<Claim>> claims() {
-        var claims = new TreeMap<String, List<Claim>>();
-        for (var service : list(CLAIMS)) {
-            for (var file : list(service.path())) {
-                world.documents
-                        .decode(file, ClaimFile.class)
-                        .ifPresent(claim -> claims.computeIfAbsent(service.name(), _ -> new ArrayList<>())
-                                .add(new Claim(claim.place.node(), claim.place.boot(), file.version(), claim.options)));
-            }
-        }
-        return claims;
-    }
-
-    @Override
-    public void claim(String service, Place place, Map<String, String> options)
-            throws TreeException, InterruptedException {
-        put(claimPath(service, place), new ClaimFile(place, Map.copyOf(options)));
-    }
-
-    @Override
-    public void release(String service, Place place) throws TreeException, InterruptedException {
-        remove(claimPath(service, place));
-    }
-
-    private static String claimPath(String service, Place place) {
-        return CLAIMS + "/" + service + "/" + place.node() + "." + place.boot();
-    }
-
-    // ---- fencing and guests
-
-    Optional<Proof> proof(String node) {
-        return read(PROOFS + node, Proof.class);
     }
 
     void record(String node, Proof proof, Writes.Done done) {

@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.tree.Entry;
 
 /**
@@ -27,11 +26,10 @@ final class Documents {
         return ByteBuffer.allocate(BYTES).putInt(number).array();
     }
 
-    /** Returns empty for a file that is absent or has no content yet. */
-    <T> Optional<T> decode(@Nullable Entry file, Class<T> type) {
-        return file == null || file.size() == 0
+    /** Returns empty for a file that has no content yet. */
+    Optional<Object> decode(Entry file) {
+        return file.size() == 0
                 ? Optional.empty()
-                : Optional.of(
-                        type.cast(values.get(ByteBuffer.wrap(file.content()).getInt())));
+                : Optional.of(values.get(ByteBuffer.wrap(file.content()).getInt()));
     }
 }

@@ -11,10 +11,11 @@ import org.quorate.clusterfs.tree.DamagedTreeException;
 import org.quorate.clusterfs.tree.Guests;
 import org.quorate.clusterfs.tree.TreeLoader;
 import org.quorate.ha.control.Ports;
+import org.quorate.simulator.ha.model.HaMachine;
 import org.quorate.simulator.node.SimulatedNode;
 
 /** A machine: its power, its watchdog, the services that really run on it, and the node's process. */
-final class Machine implements Ports.WatchdogDevice {
+final class Machine extends HaMachine<NodeProcess> implements Ports.WatchdogDevice {
     static final Duration WATCHDOG_TIMEOUT = Duration.ofSeconds(6);
 
     /** How much of a service runs. */
@@ -26,8 +27,6 @@ final class Machine implements Ports.WatchdogDevice {
         HIDDEN_PART
     }
 
-    final int id;
-    final String name;
     final SimulatedNode node;
     final Map<String, Extent> services = new TreeMap<>();
 
@@ -53,30 +52,14 @@ final class Machine implements Ports.WatchdogDevice {
     final long[] deviceFailsUntil = new long[FenceRun.LEVELS];
 
     private final HaWorld world;
-    private Optional<NodeProcess> process = Optional.empty();
-    private boolean on;
-    private int boot;
 
     /** Identifies the watchdog's current timeout; 0 while it is stopped. */
     private long feeding;
 
     Machine(HaWorld world, SimulatedNode node) {
+        super(node.id(), "n" + node.id());
         this.world = world;
-        this.id = node.id();
-        this.name = "n" + id;
         this.node = node;
-    }
-
-    Optional<NodeProcess> process() {
-        return process;
-    }
-
-    boolean isOn() {
-        return on;
-    }
-
-    int boot() {
-        return boot;
     }
 
     boolean isSeparated() {
@@ -213,10 +196,5 @@ final class Machine implements Ports.WatchdogDevice {
     public void stop() throws IOException {
         openWatchdog();
         feeding = 0;
-    }
-
-    @Override
-    public String toString() {
-        return name;
     }
 }

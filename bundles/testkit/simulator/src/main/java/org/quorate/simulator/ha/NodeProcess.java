@@ -3,24 +3,20 @@ package org.quorate.simulator.ha;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.ha.control.Controller;
 import org.quorate.ha.control.Departure;
-import org.quorate.ha.control.Partition;
 import org.quorate.ha.control.Ports;
 import org.quorate.ha.control.Settings;
 import org.quorate.ha.manager.Absences;
 import org.quorate.ha.manager.Lease;
-import org.quorate.ha.manager.Losses;
-import org.quorate.ha.manager.Place;
+import org.quorate.simulator.ha.model.HaProcess;
 import org.quorate.simulator.node.NodeObserver;
 import org.quorate.simulator.node.StatusGroup;
 import org.quorate.simulator.world.World;
-import org.quorate.tree.TreeException;
 
-/** One life of a node's process. It drives the production {@link Controller} as {@code ResourceManager} and {@code WatchdogTimer} do. */
-final class NodeProcess implements Ports.Host, NodeObserver {
+/** A process on the production ring. Its writes take time, and its watchdog resets the machine. */
+final class NodeProcess extends HaProcess implements NodeObserver {
     /** Shorter than the defaults, so that more happens in a simulated minute. The lease outlasts a ring change and a replica's rejoin. */
     private static final Settings SETTINGS = new Settings(
             new Absences.Patience(Duration.ofSeconds(5), Duration.ofSeconds(15), Duration.ofSeconds(25)),
@@ -45,31 +41,23 @@ final class NodeProcess implements Ports.Host, NodeObserver {
 
     private long nextHeartbeat;
     private Tree seen = Tree.empty();
-    private Partition partition;
-    private Losses losses = Losses.UNKNOWN;
     private boolean waking;
-    private boolean polling;
     private boolean renewing;
     private boolean leaving;
     private boolean polls = true;
 
-    /** A call that may block, and may be refused by the cluster file system. */
-    private interface Attempt {
-        void run() throws TreeException, InterruptedException;
-    }
-
     NodeProcess(HaWorld world, Machine machine, Volume volume) {
+        super(machine, machine.isSeparated() ? Partitions.alone(machine) : Partitions.beforeRing(world));
         this.world = world;
         this.machine = machine;
         this.volume = volume;
         this.status = machine.isSeparated() ? Optional.empty() : Optional.of(StatusGroup.join(machine.node));
         this.store = new ClusterFiles(world, this, volume);
-        this.partition = machine.isSeparated() ? Partitions.alone(machine) : Partitions.beforeRing(world);
         Optional<Ports.WatchdogDevice> watchdog =
                 world.plan.layout().hasWatchdogs() ? Optional.of(machine) : Optional.empty();
         var agents = world.runtimes.apply(this);
         this.controller = new Controller(
-                new Place(machine.name, "boot" + machine.boot()),
+                place(),
                 SETTINGS,
                 new Ports(
                         this,
@@ -81,8 +69,9 @@ final class NodeProcess implements Ports.Host, NodeObserver {
     }
 
     /** Returns whether this process and the run continue. */
-    boolean isAlive() {
-        return machine.process().orElse(null) == this && world.checks.failure().isEmpty();
+    @Override
+    public boolean isAlive() {
+        return super.isAlive() && world.checks.failure().isEmpty();
     }
 
     /** Schedules an action that is dropped if this process has ended by then, and delayed while it is paused. */
@@ -96,20 +85,9 @@ final class NodeProcess implements Ports.Host, NodeObserver {
         });
     }
 
-    /** Runs a call of the polling thread. After a refusal, the next poll tries again. */
-    private void onPollingThread(Attempt call) {
-        polling = true;
-        try {
-            call.run();
-        } catch (TreeException | InterruptedException _) {
-            // refused, or the process has ended
-        } finally {
-            polling = false;
-        }
-    }
-
-    private boolean isPolling() {
-        return polling || store.isAwaitingWrite();
+    @Override
+    protected boolean isPolling() {
+        return super.isPolling() || store.isAwaitingWrite();
     }
 
     private void tick() {
@@ -125,7 +103,7 @@ final class NodeProcess implements Ports.Host, NodeObserver {
         if (!renewing) {
             renewing = true;
             long began = nanos();
-            var then = partition;
+            var then = partition();
             store.writes.sync(error -> {
                 renewing = false;
                 if (error.isEmpty()) {
@@ -146,10 +124,10 @@ final class NodeProcess implements Ports.Host, NodeObserver {
 
     @Override
     public void counted() {
-        var previous = partition;
+        var previous = partition();
         var members = machine.node.count().members().keySet();
-        partition = Partitions.counted(world, machine.node);
-        losses = losses.next(partition.ring(), partition.quorate(), members, nanos());
+        var partition = Partitions.counted(world, machine.node);
+        setPartition(partition, members);
         if (partition.ring() != previous.ring()) {
             machine.rebootChain = 2 * members.size() > world.machines.size() ? 0 : machine.rebootChain;
             world.device.decideSoon();
@@ -213,12 +191,9 @@ final class NodeProcess implements Ports.Host, NodeObserver {
         }
     }
 
-    private void await(BooleanSupplier condition, int ticks, Runnable next) {
-        if (ticks == 0 || condition.getAsBoolean()) {
-            next.run();
-        } else {
-            after(TICK_MILLIS, () -> await(condition, ticks - 1, next));
-        }
+    @Override
+    protected void nextSecond(Runnable action) {
+        after(TICK_MILLIS, action);
     }
 
     @Override
@@ -248,11 +223,6 @@ final class NodeProcess implements Ports.Host, NodeObserver {
     }
 
     @Override
-    public Partition partition() {
-        return partition;
-    }
-
-    @Override
     public void sendHeartbeat() {
         if (world.now() >= nextHeartbeat) {
             nextHeartbeat = world.now() + HEARTBEAT_MILLIS;
@@ -268,10 +238,5 @@ final class NodeProcess implements Ports.Host, NodeObserver {
     @Override
     public void expel(int nodeId, String reason) {
         machine.node.expel(nodeId, reason);
-    }
-
-    @Override
-    public Duration lostFor(int nodeId) {
-        return losses.of(nodeId, nanos());
     }
 }
